@@ -179,7 +179,7 @@ public final class Exchanges {
 
   private void remove(String volume) {
     try {
-      engine.volumes().remove(volume);
+      Sizes.removeVolume(engine, volume);
     } catch (EngineException e) {
       // It never was there, or a container that does not run has it: it holds only the archive's.
       return;

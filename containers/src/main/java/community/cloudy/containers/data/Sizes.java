@@ -2,15 +2,26 @@ package community.cloudy.containers.data;
 
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.engine.EngineException;
+import community.cloudy.containers.engine.Volume;
 import java.io.IOException;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
-/** How much lies in places, as far as that can be counted in a short time. */
+/**
+ * How much lies in places, as far as that can be counted in a short time. Pages and schedules count
+ * at any moment, without the lock of a stack: so counting gives way to who removes a volume.
+ */
 public final class Sizes {
   /** Stands for what could not be counted. */
   public static final long UNKNOWN = -1;
+
+  /** Those that count now. Its lock is held while one begins or ends, and while a volume goes. */
+  private static final Set<Carrier> COUNTING = new HashSet<>();
 
   private Sizes() {}
 
@@ -19,22 +30,74 @@ public final class Sizes {
     Map<Place, Long> sizes = new LinkedHashMap<>();
     places.forEach(place -> sizes.put(place, UNKNOWN));
     if (!places.isEmpty()) {
-      try (Carrier carrier = Carrier.at(engine, places)) {
-        for (int i = 0; i < places.size(); i++) {
-          sizes.put(places.get(i), size(carrier, i));
-        }
+      try {
+        begin(engine, places).ifPresent(carrier -> count(carrier, sizes));
       } catch (EngineException e) {
-        // One that is not there, or that the engine may not have, leaves all uncounted.
+        // A folder that is not there, or that the engine may not have, leaves all uncounted.
         return sizes;
       }
     }
     return sizes;
   }
 
+  /**
+   * Removes a volume, also one that is being counted: the engine would call that "in use".
+   *
+   * @throws EngineException if it is not there, or another container has it
+   */
+  public static void removeVolume(Engine engine, String volume) {
+    synchronized (COUNTING) {
+      for (Carrier carrier : List.copyOf(COUNTING)) {
+        if (carrier.places().stream().anyMatch(place -> place.source().equals(volume))) {
+          end(carrier);
+        }
+      }
+      engine.volumes().remove(volume);
+    }
+  }
+
+  private static Optional<Carrier> begin(Engine engine, List<Place> places) {
+    synchronized (COUNTING) {
+      // The engine would make a volume that is not there.
+      Set<String> volumes =
+          engine.volumes().list().stream().map(Volume::name).collect(Collectors.toSet());
+      List<Place> there =
+          places.stream()
+              .filter(
+                  place -> place.kind() == Place.Kind.FOLDER || volumes.contains(place.source()))
+              .toList();
+      if (there.isEmpty()) {
+        return Optional.empty();
+      }
+      Carrier carrier = Carrier.at(engine, there);
+      COUNTING.add(carrier);
+      return Optional.of(carrier);
+    }
+  }
+
+  private static void count(Carrier carrier, Map<Place, Long> sizes) {
+    try {
+      for (int i = 0; i < carrier.places().size(); i++) {
+        sizes.put(carrier.places().get(i), size(carrier, i));
+      }
+    } finally {
+      end(carrier);
+    }
+  }
+
+  private static void end(Carrier carrier) {
+    synchronized (COUNTING) {
+      if (COUNTING.remove(carrier)) {
+        carrier.close();
+      }
+    }
+  }
+
   private static long size(Carrier carrier, int index) {
     try {
       return carrier.size(index);
-    } catch (IOException e) {
+    } catch (IOException | NumberFormatException e) {
+      // One that was ended may have said nothing.
       return UNKNOWN;
     }
   }

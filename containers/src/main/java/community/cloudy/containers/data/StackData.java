@@ -92,7 +92,7 @@ public record StackData(List<Place> own, List<Place> others) {
     }
     for (Place place : own) {
       if (place.kind() == Place.Kind.VOLUME) {
-        engine.volumes().remove(place.source());
+        Sizes.removeVolume(engine, place.source());
       }
     }
   }

@@ -3,6 +3,7 @@ package community.cloudy.agent.api.containers;
 import community.cloudy.agent.api.call.Call;
 import community.cloudy.agent.api.call.Reply;
 import community.cloudy.agent.containers.ContainerHost;
+import community.cloudy.containers.data.Sizes;
 import community.cloudy.containers.engine.DiskUsage;
 import community.cloudy.containers.engine.EngineInfo;
 import community.cloudy.containers.engine.EngineStatus;
@@ -141,7 +142,7 @@ final class EngineEndpoint {
     call.body().end();
     return engine.answer(
         host -> {
-          host.engine().volumes().remove(call.at("name"));
+          Sizes.removeVolume(host.engine(), call.at("name"));
           return new Removed(call.at("name"));
         });
   }
