@@ -21,6 +21,7 @@ import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -79,6 +80,11 @@ public final class HostArchives implements Archives {
         .map(Stack::name)
         .filter(name -> !saved.contains(name))
         .toList();
+  }
+
+  @Override
+  public Optional<Instant> emptiedAfter(String stack) {
+    return containers.flatMap(host -> host.apps().schedules().emptiedAfter(stack));
   }
 
   @Override

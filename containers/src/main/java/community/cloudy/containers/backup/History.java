@@ -55,6 +55,13 @@ record History(List<Made> made) {
     return emptied;
   }
 
+  /** Returns when the last good one was made, if all since then hold next to nothing. */
+  Optional<Instant> emptiedAfter() {
+    return made.isEmpty()
+        ? Optional.empty()
+        : Optional.ofNullable(emptied().get(made.get(made.size() - 1).time())).map(Made::time);
+  }
+
   /** Returns all but the newest good one, which nothing may take the place of. */
   List<Made> dispensable() {
     Set<Instant> emptied = emptied().keySet();

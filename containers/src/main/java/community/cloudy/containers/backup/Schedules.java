@@ -179,6 +179,14 @@ public final class Schedules {
         .allMatch(name -> entries.containsKey(name) || looks.containsKey(name));
   }
 
+  /**
+   * Returns when the last good backup of a stack was made, if all since then hold next to nothing
+   * and nobody has said that this is right.
+   */
+  public Optional<Instant> emptiedAfter(String stack) {
+    return saver.history(stack).emptiedAfter();
+  }
+
   /** Tells whether the scheduled backup of a stack is being made. */
   public boolean isSaving(String stack) {
     return stack.equals(saving);

@@ -78,4 +78,11 @@ final class HistoryTest {
         .extracting(History.Made::time)
         .containsExactly(night(0), night(2));
   }
+
+  @Test
+  void namesTheLastGoodOneUntilTheDataAreBack() {
+    assertThat(nights(PHOTOS, PHOTOS, 2048, 4096).emptiedAfter()).contains(night(1));
+    assertThat(nights(PHOTOS, 2048, PHOTOS).emptiedAfter()).isEmpty();
+    assertThat(nights().emptiedAfter()).isEmpty();
+  }
 }

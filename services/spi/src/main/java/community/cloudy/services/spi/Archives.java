@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,6 +22,14 @@ public interface Archives {
 
   /** Returns the stacks of which there is no backup. */
   List<String> unsaved();
+
+  /**
+   * Returns when the last good backup of a stack was made, if its data were lost after that: later
+   * ones hold next to nothing, and must take no older one's place.
+   */
+  default Optional<Instant> emptiedAfter(String stack) {
+    return Optional.empty();
+  }
 
   /**
    * Writes all of a stack's backup.

@@ -2,9 +2,12 @@ package community.cloudy.services.copies.neighbours;
 
 import community.cloudy.containers.backup.SavedStack;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -25,8 +28,19 @@ final class Room {
 
   /** Gives up old copies, by the same rule as scheduled backups. */
   void tidy() throws IOException {
-    giveUp(new Thinning(listing.refresh(), errand.now()).superfluous(here()));
+    giveUp(thinning().superfluous(here()));
     errand.note(it -> it.tidied(errand.now()));
+  }
+
+  private Thinning thinning() throws IOException {
+    List<Snapshot> all = listing.refresh();
+    Map<String, Instant> emptied = new HashMap<>();
+    for (Snapshot copy : Snapshot.newest(all)) {
+      if (!copy.isNode()) {
+        errand.archives().emptiedAfter(copy.name()).ifPresent(at -> emptied.put(copy.what(), at));
+      }
+    }
+    return new Thinning(all, errand.now(), emptied);
   }
 
   /** Returns the stacks of this node; none while the engine does not say. */
@@ -49,15 +63,15 @@ final class Room {
     if (errand.terms().freeSoon() >= wanted || errand.known().place().isOwn()) {
       return;
     }
-    long newest = errand.session().size(Snapshot.newest(listing.refresh()));
+    long newest = errand.session().size(thinning().newest());
     if (errand.known().terms().room() - newest < wanted) {
       return;
     }
     tidy();
-    List<Snapshot> older = new Thinning(listing.refresh(), errand.now()).older();
+    List<Snapshot> older = thinning().older();
     while (errand.terms().freeSoon() < wanted && !older.isEmpty()) {
       giveUp(older);
-      older = new Thinning(listing.refresh(), errand.now()).older();
+      older = thinning().older();
     }
   }
 

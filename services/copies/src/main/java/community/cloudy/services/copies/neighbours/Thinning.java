@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,13 +17,16 @@ import java.util.stream.Collectors;
  * the thing itself is long gone.
  *
  * @param all in order of arrival
+ * @param emptiedAfter for things whose data were lost, when the last good backup was made. Copies
+ *     until then and since then are counted apart
  */
-record Thinning(List<Snapshot> all, Instant now) {
+record Thinning(List<Snapshot> all, Instant now, Map<String, Instant> emptiedAfter) {
   private static final Duration HALF_YEAR = Duration.ofDays(183);
   private static final int MONTHS = 6;
 
   Thinning {
     all = List.copyOf(all);
+    emptiedAfter = Map.copyOf(emptiedAfter);
   }
 
   /**
@@ -33,18 +37,28 @@ record Thinning(List<Snapshot> all, Instant now) {
    */
   List<Snapshot> superfluous(Set<String> here) {
     List<Snapshot> may = new ArrayList<>();
-    byThing()
-        .forEach(
-            (what, copies) -> {
-              Snapshot newest = copies.get(copies.size() - 1);
-              boolean isHere = newest.isNode() || here.isEmpty() || here.contains(newest.name());
-              may.addAll(!isHere && isLongGone(newest) ? copies : thinned(copies));
-            });
+    for (List<Snapshot> copies : series()) {
+      Snapshot newest = copies.get(copies.size() - 1);
+      boolean isHere = newest.isNode() || here.isEmpty() || here.contains(newest.name());
+      may.addAll(!isHere && isLongGone(newest) ? copies : thinned(copies));
+    }
     return may;
   }
 
-  private Map<String, List<Snapshot>> byThing() {
-    return all.stream().collect(Collectors.groupingBy(Snapshot::what));
+  /** Returns the copies that can take each other's place, each in order of arrival. */
+  private Collection<List<Snapshot>> series() {
+    return all.stream()
+        .collect(Collectors.groupingBy(one -> Map.entry(one.what(), isEmptied(one))))
+        .values();
+  }
+
+  private boolean isEmptied(Snapshot copy) {
+    return copy.made().isAfter(emptiedAfter.getOrDefault(copy.what(), Instant.MAX));
+  }
+
+  /** Returns those that stay, however short the room is. */
+  List<Snapshot> newest() {
+    return series().stream().map(copies -> copies.get(copies.size() - 1)).toList();
   }
 
   /** Of a day to come nobody can say how old it is: such a copy waits until that day. */
@@ -81,7 +95,7 @@ record Thinning(List<Snapshot> all, Instant now) {
 
   /** Returns the older half of all that have a newer one beside them; for want of room. */
   List<Snapshot> older() {
-    List<Snapshot> newest = List.copyOf(Snapshot.newest(all));
+    List<Snapshot> newest = newest();
     List<Snapshot> older = all.stream().filter(one -> !newest.contains(one)).toList();
     return older.subList(0, (older.size() + 1) / 2);
   }

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -24,7 +25,7 @@ final class ThinningTest {
   }
 
   private List<Snapshot> superfluous(String... here) {
-    return new Thinning(all, NOW).superfluous(Set.of(here));
+    return new Thinning(all, NOW, Map.of()).superfluous(Set.of(here));
   }
 
   @Test
@@ -53,7 +54,7 @@ final class ThinningTest {
       arrives("node", NOW.minus(DAY.multipliedBy(day)));
     }
 
-    assertThat(new Thinning(all, Instant.EPOCH).superfluous(Set.of("wiki"))).isEmpty();
+    assertThat(new Thinning(all, Instant.EPOCH, Map.of()).superfluous(Set.of("wiki"))).isEmpty();
   }
 
   private void livesOn(int months) {
@@ -89,8 +90,23 @@ final class ThinningTest {
     Snapshot third = arrives("node", NOW);
     Snapshot last = arrives("node", NOW);
 
-    assertThat(new Thinning(all, NOW).older())
+    assertThat(new Thinning(all, NOW, Map.of()).older())
         .containsExactly(first, second)
         .doesNotContain(wiki, third, last);
+  }
+
+  @Test
+  void copiesOfTheEmptinessPushOutNoGoodOne() {
+    for (int day = 300; day >= 0; day--) {
+      arrives("stacks/wiki", NOW.minus(DAY.multipliedBy(day)));
+    }
+    Snapshot lastGood = all.get(20);
+    Thinning thinning = new Thinning(all, NOW, Map.of("stacks/wiki", lastGood.made()));
+
+    assertThat(superfluous("wiki")).as("by their dates alone").contains(lastGood);
+    assertThat(thinning.superfluous(Set.of("wiki")))
+        .doesNotContainAnyElementsOf(all.subList(14, 21))
+        .contains(all.get(21));
+    assertThat(thinning.older()).contains(all.get(21)).doesNotContain(lastGood);
   }
 }
