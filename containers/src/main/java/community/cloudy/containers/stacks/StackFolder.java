@@ -5,7 +5,6 @@ import community.cloudy.containers.stacks.StackException.Code;
 import community.cloudy.gossip.discovery.store.SafeFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.SeekableByteChannel;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
@@ -141,21 +140,13 @@ final class StackFolder {
    * is no failure of a disk that takes no more: what ran before must start on it.
    */
   static void write(Path file, byte[] content, String permissions) throws IOException {
-    boolean calledOff = Thread.interrupted();
     try {
-      SafeFile.write(file, content, permissions);
-    } catch (ClosedByInterruptException e) {
-      calledOff = Thread.interrupted();
       SafeFile.write(file, content, permissions);
     } catch (IOException e) {
       if (!Files.isRegularFile(file)
           || Files.size(file) != content.length
           || !Arrays.equals(content, Files.readAllBytes(file))) {
         throw e;
-      }
-    } finally {
-      if (calledOff) {
-        Thread.currentThread().interrupt();
       }
     }
   }

@@ -2,6 +2,7 @@ package community.cloudy.gossip.discovery.store;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileVisitResult;
@@ -16,7 +17,10 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Writes files that survive a power cut whole or not at all. */
+/**
+ * Writes files that survive a power cut whole or not at all, also for a thread that is asked to
+ * end.
+ */
 public final class SafeFile {
   private SafeFile() {}
 
@@ -44,17 +48,42 @@ public final class SafeFile {
 
   /** Has the names in {@code folder} written to the disk. */
   public static void sync(Path folder) throws IOException {
-    try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
-      channel.force(true);
+    uninterrupted(
+        () -> {
+          try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
+            channel.force(true);
+          }
+        });
+  }
+
+  private interface Step {
+    void run() throws IOException;
+  }
+
+  /** An interrupt closes the channel: the step is done again, and the caller hears of it after. */
+  private static void uninterrupted(Step step) throws IOException {
+    boolean interrupted = Thread.interrupted();
+    try {
+      while (true) {
+        try {
+          step.run();
+          return;
+        } catch (ClosedByInterruptException e) {
+          interrupted |= Thread.interrupted();
+        }
+      }
+    } finally {
+      if (interrupted) {
+        Thread.currentThread().interrupt();
+      }
     }
   }
 
   /** Writes {@code content} beside, syncs, renames into place and syncs the folder. */
   public static void write(Path file, byte[] content, String permissions) throws IOException {
     Path beside = file.resolveSibling(file.getFileName() + ".new");
-    Files.deleteIfExists(beside);
     try {
-      fill(beside, content, permissions);
+      uninterrupted(() -> fill(beside, content, permissions));
       Files.move(beside, file, StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException e) {
       // On a full disk half a file takes the room that the next try needs.
@@ -65,6 +94,7 @@ public final class SafeFile {
   }
 
   private static void fill(Path beside, byte[] content, String permissions) throws IOException {
+    Files.deleteIfExists(beside);
     try (FileChannel channel =
         FileChannel.open(
             beside,

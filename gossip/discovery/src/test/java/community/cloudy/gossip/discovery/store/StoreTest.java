@@ -136,4 +136,20 @@ class StoreTest {
     Files.writeString(path, Files.readString(path) + "nonsense\n");
     assertThatThrownBy(file::read).hasMessageContaining("line 3");
   }
+
+  @Test
+  void aThreadThatIsAskedToEndStillWritesItsState() throws IOException {
+    Path file = folder.resolve("new/state");
+    boolean stillAsked;
+    Thread.currentThread().interrupt();
+    try {
+      SafeFile.createFolder(file.getParent());
+      SafeFile.write(file, new byte[] {'a'}, "rw-------");
+    } finally {
+      stillAsked = Thread.interrupted();
+    }
+
+    assertThat(file).hasContent("a");
+    assertThat(stillAsked).isTrue();
+  }
 }
