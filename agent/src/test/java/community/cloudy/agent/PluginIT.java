@@ -23,6 +23,7 @@ import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -111,6 +112,46 @@ final class PluginIT {
       await()
           .atMost(Duration.ofMinutes(1))
           .until(() -> !agent.run("services").output().contains("Files of attic"));
+    }
+  }
+
+  private static JsonNode ask(RunningAgent agent, String method, String path) throws IOException {
+    String socket = agent.folder().resolve("sock").toString();
+    Process curl =
+        new ProcessBuilder(
+                "curl",
+                "-sS",
+                "-X",
+                method,
+                "--unix-socket",
+                socket,
+                "-H",
+                "Content-Type: application/json",
+                "http://localhost" + path)
+            .start();
+    return Json.read(curl.getInputStream().readAllBytes());
+  }
+
+  @Test
+  void aThirdPartysModuleBeginsAJob() throws Exception {
+    Path plugins = Files.createDirectories(folder.resolve("plugins"));
+    Files.copy(examples().get(0), plugins.resolve("share.jar"));
+    Path shared = folder.resolve("shared");
+    Files.createFile(Files.createDirectories(shared.resolve("2026")).resolve("roof.jpg"));
+    Files.createFile(shared.resolve("hello.txt"));
+    String sections =
+        "plugins: %s\nservices: {share: {enabled: true, folder: %s, port: %d}}"
+            .formatted(plugins, shared, Ports.free());
+    try (RunningAgent agent = RunningAgent.start(folder, "", sections)) {
+      awaitOk(agent);
+
+      JsonNode begun = ask(agent, "POST", "/v1/modules/share/count");
+
+      assertThat(begun.has("id")).as(agent.log()).isTrue();
+      String job = "/v1/jobs/" + begun.path("id").asText();
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .until(() -> ask(agent, "GET", job).at("/result/files").asInt(), files -> files == 2);
     }
   }
 }

@@ -15,16 +15,6 @@ import java.util.jar.Manifest;
 /** A third party's jar. Its classes see Java, the contract, and each other. */
 final class PluginJar extends URLClassLoader {
   private static final String VERSION = "Cloudy-Module-Api";
-  private static final List<String> CONTRACT =
-      List.of(
-          "community.cloudy.services.spi.",
-          "community.cloudy.gossip.discovery.",
-          "community.cloudy.containers.engine.",
-          "community.cloudy.containers.process.",
-          "com.fasterxml.jackson.core.",
-          "com.fasterxml.jackson.databind.",
-          "org.slf4j.",
-          "org.jspecify.");
 
   private final ClassLoader agent;
 
@@ -62,8 +52,6 @@ final class PluginJar extends URLClassLoader {
 
   @Override
   protected Class<?> findClass(String name) throws ClassNotFoundException {
-    return CONTRACT.stream().anyMatch(name::startsWith)
-        ? agent.loadClass(name)
-        : super.findClass(name);
+    return Contract.has(name) ? agent.loadClass(name) : super.findClass(name);
   }
 }

@@ -1,5 +1,6 @@
 package community.cloudy.services.example;
 
+import community.cloudy.containers.Progress;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.gossip.discovery.ServiceSpec;
 import community.cloudy.gossip.discovery.health.Check;
@@ -16,9 +17,11 @@ import community.cloudy.services.spi.Status;
 import community.cloudy.services.spi.Workload;
 import community.cloudy.services.spi.json.Doc;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -133,6 +136,26 @@ final class Share implements ServiceInstance<ShareModule.Settings> {
                   .map(Path::toString)
                   .toList()));
     } catch (IOException e) {
+      throw new ServiceException(Code.FAILED, "Could not look into the folder: " + e, e);
+    }
+  }
+
+  /** What came of counting. */
+  record Counted(long files) {}
+
+  /** Takes long in a large folder: so it is a job, which tells how far it is and can be ended. */
+  Counted count(Progress progress) throws InterruptedException {
+    try (Stream<Path> all = Files.walk(settings.folder())) {
+      long count = 0;
+      for (Iterator<Path> paths = all.iterator(); paths.hasNext(); ) {
+        if (Thread.interrupted()) {
+          throw new InterruptedException();
+        }
+        count += Files.isRegularFile(paths.next()) ? 1 : 0;
+        progress.report("count", count, Progress.UNKNOWN);
+      }
+      return new Counted(count);
+    } catch (IOException | UncheckedIOException e) {
       throw new ServiceException(Code.FAILED, "Could not look into the folder: " + e, e);
     }
   }

@@ -55,6 +55,14 @@ public final class ShareModule implements ServiceModule<ShareModule.Settings, Sh
     return List.of(
         Resource.<Share>get(
                 Access.VIEWER, "/files", "Lists what is shared.", (share, call) -> share.files())
-            .answering(Share.SharedFiles.class));
+            .answering(Share.SharedFiles.class),
+        Resource.<Share>change(
+                "POST",
+                Access.OPERATOR,
+                "/count",
+                "count",
+                "Counts the files in all folders.",
+                (share, call) -> Resource.Answer.begin("the shared folder", share::count))
+            .answering(Resource.Begun.class));
   }
 }

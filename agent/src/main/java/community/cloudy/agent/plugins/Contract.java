@@ -1,0 +1,48 @@
+package community.cloudy.agent.plugins;
+
+import java.util.List;
+import java.util.Set;
+
+/**
+ * What a module sees of the node beside Java. The loader holds a plug-in to it, and a test the
+ * modules that come with Cloudy. What a release has here stays.
+ */
+final class Contract {
+  private static final String OURS = "community.cloudy.";
+  private static final List<String> PACKAGES =
+      List.of(
+          OURS + "services.spi.",
+          OURS + "settings.",
+          OURS + "gossip.discovery.",
+          OURS + "containers.engine.",
+          OURS + "containers.process.",
+          "com.fasterxml.jackson.core.",
+          "com.fasterxml.jackson.databind.",
+          "org.slf4j.",
+          "org.jspecify.");
+
+  /** Those of packages that are not a module's business as a whole. */
+  private static final Set<String> TYPES =
+      Set.of(
+          OURS + "containers.FileTrouble",
+          OURS + "containers.Progress",
+          OURS + "containers.activation.ContainerService",
+          OURS + "containers.apps.FrontDoor",
+          OURS + "containers.backup.DiskFloor",
+          OURS + "containers.backup.Form",
+          OURS + "containers.backup.ResticBackups",
+          OURS + "containers.backup.ResticKey",
+          OURS + "containers.backup.Retention",
+          OURS + "containers.backup.SavedStack",
+          OURS + "containers.policy.Grant",
+          OURS + "gossip.serf.DaemonThreads",
+          OURS + "gossip.serf.HostAddress",
+          OURS + "gossip.serf.wire.Bytes");
+
+  private Contract() {}
+
+  /** Tells whether the class of that binary name belongs to it. */
+  static boolean has(String name) {
+    return PACKAGES.stream().anyMatch(name::startsWith) || TYPES.contains(name.split("\\$", 2)[0]);
+  }
+}
