@@ -1,7 +1,7 @@
 package community.cloudy.services.peerstreamer.segments;
 
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
+import community.cloudy.services.spi.web.HttpDoor;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -13,9 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -37,13 +34,6 @@ public final class Door implements AutoCloseable {
   static final String NEWEST = "Cloudy-Newest";
 
   private static final int SPARE_THREADS = 8;
-  private static final int WAITING = 200;
-
-  static {
-    // Java's server waits for ever for its clients unless told, and is told this way only.
-    limit("sun.net.httpserver.maxReqTime", "5");
-    limit("sun.net.httpserver.maxRspTime", "60");
-  }
 
   private final Neighbour self;
   private final int copies;
@@ -51,14 +41,7 @@ public final class Door implements AutoCloseable {
   private final InstantSource clock;
   private final Map<String, Offer> offers = new ConcurrentHashMap<>();
   private final AtomicLong sent = new AtomicLong();
-  private final ThreadPoolExecutor workers;
-  private final HttpServer server;
-
-  private static void limit(String property, String seconds) {
-    if (System.getProperty(property) == null) {
-      System.setProperty(property, seconds);
-    }
-  }
+  private final HttpDoor server;
 
   /** A channel that others get here. */
   public static final class Offer {
@@ -102,15 +85,13 @@ public final class Door implements AutoCloseable {
     this.copies = copies;
     this.members = members;
     this.clock = clock;
-    int threads = SPARE_THREADS + copies * channels;
-    workers =
-        new ThreadPoolExecutor(
-            threads, threads, 30, TimeUnit.SECONDS, new LinkedBlockingQueue<>(WAITING));
-    workers.allowCoreThreadTimeOut(true);
-    server = HttpServer.create(new InetSocketAddress(self.port()), 0);
-    server.setExecutor(workers);
-    server.createContext("/", this::answer);
-    server.start();
+    server = new HttpDoor(this::answer, Optional.empty(), SPARE_THREADS + copies * channels);
+    server.open(List.of(new InetSocketAddress(self.port())));
+    if (!server.problem().isEmpty()) {
+      server.close();
+      // The reason alone: who hears of it names the port.
+      throw new IOException(server.problem().replaceFirst(".*?: ", ""));
+    }
   }
 
   /** Returns this node as others find it. */
@@ -203,7 +184,6 @@ public final class Door implements AutoCloseable {
   @Override
   public void close() {
     List.copyOf(offers.keySet()).forEach(this::withdraw);
-    server.stop(0);
-    workers.shutdownNow();
+    server.close();
   }
 }

@@ -6,6 +6,7 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,12 +19,14 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A small web server for a few pages of the agent's own, with few threads and none while nobody
- * asks. Thread-safe.
+ * asks. An answer may take any time, but ends when its reader takes nothing for a minute.
+ * Thread-safe.
  */
 public final class HttpDoor implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(HttpDoor.class);
   private static final int WORKERS = 4;
-  private static final int WAITING = 100;
+  private static final int WAITING = 200;
+  private static final Duration STALLED = Duration.ofMinutes(1);
 
   static {
     // Java's server waits for ever for the end of a request unless told, and is told this way only.
@@ -59,7 +62,15 @@ public final class HttpDoor implements AutoCloseable {
    * @param atOnce how many it answers at the same time: more, where answers take long
    */
   public HttpDoor(HttpHandler pages, Optional<SSLContext> tls, int atOnce) {
-    this.pages = pages;
+    this(pages, tls, atOnce, STALLED);
+  }
+
+  HttpDoor(HttpHandler pages, Optional<SSLContext> tls, int atOnce, Duration stalled) {
+    this.pages =
+        exchange -> {
+          exchange.setStreams(null, new WriteTimeout(exchange.getResponseBody(), stalled));
+          pages.handle(exchange);
+        };
     this.tls = tls;
     workers =
         new ThreadPoolExecutor(
