@@ -37,7 +37,10 @@ final class Exchange {
       mkdir --parents "$after"
       """;
 
-  /** Here {@code $2} is the folder of what was prepared that is to be the place's. */
+  /**
+   * Here {@code $2} is the folder of what was prepared that is to be the place's. The disk has all
+   * of it before anybody is told so, and before the old data go.
+   */
   private static final String CHANGE =
       """
       mkdir "$before"
@@ -46,6 +49,7 @@ final class Exchange {
       mkdir "$switched"
       move "$after/$2" "$place"
       likeness "$after/$2" "$place"
+      sync --file-system "$place"
       """;
 
   private static final String UNDO =
@@ -58,6 +62,7 @@ final class Exchange {
       if [ -e "$before" ]; then
         move "$before" "$place"
         likeness "$before" "$place"
+        sync --file-system "$place"
       fi
       """;
 
