@@ -43,6 +43,12 @@
       <artifactId>commons-compress</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcprov-jdk18on</artifactId>
+      <!-- What is used of it lies in this module's jar. -->
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <groupId>org.immutables</groupId>
       <artifactId>value</artifactId>
       <classifier>annotations</classifier>
@@ -99,6 +105,61 @@
             <goals>
               <goal>test-jar</goal>
             </goals>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <!-- scrypt and Poly1305 for restic's key files, cut out of the library as in auth. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-shade-plugin</artifactId>
+        <executions>
+          <execution>
+            <goals>
+              <goal>shade</goal>
+            </goals>
+            <configuration>
+              <artifactSet>
+                <includes>
+                  <include>org.bouncycastle:bcprov-jdk18on</include>
+                </includes>
+              </artifactSet>
+              <filters>
+                <filter>
+                  <artifact>org.bouncycastle:bcprov-jdk18on</artifact>
+                  <includes>
+                    <include>META-INF/LICENSE.md</include>
+                    <include>org/bouncycastle/asn1/ASN1*</include>
+                    <include>org/bouncycastle/asn1/x9/X9*</include>
+                    <include>org/bouncycastle/crypto/*</include>
+                    <include>org/bouncycastle/crypto/constraints/DefaultServiceProperties*</include>
+                    <include>org/bouncycastle/crypto/digests/EncodableDigest*</include>
+                    <include>org/bouncycastle/crypto/digests/GeneralDigest*</include>
+                    <include>org/bouncycastle/crypto/digests/SHA256*</include>
+                    <include>org/bouncycastle/crypto/digests/Utils*</include>
+                    <include>org/bouncycastle/crypto/engines/AESLight*</include>
+                    <include>org/bouncycastle/crypto/engines/Salsa20*</include>
+                    <include>org/bouncycastle/crypto/engines/Utils*</include>
+                    <include>org/bouncycastle/crypto/generators/PKCS5S2*</include>
+                    <include>org/bouncycastle/crypto/generators/SCrypt*</include>
+                    <include>org/bouncycastle/crypto/macs/HMac*</include>
+                    <include>org/bouncycastle/crypto/macs/Poly1305*</include>
+                    <include>org/bouncycastle/crypto/params/DH*</include>
+                    <include>org/bouncycastle/crypto/params/DSA*</include>
+                    <include>org/bouncycastle/crypto/params/KeyParameter*</include>
+                    <include>org/bouncycastle/crypto/params/ParametersWithIV*</include>
+                    <include>org/bouncycastle/util/*</include>
+                    <include>org/bouncycastle/util/encoders/*</include>
+                  </includes>
+                </filter>
+              </filters>
+              <relocations>
+                <relocation>
+                  <pattern>org.bouncycastle</pattern>
+                  <shadedPattern>shaded.containers.org.bouncycastle</shadedPattern>
+                </relocation>
+              </relocations>
+              <createDependencyReducedPom>false</createDependencyReducedPom>
+            </configuration>
           </execution>
         </executions>
       </plugin>

@@ -58,10 +58,22 @@ record NewRepository(Restic restic) {
     int group = (int) Files.getAttribute(restic.key(), "unix:gid");
     root.run(SCRIPT, user + ":" + group);
     Path made = repository.resolveSibling("restic.new");
-    origin.lay(made);
+    if (origin.isKept()) {
+      origin.lay(made);
+    } else {
+      replaceKey(made);
+    }
     Files.move(made, repository, StandardCopyOption.ATOMIC_MOVE);
     SafeFile.sync(repository.resolveSibling("."));
     origin.keep(repository);
+  }
+
+  /** Gives a repository that is still empty a key that opens at once, and sees that it does. */
+  private void replaceKey(Path made) throws IOException {
+    Restic there = new Restic(restic.program(), made, restic.key(), restic.work());
+    String password = Files.readString(restic.key()).strip();
+    Origin.replaceKeys(made, ResticKey.of(there.run("cat", "masterkey", "--no-lock"), password));
+    String unused = there.run("cat", "config", "--no-lock");
   }
 
   private void makeKey() throws IOException {

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 record Origin(Path folder) {
   private static final String CONFIG = "config";
   private static final String KEYS = "keys";
+  private static final String SHARED = "r--r-----";
   private static final int MOST = 64 * 1024;
 
   /** Returns that of the repository whose password is in {@code key}. */
@@ -25,22 +26,35 @@ record Origin(Path folder) {
     return new Origin(key.resolveSibling(key.getFileName() + ".repository"));
   }
 
+  /** Tells whether one is kept. */
+  boolean isKept() {
+    return Files.exists(folder.resolve(CONFIG));
+  }
+
   /** Keeps that of a repository, if none is kept. */
   void keep(Path repository) throws IOException {
-    if (!Files.exists(folder.resolve(CONFIG))) {
+    if (!isKept()) {
       SafeFile.createFolder(folder.resolve(KEYS));
       // The configuration comes last: without it nothing is kept.
       copy(repository, folder, "rw-------");
     }
   }
 
-  /** Makes an empty repository that one; does nothing if none is kept. */
+  /** Makes an empty repository the one that is kept. */
   void lay(Path repository) throws IOException {
-    if (Files.exists(folder.resolve(CONFIG))) {
-      for (Path key : keys(repository)) {
-        Files.delete(key);
-      }
-      copy(folder, repository, "r--r-----");
+    removeKeys(repository);
+    copy(folder, repository, SHARED);
+  }
+
+  /** Has {@code key} alone open an empty repository. */
+  static void replaceKeys(Path repository, ResticKey key) throws IOException {
+    removeKeys(repository);
+    write(repository.resolve(KEYS).resolve(key.name()), key.bytes(), SHARED);
+  }
+
+  private static void removeKeys(Path repository) throws IOException {
+    for (Path key : keys(repository)) {
+      Files.delete(key);
     }
   }
 
@@ -52,7 +66,11 @@ record Origin(Path folder) {
   }
 
   private static void copyFile(Path from, Path to, String mode) throws IOException {
-    SafeFile.write(to, SafeFile.read(from, MOST), mode);
+    write(to, SafeFile.read(from, MOST), mode);
+  }
+
+  private static void write(Path to, byte[] content, String mode) throws IOException {
+    SafeFile.write(to, content, mode);
     // Whatever this process keeps from others: restic gives new files the mode of these.
     Files.setPosixFilePermissions(to, PosixFilePermissions.fromString(mode));
   }

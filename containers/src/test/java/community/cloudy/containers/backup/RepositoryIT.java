@@ -430,4 +430,21 @@ final class RepositoryIT {
     assertThat(node.backups().list()).isEmpty();
     run(data("small"), "rm random");
   }
+
+  @Test
+  void resticOpensItByAQuickKeyAndByNoOtherPassword() throws Exception {
+    save("small");
+    Keeping keeping = SavingNode.repository(temp);
+    Path repository = node.saved().resolve("repository/restic");
+    Path wrong = Files.writeString(temp.resolve("wrong"), "another password");
+
+    assertThat(repository.resolve("keys").toFile().listFiles())
+        .singleElement()
+        .satisfies(key -> assertThat(key).content().contains("\"N\":128,"));
+    assertThat(
+            new Restic(keeping.restic(), repository, keeping.key(), temp).run("check", "--no-lock"))
+        .contains("no errors were found");
+    assertThatThrownBy(() -> new Restic(keeping.restic(), repository, wrong, temp).run("check"))
+        .hasMessageContaining("wrong password");
+  }
 }

@@ -23,6 +23,9 @@ public final class Wire {
   /** Below this the store speaks restic's REST protocol. */
   public static final String COPIES = "/copies";
 
+  /** How restic wants lists of files. */
+  public static final String LIST = "application/vnd.x.restic.rest.v2";
+
   private Wire() {}
 
   /**

@@ -1,5 +1,8 @@
 package community.cloudy.services.copies.neighbours;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import community.cloudy.containers.backup.ResticKey;
 import community.cloudy.services.copies.http.Caller.Answer;
 import community.cloudy.services.copies.http.Caller.Sent;
 import community.cloudy.services.copies.http.Exchange;
@@ -11,6 +14,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
@@ -28,6 +32,7 @@ final class Gate implements AutoCloseable {
   private static final int NOT_NOW = 502;
   private static final int FORBIDDEN = 403;
   private static final int FULL = 507;
+  private static final String KEYS = "keys/";
 
   private final Remote remote;
   private final String path;
@@ -37,6 +42,7 @@ final class Gate implements AutoCloseable {
   private final AtomicLong received = new AtomicLong();
   private final AtomicInteger run = new AtomicInteger();
   private final AtomicLong allowed = new AtomicLong(Long.MAX_VALUE);
+  private volatile Optional<ResticKey> key = Optional.empty();
 
   /**
    * Opens it on loopback.
@@ -52,7 +58,7 @@ final class Gate implements AutoCloseable {
     random.nextBytes(secret);
     path = "/" + HexFormat.of().formatHex(secret);
     listener =
-        new Listener(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), this::forward);
+        new Listener(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), this::serve);
   }
 
   /**
@@ -69,6 +75,11 @@ final class Gate implements AutoCloseable {
     allowed.set(bytes);
   }
 
+  /** Shows restic this key from now on, in place of those at the neighbour, who never sees it. */
+  void show(ResticKey shown) {
+    key = Optional.of(shown);
+  }
+
   /** Returns how many bytes went to the neighbour. */
   long sent() {
     return sent.get();
@@ -79,16 +90,36 @@ final class Gate implements AutoCloseable {
     return received.get();
   }
 
-  private void forward(Exchange exchange) throws IOException {
+  private void serve(Exchange exchange) throws IOException {
     String[] asked = exchange.target().split("/", 4);
     if (asked.length < 4 || !path.equals("/" + asked[1])) {
       exchange.answer(404, "There is nothing here.");
       return;
     }
-    String target = Wire.COPIES + "/" + asked[3];
-    boolean isContent = exchange.method().equals("POST") && asked[3].startsWith("data/");
+    if (key.isPresent() && asked[3].startsWith(KEYS)) {
+      answer(exchange, asked[3].substring(KEYS.length()), key.get());
+    } else {
+      forward(exchange, asked[2], asked[3]);
+    }
+  }
+
+  private static void answer(Exchange exchange, String name, ResticKey key) throws IOException {
+    if (name.isEmpty()) {
+      ArrayNode list = JsonNodeFactory.instance.arrayNode();
+      list.addObject().put("name", key.name()).put("size", key.bytes().length);
+      exchange.answer(200, Wire.LIST, list.toString().getBytes(StandardCharsets.UTF_8));
+    } else if (name.equals(key.name())) {
+      exchange.answer(200, "application/octet-stream", key.bytes());
+    } else {
+      exchange.answer(404, "There is nothing here.");
+    }
+  }
+
+  private void forward(Exchange exchange, String by, String file) throws IOException {
+    String target = Wire.COPIES + "/" + file;
+    boolean isContent = exchange.method().equals("POST") && file.startsWith("data/");
     if (isContent && allowed.addAndGet(-exchange.length()) < 0) {
-      refuse(exchange, asked[2], FULL, "there is no more room");
+      refuse(exchange, by, FULL, "there is no more room");
       return;
     }
     Map<String, String> fields = new HashMap<>();
@@ -105,12 +136,23 @@ final class Gate implements AutoCloseable {
     try (Answer answer = answered.get()) {
       int status = answer.status();
       if (status == FORBIDDEN || status == FULL) {
-        refuse(exchange, asked[2], status, answer.text());
+        refuse(
+            exchange,
+            by,
+            status,
+            exchange.method().equals("HEAD") ? reason(target) : answer.text());
         return;
       }
       OutputStream out = exchange.answer(status, kept(answer), answer.length());
       long unused = counted(answer.content(), received).transferTo(out);
       out.flush();
+    }
+  }
+
+  /** Asks why a HEAD was refused, whose answer has no words. */
+  private String reason(String target) throws IOException {
+    try (Answer answer = remote.call("GET", target, Map.of(), Optional.empty())) {
+      return answer.status() == 200 ? "it was stopped" : answer.text();
     }
   }
 

@@ -2,6 +2,7 @@ package community.cloudy.services.copies.neighbours;
 
 import community.cloudy.containers.backup.ResticBackups;
 import community.cloudy.containers.backup.ResticBackups.Lent;
+import community.cloudy.containers.backup.ResticKey;
 import community.cloudy.gossip.discovery.store.SafeFile;
 import community.cloudy.services.copies.http.Caller.Answer;
 import community.cloudy.services.copies.http.Wire;
@@ -37,7 +38,9 @@ public final class Session implements AutoCloseable {
   private final Stock stock;
   private final Keys keys;
   private final Optional<OwnStore> own;
+  private final String password;
   private boolean cut;
+  private boolean unlocked;
   private volatile Optional<RefusedException> refusal = Optional.empty();
 
   /** Reads a copy. */
@@ -78,7 +81,8 @@ public final class Session implements AutoCloseable {
     SafeFile.createFolder(folder);
     remote = new Remote(neighbour, key.access(), at);
     gate = new Gate(remote, random, this::refused);
-    restic = new Restic(settings, folder, gate::repository, key.password());
+    password = key.password();
+    restic = new Restic(settings, folder, gate::repository, password);
     stock = new Stock(remote);
     keys = new Keys(stock, folder.resolve("keys"));
   }
@@ -159,6 +163,18 @@ public final class Session implements AutoCloseable {
     }
   }
 
+  /**
+   * Opens the copies once by the key that lies there, as a new box would. Later runs of restic are
+   * shown one that takes no time.
+   */
+  private void unlock() throws IOException {
+    if (!unlocked) {
+      gate.show(
+          ResticKey.of(call(restic -> restic.run("cat", "masterkey", "--no-lock")), password));
+      unlocked = true;
+    }
+  }
+
   /** Tells whether there are copies at all. */
   public boolean exists() throws IOException {
     String config = Wire.COPIES + "/config";
@@ -172,6 +188,8 @@ public final class Session implements AutoCloseable {
 
   /** Returns all copies in order of arrival, the newest last, whatever clocks said. */
   public List<Snapshot> snapshots() throws IOException {
+    // All work of several steps begins with this list.
+    unlock();
     String list = call(restic -> restic.run("snapshots", "--json", "--no-lock"));
     return Snapshot.read(list, Instant.now());
   }

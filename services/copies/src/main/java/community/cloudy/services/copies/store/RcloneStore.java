@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import community.cloudy.containers.process.Command;
 import community.cloudy.gossip.serf.DaemonThreads;
 import community.cloudy.services.copies.http.Exchange;
+import community.cloudy.services.copies.http.Wire;
 import community.cloudy.services.copies.keys.Sheet;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -180,7 +181,7 @@ final class RcloneStore implements OwnStore.Place {
         (HttpURLConnection) URI.create(address + path).toURL().openConnection(Proxy.NO_PROXY);
     call.setRequestMethod(method);
     call.setRequestProperty("Authorization", authorization);
-    call.setRequestProperty("Accept", Repository.LIST);
+    call.setRequestProperty("Accept", Wire.LIST);
     call.setConnectTimeout(CONNECT_MILLIS);
     call.setReadTimeout(ANSWER_MILLIS);
     return call;

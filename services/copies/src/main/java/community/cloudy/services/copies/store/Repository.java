@@ -3,6 +3,7 @@ package community.cloudy.services.copies.store;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import community.cloudy.services.copies.http.Exchange;
+import community.cloudy.services.copies.http.Wire;
 import community.cloudy.services.spi.settings.Size;
 import java.io.IOException;
 import java.io.InputStream;
@@ -29,9 +30,6 @@ import org.slf4j.LoggerFactory;
  */
 record Repository(
     Blobs blobs, long room, LocalDate today, String closed, UnaryOperator<InputStream> slowed) {
-  /** How restic wants lists of files. */
-  static final String LIST = "application/vnd.x.restic.rest.v2";
-
   private static final Pattern FILE =
       Pattern.compile("/(data|index|keys|locks|snapshots)/([0-9a-f]{64})?");
   private static final Pattern RANGE = Pattern.compile("bytes=([0-9]{1,18})-([0-9]{1,18})?");
@@ -82,7 +80,7 @@ record Repository(
     for (Blobs.Blob blob : blobs.list(kind)) {
       all.addObject().put("name", blob.name()).put("size", blob.size());
     }
-    exchange.answer(200, LIST, all.toString().getBytes(StandardCharsets.UTF_8));
+    exchange.answer(200, Wire.LIST, all.toString().getBytes(StandardCharsets.UTF_8));
   }
 
   private void file(Exchange exchange, String kind, String name) throws IOException {
