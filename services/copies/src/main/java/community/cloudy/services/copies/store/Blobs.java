@@ -66,7 +66,6 @@ final class Blobs {
     SafeFile.createFolder(folder);
     try {
       SafeFile.deleteTree(folder.resolve(BESIDE));
-      SafeFile.createFolder(folder.resolve(BESIDE));
     } catch (FileSystemException e) {
       LOG.warn("No copies can be brought to {}; those there can be read", folder, e);
     }
@@ -147,6 +146,8 @@ final class Blobs {
     Path beside = folder.resolve(BESIDE).resolve(Long.toString(names.incrementAndGet()));
     boolean kept = false;
     try {
+      // Not before: root, who only reads when a box is restored, must leave no folder of its own.
+      SafeFile.createFolder(folder.resolve(BESIDE));
       if (write(content, length, beside).equals(name)) {
         Path place = path(kind, name);
         SafeFile.createFolder(place.resolveSibling(""));
