@@ -59,6 +59,8 @@ public final class OwnCopies implements AutoCloseable {
   private final OwnKey key;
   private volatile Optional<Session> open = Optional.empty();
   private volatile boolean isAsked;
+  private Instant awake = Instant.EPOCH;
+  private Instant judged = Instant.EPOCH;
 
   /** Reads what is known of them; nothing is done before {@link #look}. */
   public OwnCopies(OwnSettings settings, ModuleContext context) {
@@ -105,8 +107,7 @@ public final class OwnCopies implements AutoCloseable {
       return Session.own(key.read(), disk.place(), settings, folder, context.random());
     } catch (NoSuchFileException e) {
       String now = context.clock().instant().truncatedTo(ChronoUnit.SECONDS).toString();
-      String missing =
-          "the disk for copies at %s is not there since %s".formatted(disk.host(), now);
+      String missing = DiskStore.missing(disk.host(), now);
       String before = disk.last().problem();
       throw new IOException(before.startsWith(missing.replace(now, "")) ? before : missing, e);
     }
@@ -380,10 +381,11 @@ public final class OwnCopies implements AutoCloseable {
         .orElse(Instant.EPOCH);
   }
 
+  /** Returns a place with a copy; one whose last visit went wrong only if no other has any. */
   private Optional<Neighbour> having(String stack) {
     return ledger.get().neighbours().stream()
         .filter(it -> it.copies().containsKey(Snapshot.ofStack(stack)))
-        .findFirst();
+        .max(Comparator.comparing(it -> it.last().problem().isEmpty()));
   }
 
   private void tryOut(String stack) {
@@ -415,10 +417,13 @@ public final class OwnCopies implements AutoCloseable {
     }
     return work(
         () -> {
+          Trial before = ledger.get().trials().get(stack);
           tryOut(stack);
           Trial trial = ledger.get().trials().get(stack);
-          if (trial == null || !trial.problem().isEmpty()) {
-            throw new IOException(trial == null ? "it could not be read" : trial.problem());
+          if (trial == null || trial.equals(before)) {
+            throw new IOException("it could not be read");
+          } else if (!trial.problem().isEmpty()) {
+            throw new IOException(trial.problem());
           }
           return Outcome.of(
               "%s started from its copy of %s at %s in %d s."
@@ -489,8 +494,14 @@ public final class OwnCopies implements AutoCloseable {
   }
 
   /** Returns how the copies are, in a word. */
-  public Health health() {
-    return View.health(ledger.get(), context.clock().instant());
+  public synchronized Health health() {
+    Instant now = context.clock().instant();
+    // A box without a clock learns some time after its start for how long it was off.
+    if (now.isBefore(awake) || now.isAfter(judged.plus(View.LATE))) {
+      awake = now;
+    }
+    judged = now;
+    return View.health(ledger.get(), now, awake);
   }
 
   /** Returns the last lines of what happened. */

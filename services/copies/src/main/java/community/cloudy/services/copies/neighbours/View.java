@@ -21,7 +21,8 @@ public record View(
     @Doc("How stacks did that were started from their copies, cut off from every network.")
         List<Tried> trials,
     @Doc("Stacks of which there is no backup that could be copied.") List<String> unsaved) {
-  private static final Duration LATE = Duration.ofDays(3);
+  static final Duration LATE = Duration.ofDays(3);
+  private static final Duration CATCHING_UP = Duration.ofHours(1);
   private static final Duration LOUD = Duration.ofDays(7);
   private static final Duration OVERDUE = Duration.ofDays(40);
 
@@ -109,9 +110,14 @@ public record View(
         unsaved);
   }
 
-  /** Says how the copies are: what is late, damaged or was never proved is told as that. */
-  static Health health(Ledger ledger, Instant now) {
+  /**
+   * Says how the copies are: what is late, damaged or was never proved is told as that.
+   *
+   * @param awake since when this node runs: it has an hour to catch up on the time that it was off
+   */
+  static Health health(Ledger ledger, Instant now, Instant awake) {
     List<String> wrong = new ArrayList<>();
+    List<String> behind = new ArrayList<>();
     for (Neighbour it : ledger.neighbours()) {
       Instant newest =
           it.copies().values().stream()
@@ -124,10 +130,11 @@ public record View(
       } else if (isLate || it.terms().said() == Terms.Said.NO) {
         String reason = it.last().problem();
         boolean gone = it.terms().said() == Terms.Said.NO;
-        wrong.add(
-            it.node()
-                + (gone ? " gives no room" : " got nothing since " + newest)
-                + (reason.isEmpty() ? "" : ": " + reason));
+        (gone || !reason.isEmpty() ? wrong : behind)
+            .add(
+                it.node()
+                    + (gone ? " gives no room" : " got nothing since " + newest)
+                    + (reason.isEmpty() ? "" : ": " + reason));
       } else if (!it.last().problem().isEmpty() && it.last().since().plus(LATE).isBefore(now)) {
         wrong.add("%s does not get all copies: %s".formatted(it.node(), it.last().problem()));
       }
@@ -140,9 +147,13 @@ public record View(
                 wrong.add("the copy of " + stack + " did not start: " + trial.problem());
               }
             });
-    return wrong.isEmpty()
-        ? new Health(Health.State.OK, evidence(ledger, now))
-        : new Health(Health.State.FAILING, wrong.get(0));
+    if (!wrong.isEmpty()) {
+      return new Health(Health.State.FAILING, wrong.get(0));
+    } else if (behind.isEmpty()) {
+      return new Health(Health.State.OK, evidence(ledger, now));
+    }
+    boolean catchesUp = now.isBefore(awake.plus(CATCHING_UP));
+    return new Health(catchesUp ? Health.State.UNKNOWN : Health.State.FAILING, behind.get(0));
   }
 
   private static String evidence(Ledger ledger, Instant now) {

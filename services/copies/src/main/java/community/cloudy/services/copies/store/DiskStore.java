@@ -1,13 +1,17 @@
 package community.cloudy.services.copies.store;
 
 import community.cloudy.containers.backup.DiskFloor;
+import community.cloudy.gossip.discovery.store.SafeFile;
 import community.cloudy.services.copies.http.Exchange;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.function.UnaryOperator;
 
 /** This node's copies on another disk of its box. */
@@ -35,13 +39,17 @@ public final class DiskStore implements OwnStore.Place {
    * @throws NoSuchFileException if there is none: another disk is there, or the empty folder below
    */
   DiskStore(Path disk, String access) throws IOException {
-    if (!Files.exists(folder(disk, access).resolve(NOTE))) {
+    this.disk = disk;
+    this.access = access;
+    if (!isThere()) {
       throw new NoSuchFileException(
           disk.toString(), null, "there are no copies that this key opens");
     }
-    this.disk = disk;
-    this.access = access;
     blobs = new Blobs(folder(disk, access));
+  }
+
+  private boolean isThere() {
+    return Files.exists(folder(disk, access).resolve(NOTE));
   }
 
   private static Path folder(Path disk, String access) {
@@ -56,7 +64,8 @@ public final class DiskStore implements OwnStore.Place {
   /** Makes the place on a disk, or finds the one that is there from before. */
   public static void prepare(Path disk, String access) throws IOException {
     Path folder = Files.createDirectories(folder(disk, access));
-    Files.writeString(folder.resolve(NOTE), TEXT);
+    // The disk is known by this file, and may be pulled out right away.
+    SafeFile.write(folder.resolve(NOTE), TEXT.getBytes(StandardCharsets.UTF_8), "rw-r--r--");
   }
 
   @Override
@@ -76,7 +85,18 @@ public final class DiskStore implements OwnStore.Place {
 
   @Override
   public void answer(Exchange exchange, String path) throws IOException {
-    new Repository(blobs, room(), today(), "", UnaryOperator.identity()).answer(exchange, path);
+    if (isThere()) {
+      new Repository(blobs, room(), today(), "", UnaryOperator.identity()).answer(exchange, path);
+    } else {
+      // The empty folder in its place would say that all copies are lost.
+      Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+      exchange.answer(403, missing(disk.toString(), now.toString()));
+    }
+  }
+
+  /** Says for people that a disk is not there. */
+  public static String missing(String disk, String since) {
+    return "the disk for copies at %s is not there since %s".formatted(disk, since);
   }
 
   private static LocalDate today() {
@@ -86,7 +106,7 @@ public final class DiskStore implements OwnStore.Place {
   /** What was given up goes at once: whoever has this box has the disk, too. */
   @Override
   public void close() throws IOException {
-    if (Files.exists(folder(disk, access).resolve(NOTE))) {
+    if (isThere()) {
       blobs.forgetOld(today().plusDays(Blobs.KEPT_DAYS + 1L));
     }
   }

@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import community.cloudy.gossip.discovery.store.SafeFile;
+import community.cloudy.services.copies.keys.RecoveryKey;
+import community.cloudy.services.copies.keys.Sheet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -71,6 +74,39 @@ final class DiskIT extends AtticAndCellar {
     assertThat(done(copies.now())).isEqualTo(COPIED_THERE);
     assertThat(held("wiki").bytes()).isEqualTo(2 * MIB);
     assertThat(place().problem()).isEmpty();
+  }
+
+  @Test
+  void aDiskThatIsPulledOutDuringAVisitHasNotLostItsCopies() throws Exception {
+    copies.add("usb", disk.toString());
+    assertThat(done(copies.now())).isEqualTo(COPIED_THERE);
+    Sheet sheet = copies.sheet();
+    RecoveryKey key = RecoveryKey.read(sheet.key());
+    Sheet.Place usb = sheet.place("usb").orElseThrow();
+    try (Session visit = Session.own(key, usb, own(Optional.empty()), folder, new Random(1))) {
+      assertThat(visit.snapshots()).hasSize(1);
+
+      Files.move(disk, unplugged());
+      Files.createDirectory(disk);
+
+      assertThatThrownBy(() -> visit.stock().names("snapshots"))
+          .hasMessageContaining("is not there");
+      assertThatThrownBy(visit::snapshots).hasMessageContaining("is not there");
+    }
+    assertThat(disk).isEmptyDirectory();
+  }
+
+  @Test
+  void aCopyIsTriedWhereItCanBeHad() throws Exception {
+    archives.save("wiki", FIRST, photos(MIB));
+    copies.add("backpack", disk.toString());
+    agree("100m");
+    assertThat(done(copies.now())).contains(COPIED);
+    Files.move(disk, unplugged());
+    assertThatThrownBy(() -> done(copies.trial("wiki"))).hasMessageContaining("could not be read");
+    assertThat(done(copies.now())).contains("is not there");
+
+    assertThat(done(copies.trial("wiki"))).contains("at cellar");
   }
 
   @Test

@@ -2,6 +2,7 @@ package community.cloudy.services.copies.neighbours;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import community.cloudy.gossip.discovery.Health;
 import community.cloudy.services.copies.neighbours.Ledger.Copy;
 import community.cloudy.services.copies.neighbours.Ledger.Neighbour;
 import community.cloudy.services.copies.neighbours.Ledger.Proof;
@@ -61,5 +62,31 @@ final class LedgerTest {
     assertThat(now.proof().partsRead()).isEqualTo(1);
     assertThat(now.proof().damagedAt()).isEqualTo(NOW);
     assertThat(now.copies().get(Snapshot.NODE).copied()).isEqualTo(NOW);
+  }
+
+  private static Neighbour visitedWeeksAgo(String node) {
+    Instant then = NOW.minus(Duration.ofDays(21));
+    return Neighbour.of(node, "10.1.2.3", 7047, then)
+        .with(Terms.of(Terms.Said.YES))
+        .with(Snapshot.NODE, new Copy("1", then, then, 1, 1));
+  }
+
+  @Test
+  void aBoxThatWasOffBlamesNoNeighbourBeforeItCouldCatchUp() {
+    Ledger ledger = Ledger.NONE.with(visitedWeeksAgo("cellar"));
+
+    assertThat(View.health(ledger, NOW, NOW).state()).isEqualTo(Health.State.UNKNOWN);
+    assertThat(View.health(ledger, NOW.plus(Duration.ofHours(2)), NOW).state())
+        .isEqualTo(Health.State.FAILING);
+  }
+
+  @Test
+  void theNeighbourThatIsAwayIsNamedFirst() {
+    Neighbour mill = visitedWeeksAgo("mill").problem("no answer", NOW);
+
+    Health health = View.health(Ledger.NONE.with(visitedWeeksAgo("cellar")).with(mill), NOW, NOW);
+
+    assertThat(health.state()).isEqualTo(Health.State.FAILING);
+    assertThat(health.evidence()).startsWith("mill got nothing").endsWith("no answer");
   }
 }
