@@ -261,12 +261,20 @@ public final class ImageApi {
                 client
                     .eventsCmd()
                     .withSince("0")
-                    .withUntil(EngineWatch.since(clock.instant()))
+                    .withUntil(EngineWatch.since(now()))
                     .withEventTypeFilter(EventType.IMAGE)
                     .exec(sink))) {
       boolean unused = feed.await(connection.config().timeout());
       return List.copyOf(events);
     }
+  }
+
+  /** Returns the engine's own time: asked for events until a later one, it waits for that. */
+  private Instant now() {
+    return connection
+        .ask("read the engine's clock", client -> Raw.of(client.infoCmd().exec()))
+        .time("SystemTime")
+        .orElseGet(clock::instant);
   }
 
   /**
