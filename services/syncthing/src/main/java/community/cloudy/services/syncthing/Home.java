@@ -17,7 +17,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import javax.xml.XMLConstants;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
@@ -37,6 +39,7 @@ import org.xml.sax.SAXException;
  */
 final class Home {
   private static final int MOST = 8 << 20;
+  private static final int MOST_SAID = 64 * 1024;
   private static final Duration GENERATES = Duration.ofMinutes(2);
   private static final String LETTERS = "ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz23456789";
   private static final int KEY_LENGTH = 32;
@@ -122,13 +125,37 @@ final class Home {
 
   private Command.Result generate(SyncthingSettings settings, List<String> flags)
       throws IOException {
+    List<String> arguments = new ArrayList<>(List.of("generate", "--home", folder.toString()));
+    arguments.addAll(flags);
+    return run(settings, arguments);
+  }
+
+  /**
+   * Returns the flag that has devices exchange their whole indexes, as this version calls it. A
+   * power cut takes the end of the index, so that new files get numbers which the others take for
+   * known: they would never hear of them, and all would say that they are up to date.
+   */
+  Optional<String> resetDeltas(SyncthingSettings settings) {
+    try {
+      String help = run(settings, List.of("serve", "--help")).output();
+      return Stream.of("--reset-deltas", "--debug-reset-delta-idxs")
+          .filter(help::contains)
+          .findFirst();
+    } catch (IOException e) {
+      // It will not start either, which is told.
+      return Optional.empty();
+    }
+  }
+
+  private Command.Result run(SyncthingSettings settings, List<String> arguments)
+      throws IOException {
     List<String> argv = new ArrayList<>();
     settings.user().ifPresent(user -> argv.addAll(Account.of(user).prefix(List.of())));
-    argv.addAll(List.of(settings.program().toString(), "generate", "--home", folder.toString()));
-    argv.addAll(flags);
+    argv.add(settings.program().toString());
+    argv.addAll(arguments);
     Map<String, String> environment =
         Map.of("PATH", "/usr/bin:/bin", "HOME", folder.toString(), "STMONITORED", "yes");
-    return Command.run(argv, environment, folder, GENERATES, MOST >> 10);
+    return Command.run(argv, environment, folder, GENERATES, MOST_SAID);
   }
 
   private Document read() throws IOException, SAXException, ParserConfigurationException {

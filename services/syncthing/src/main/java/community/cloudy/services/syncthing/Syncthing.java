@@ -95,19 +95,20 @@ final class Syncthing implements ServiceInstance<SyncthingSettings> {
       return context.external(() -> ping(api));
     }
     home.prepare(wanted, context.address());
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                wanted.program().toString(),
+                "serve",
+                "--home",
+                home.path().toString(),
+                "--no-browser",
+                "--no-restart",
+                "--no-upgrade",
+                "--logflags=3"));
+    home.resetDeltas(wanted).ifPresent(command::add);
     ProcessSpec spec =
-        ProcessSpec.of(
-                "syncthing",
-                List.of(
-                    wanted.program().toString(),
-                    "serve",
-                    "--home",
-                    home.path().toString(),
-                    "--no-browser",
-                    "--no-restart",
-                    "--no-upgrade",
-                    "--logflags=3"),
-                home.path())
+        ProcessSpec.of("syncthing", command, home.path())
             // Else it forks a monitor, whose death would leave the real one holding the ports.
             .with("STMONITORED", "yes");
     return context.process(

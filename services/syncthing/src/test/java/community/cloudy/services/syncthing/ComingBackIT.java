@@ -167,6 +167,34 @@ final class ComingBackIT {
     until(() -> attic.syncthing().look().devices().get(barn.device()).connected());
   }
 
+  private static void copyTree(Path from, Path to) throws Exception {
+    SafeFile.deleteTree(to);
+    assertThat(new ProcessBuilder("cp", "-a", from.toString(), to.toString()).start().waitFor())
+        .isZero();
+  }
+
+  @Test
+  void aFileIsHeardOfThoughAPowerCutTookTheEndOfTheIndex() throws Exception {
+    share("photos");
+    write(barn, "photos/first.txt", "first", yesterday);
+    awaitText(attic, "photos/first.txt", "first");
+    copyTree(barn.folder.resolve("home"), temp.resolve("on-the-disk"));
+    write(barn, "photos/second.txt", "second", yesterday);
+    awaitText(attic, "photos/second.txt", "second");
+    attic.stop();
+    barn.stop();
+    copyTree(temp.resolve("on-the-disk"), barn.folder.resolve("home"));
+    // So the next file gets the number of one that attic knows.
+    Files.delete(data(barn, "photos/second.txt"));
+
+    barn.startAgain();
+    write(barn, "photos/third.txt", "third", yesterday);
+    attic.startAgain();
+
+    awaitText(attic, "photos/third.txt", "third");
+    awaitText(barn, "photos/second.txt", "second");
+  }
+
   /** Leaves barn with its settings and other files, as a new box with an old copy has them. */
   private void lose(Path copy) throws IOException {
     barn.stop();
