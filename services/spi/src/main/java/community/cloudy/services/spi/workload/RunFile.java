@@ -17,10 +17,14 @@ import java.util.stream.Stream;
 
 /**
  * Which process an agent has started, for the next agent: {@code PID START COMMAND}. The start
- * tells it from another that has got its number.
+ * tells it from another that has got its number. That date moves when the clock is set, as on a box
+ * without a battery: so a file beside it has the start as the kernel counts it.
  */
 record RunFile(Path path) {
-  private static final int MOST = 256;
+  private static final int MOST = 2048;
+  private static final Path BOOT = Path.of("/proc/sys/kernel/random/boot_id");
+  // Of the fields after the program's name: see proc(5).
+  private static final int START_TICKS = 19;
   private static final Pattern LINE =
       Pattern.compile("([0-9]{1,18}) ([0-9]{1,18}) ([0-9a-f]{64})\n");
 
@@ -30,18 +34,41 @@ record RunFile(Path path) {
    * @param pid of the process
    * @param start milliseconds since 1970
    * @param command the hash of its arguments
+   * @param sinceBoot which boot, and how long after it; empty if an older version started it
    */
-  record Entry(long pid, long start, String command) {
+  record Entry(long pid, long start, String command, Optional<String> sinceBoot) {
     /** Returns the process, if it still runs. */
     Optional<ProcessHandle> process() {
       return ProcessHandle.of(pid)
           .filter(ProcessHandle::isAlive)
-          .filter(handle -> startOf(handle) == start);
+          .filter(
+              handle ->
+                  startOf(handle) == start
+                      || (sinceBoot.isPresent() && sinceBoot.equals(sinceBootOf(pid))));
     }
   }
 
   private static long startOf(ProcessHandle handle) {
     return handle.info().startInstant().map(Instant::toEpochMilli).orElse(0L);
+  }
+
+  private static Optional<String> sinceBootOf(long pid) {
+    return text(Path.of("/proc", Long.toString(pid), "stat"))
+        .map(stat -> stat.substring(stat.lastIndexOf(')') + 1).strip().split(" ", -1))
+        .filter(fields -> fields.length > START_TICKS)
+        .flatMap(fields -> text(BOOT).map(boot -> pid + " " + fields[START_TICKS] + " " + boot));
+  }
+
+  private static Optional<String> text(Path file) {
+    try {
+      return Optional.of(new String(SafeFile.read(file, MOST), StandardCharsets.US_ASCII));
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+
+  private Path beside() {
+    return path.resolveSibling(path.getFileName() + ".boot");
   }
 
   /** Returns those there are in a folder. */
@@ -54,22 +81,23 @@ record RunFile(Path path) {
   }
 
   Optional<Entry> read() {
-    try {
-      String text = new String(SafeFile.read(path, MOST), StandardCharsets.US_ASCII);
-      Matcher line = LINE.matcher(text);
-      return line.matches()
-          ? Optional.of(
-              new Entry(
-                  Long.parseLong(line.group(1)), Long.parseLong(line.group(2)), line.group(3)))
-          : Optional.empty();
-    } catch (IOException e) {
-      return Optional.empty();
-    }
+    return text(path)
+        .map(LINE::matcher)
+        .filter(Matcher::matches)
+        .map(
+            line ->
+                new Entry(
+                    Long.parseLong(line.group(1)),
+                    Long.parseLong(line.group(2)),
+                    line.group(3),
+                    text(beside())));
   }
 
   void write(ProcessHandle process, String command) {
     String line = "%d %d %s\n".formatted(process.pid(), startOf(process), command);
     try {
+      String sinceBoot = sinceBootOf(process.pid()).orElse("");
+      SafeFile.write(beside(), sinceBoot.getBytes(StandardCharsets.US_ASCII), "rw-------");
       SafeFile.write(path, line.getBytes(StandardCharsets.US_ASCII), "rw-------");
     } catch (IOException e) {
       process.destroyForcibly();
