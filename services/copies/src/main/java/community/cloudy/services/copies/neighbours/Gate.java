@@ -15,10 +15,12 @@ import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -43,6 +45,8 @@ final class Gate implements AutoCloseable {
   private final AtomicInteger run = new AtomicInteger();
   private final AtomicLong allowed = new AtomicLong(Long.MAX_VALUE);
   private volatile Optional<ResticKey> key = Optional.empty();
+  private volatile Optional<Duration> patience = Optional.empty();
+  private volatile OptionalLong silentSince = OptionalLong.empty();
 
   /**
    * Opens it on loopback.
@@ -73,6 +77,17 @@ final class Gate implements AutoCloseable {
   /** Lets no more than so many bytes of content cross from now on. */
   void allow(long bytes) {
     allowed.set(bytes);
+  }
+
+  /** Has it count as a refusal when the neighbour has not answered for so long. */
+  void giveUpAfter(Duration silence) {
+    patience = Optional.of(silence);
+  }
+
+  private boolean isGivenUp() {
+    long since = silentSince.orElseGet(System::nanoTime);
+    silentSince = OptionalLong.of(since);
+    return patience.filter(most -> System.nanoTime() - since >= most.toNanos()).isPresent();
   }
 
   /** Shows restic this key from now on, in place of those at the neighbour, who never sees it. */
@@ -128,7 +143,7 @@ final class Gate implements AutoCloseable {
         exchange.length() == 0
             ? Optional.empty()
             : Optional.of(new Sent(counted(exchange.content(), sent), exchange.length()));
-    Optional<Answer> answered = call(exchange, target, fields, content);
+    Optional<Answer> answered = call(exchange, by, target, fields, content);
     if (answered.isEmpty()) {
       return;
     }
@@ -164,12 +179,22 @@ final class Gate implements AutoCloseable {
   }
 
   private Optional<Answer> call(
-      Exchange exchange, String target, Map<String, String> fields, Optional<Sent> content)
+      Exchange exchange,
+      String by,
+      String target,
+      Map<String, String> fields,
+      Optional<Sent> content)
       throws IOException {
     try {
-      return Optional.of(remote.call(exchange.method(), target, fields, content));
+      Answer answer = remote.call(exchange.method(), target, fields, content);
+      silentSince = OptionalLong.empty();
+      return Optional.of(answer);
     } catch (IOException e) {
-      exchange.answer(NOT_NOW, "The neighbour does not answer: " + e.getMessage());
+      if (isGivenUp()) {
+        refuse(exchange, by, NOT_NOW, String.valueOf(e.getMessage()));
+      } else {
+        exchange.answer(NOT_NOW, "The neighbour does not answer: " + e.getMessage());
+      }
       return Optional.empty();
     }
   }

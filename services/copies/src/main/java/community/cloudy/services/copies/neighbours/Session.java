@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -122,6 +123,11 @@ public final class Session implements AutoCloseable {
   /** Lets no more than so many bytes of content cross from now on, as if the room ended there. */
   void allow(long bytes) {
     gate.allow(bytes);
+  }
+
+  /** Ends what is done from now on once the neighbour has not answered for so long. */
+  void giveUpAfter(Duration silence) {
+    gate.giveUpAfter(silence);
   }
 
   /** Removes what work that was cut has left: nobody else uses that store, or this folder. */

@@ -19,6 +19,8 @@ import java.util.stream.Collectors;
 final class Visit {
   private static final Duration DAY = Duration.ofHours(23);
   private static final Duration WEEK = Duration.ofDays(7);
+  // Enough for a restart. Restic would try for a quarter of an hour, while all other places wait.
+  private static final Duration SILENCE = Duration.ofMinutes(2);
 
   private final Errand errand;
   private final Listing listing;
@@ -29,6 +31,7 @@ final class Visit {
   /** Prepares one. */
   Visit(Errand errand) {
     this.errand = errand;
+    errand.session().giveUpAfter(SILENCE);
     listing = new Listing(errand);
     room = new Room(errand, listing);
     bringing = new Bringing(errand, listing, room);
@@ -144,7 +147,7 @@ final class Visit {
       try {
         Duration took = tryOut(copy.get());
         trial = new Trial(node, made, errand.now(), took.toMillis(), "", true);
-      } catch (ResticException | ServiceException e) {
+      } catch (ResticException | RefusedException | ServiceException e) {
         // Of a copy that did not come whole nobody knows whether it starts.
         trial = new Trial(node, made, errand.now(), 0, String.valueOf(e.getMessage()), false);
       } catch (IOException e) {

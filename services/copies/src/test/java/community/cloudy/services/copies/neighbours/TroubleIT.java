@@ -235,4 +235,18 @@ final class TroubleIT extends AtticAndCellar {
     done(copies.fetch("cellar", "album", albums.get(0).id().substring(0, 8)));
     assertThat(archives.fetched()).isEqualTo(second);
   }
+
+  @Test
+  void aNeighbourThatIsGoneIsGivenUpBeforeResticWould() throws Exception {
+    agree("100m");
+    assertThat(done(copies.now())).isEqualTo(COPIED);
+    try (Session visit = session()) {
+      visit.giveUpAfter(Duration.ofMillis(100));
+      assertThat(visit.snapshots()).hasSize(1);
+
+      store.close();
+
+      assertThatThrownBy(visit::snapshots).isInstanceOf(RefusedException.class);
+    }
+  }
 }
