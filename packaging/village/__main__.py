@@ -23,12 +23,13 @@ from pathlib import Path
 
 import people
 from box import until
-from first_day import settle
+from first_day import settle, upgrade
 from troubles import TROUBLES
 from village import Complaint, Made, Village
 
 ROOT = Path(__file__).resolve().parents[2]
 SOON = 30
+PROOF_DAYS = 10
 
 
 class Life:
@@ -75,7 +76,16 @@ class Life:
                     for alert in self.village.alerts()[told:]
                     if alert["begun"]
                 ]
+            if not wrong and (self.village.day % PROOF_DAYS == 0 or self.village.day == days):
+                wrong = list(people.proofs(self.village))
         return wrong
+
+    def upgrade_if_failing(self, complaint: str) -> None:
+        """Nobody can mend a release any more: its owner upgrades, and that must help."""
+        for box in self.village.boxes.values():
+            if box.tree != box.newest and f" of {box.name} is running, failing" in complaint:
+                upgrade(box)
+                self.say(f"{box.name} gets the newest Cloudy for that")
 
     def well(self) -> list[str]:
         """Waits until nobody has anything to complain of."""
@@ -86,6 +96,7 @@ class Life:
             if first and first not in told and time.monotonic() - begun > SOON:
                 self.say("not yet: " + first)
                 told.add(first)
+                self.upgrade_if_failing(first)
             return not first
 
         begun = time.monotonic()

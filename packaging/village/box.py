@@ -39,11 +39,20 @@ def run(*command: str) -> str:
 def until(seconds: float, is_so: Callable[[], bool]) -> bool:
     """Waits until something is so; tells whether it came."""
     end = time.monotonic() + seconds
+    pause = 0.2
     while not is_so():
         if time.monotonic() > end:
             return False
-        time.sleep(0.3)
+        time.sleep(pause)
+        pause = min(2.0, pause * 1.3)  # Asking takes from the cores that the boxes need.
     return True
+
+
+def lose_unsynced(disk: Path) -> None:
+    """Lets nothing more reach a disk."""
+    descriptor = os.open(disk, os.O_RDONLY)
+    fcntl.ioctl(descriptor, SHUTDOWN, struct.pack("I", AND_LOSE_ALL))
+    os.close(descriptor)
 
 
 class Local(http.client.HTTPConnection):
@@ -93,6 +102,7 @@ class Box:
         self.offset = 0
         self.first: subprocess.Popen[bytes] | None = None
         self.programs: dict[str, list[str]] = {}
+        self.disks: dict[str, Path] = {}  # Those beside its own, by where they are mounted.
         self.folder.mkdir(parents=True)
         run("truncate", "-s", SIZE, str(self.image))
         run("mkfs.ext4", "-q", "-m", "1", str(self.image))
@@ -126,8 +136,14 @@ class Box:
     @property
     def disk(self) -> Path:
         """Where this machine sees the disk of a box that is on."""
+        return self.path("/mnt")
+
+    def path(self, place: str) -> Path:
         assert self.first is not None
-        return Path(f"/proc/{self.pid}/root/mnt")
+        return Path(f"/proc/{self.pid}/root{place}")
+
+    def mount(self, place: str) -> None:
+        run(*self.inside("mount", "--mkdir", "-o", "loop", str(self.disks[place]), place))
 
     # Power.
 
@@ -161,14 +177,15 @@ class Box:
             raise Trouble(f"{self.name} does not boot: see {self.folder}/boot.log")
         children = Path(f"/proc/{self.first.pid}/task/{self.first.pid}/children").read_text().split()
         self.pid = int(children[0])
+        for place in self.disks:
+            self.mount(place)
         for name in self.programs:
             self.start(name)
 
     def cut_power(self) -> None:
         """Ends all at once. What was written and not synced is gone."""
-        descriptor = os.open(self.disk, os.O_RDONLY)
-        fcntl.ioctl(descriptor, SHUTDOWN, struct.pack("I", AND_LOSE_ALL))
-        os.close(descriptor)
+        for disk in (self.disk, *map(self.path, self.disks)):
+            lose_unsynced(disk)
         self.end(signal.SIGKILL)
 
     def turn_off(self) -> None:

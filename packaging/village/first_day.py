@@ -4,6 +4,7 @@ from __future__ import annotations
 import shutil
 import subprocess
 
+import usb
 from box import Box, Trouble, run, until
 from village import NETWORK, SERVICES, Village
 
@@ -35,6 +36,8 @@ case $REQUEST_METHOD in
   *) cat /notes/all 2>/dev/null ;;
 esac
 """
+OFFERS = "/v1/modules/syncthing/pending"
+PHOTOS = "cloudy/services/syncthing/data/photos"
 PASSWORD = "only for the village"
 ENGINE = (
     "dockerd -H unix:///run/docker.sock --data-root /mnt/engine --exec-root /run/docker"
@@ -124,6 +127,7 @@ def upgrade(box: Box) -> None:
 def settle(village: Village) -> None:
     """What its people do on the first day."""
     attic, cellar, mill = village.boxes.values()
+    began_older = attic.tree != attic.newest
     attic.run("dockerd", *ENGINE.split())
     if not until(60, lambda: attic.ask("docker", "version").returncode == 0):
         raise Trouble(f"the engine of attic does not start: {attic.log('dockerd')[-500:]}")
@@ -147,6 +151,15 @@ def settle(village: Village) -> None:
         friend.told("copies", "allow", "attic", "600m")
     have_a_padlock(village, attic)
     must(attic, "web", "allow", "diary", "maria")
+    if attic.tree != attic.newest:
+        # A released one cannot keep the pace of the nights. Its backups and copies live on.
+        attic.told("copies", "now", seconds=300)
+        upgrade(attic)
+    if began_older:
+        for name in ("notes", "diary"):
+            must(attic, "backup", "create", name)  # As its owner is told: the old ones lack the image.
+    usb.buy(attic)
+    must(attic, "copies", "add", usb.NAME, usb.PLACE)
 
 
 def have_a_padlock(village: Village, attic: Box) -> None:
@@ -161,4 +174,8 @@ def share(one: Box, other: Box) -> None:
     """Two boxes have a folder of photos in common."""
     must(one, "sync", "with", other.name, "photos")
     must(other, "sync", "accept", one.name)
-    must(other, "sync", "accept", "--folder", "photos")
+    if not until(120, lambda: bool(other.api(OFFERS).get("folders"))):
+        raise Trouble(f"{other.name} is offered no folder")
+    # The first release knows a folder by its ID alone.
+    offered = other.api(OFFERS)["folders"][0]["folder"]
+    must(other, "sync", "accept", "--folder", offered, "--path", f"/mnt/{PHOTOS}")

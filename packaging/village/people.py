@@ -5,19 +5,22 @@ import hashlib
 import json
 import random
 import re
+import shutil
 import subprocess
 from collections.abc import Callable, Iterator
 from datetime import datetime
+from typing import Any
 
+import usb
 from box import Box
-from first_day import PASSWORD, compose
+from first_day import PASSWORD, PHOTOS, compose
 from village import ZONE, Village
 
 NOTES, DIARY, DOOR = f"notes.attic.{ZONE}", f"diary.attic.{ZONE}", f"attic.{ZONE}"
-PHOTOS = "cloudy/services/syncthing/data/photos"
 HOUR = 3600
 MOST_MEMORY = 220 << 20
 MOST_LOG = 4 << 20
+MOST_DISK = 600 << 20
 
 
 def find(village: Village, name: str) -> tuple[Box | None, str]:
@@ -92,6 +95,18 @@ def save_app(village: Village, _: random.Random) -> str:
     attic = village.boxes["attic"]
     done = attic.cloudy("backup", "create", "notes", seconds=300) if attic.is_on else None
     return "saved the app" if done and done.returncode == 0 else "could not save the app"
+
+
+def restore_app(village: Village, _: random.Random) -> str:
+    """Brings back the backup of just now: no note may be missing then."""
+    attic = village.boxes["attic"]
+    saved = re.search(r"notes_\w+Z", attic.cloudy("backup", "create", "notes", seconds=300).stdout)
+    done = saved and attic.cloudy("backup", "restore", saved[0], "--replace", seconds=300)
+    return "restored the app" if done and done.returncode == 0 else "could not restore the app"
+
+
+def copy_now(village: Village, _: random.Random) -> str:
+    return village.boxes["attic"].cloudy("copies", "now", seconds=300).stdout
 
 
 def try_app(village: Village, _: random.Random) -> str:
@@ -209,17 +224,34 @@ def backups(village: Village) -> Iterator[str]:
                 yield f"the newest backup of {stack} is of {saved[0]['made'] if saved else 'never'}"
 
 
+def places(village: Village) -> list[dict[str, Any]]:
+    """Returns what attic knows of those places of its copies that can be reached."""
+    attic = village.boxes["attic"]
+    known = attic.api("/v1/modules/copies/copies").get("neighbours", []) if attic.is_on else []
+    return [it for it in known if it["node"] == usb.NAME or village.boxes[it["node"]].is_on]
+
+
 def copies(village: Village) -> Iterator[str]:
     """Neighbours that can be reached have a backup of the last day."""
     attic = village.boxes["attic"]
-    if attic.is_on:
-        for friend in attic.api("/v1/modules/copies/copies").get("neighbours", []):
-            if village.boxes[friend["node"]].is_on:
-                made = {it["name"]: it["made"] for it in friend["copies"]}
-                for what in ("notes", "diary", "the node itself"):
-                    if what not in made or abs(age(attic, made[what])) > 25:
-                        problem = friend["problem"] or "no problem"
-                        yield f"{friend['node']} has {what} of {made.get(what, 'never')}: {problem}"
+    for friend in places(village):
+        made = {it["name"]: it["made"] for it in friend["copies"]}
+        for what in ("notes", "diary", "the node itself"):
+            if what not in made or abs(age(attic, made[what])) > 25:
+                problem = friend["problem"] or "no problem"
+                yield f"{friend['node']} has {what} of {made.get(what, 'never')}: {problem}"
+
+
+def proofs(village: Village) -> Iterator[str]:
+    """What is said to be there is read whole, and started: too much work for each night."""
+    attic = village.boxes["attic"]
+    saved = [it["id"] for it in attic.api("/v1/backups")["backups"] if it["stack"] == "notes"]
+    commands = [("backup", "check", saved[0]), ("backup", "check", saved[-1])]
+    commands += [("copies", "check", friend["node"]) for friend in places(village)]
+    for words in [*commands, ("copies", "trial", "notes")]:
+        done = attic.cloudy(*words, seconds=300)
+        if done.returncode:
+            yield f"cloudy {' '.join(words)}: {done.stderr[-400:].strip()}"
 
 
 def of_absent(village: Village, trouble: str) -> bool:
@@ -258,6 +290,8 @@ def bounds(village: Village) -> Iterator[str]:
                 yield f"the agent of {box.name} takes {int(memory) >> 10} MiB"
             if len(box.log("agent")) > MOST_LOG:
                 yield f"the agent of {box.name} logged {len(box.log('agent')) >> 20} MiB"
+            if shutil.disk_usage(box.disk).used > MOST_DISK:
+                yield f"{box.name} has filled {shutil.disk_usage(box.disk).used >> 20} MiB of its disk"
 
 
 QUESTIONS: list[Callable[[Village], Iterator[str]]] = [

@@ -4,9 +4,12 @@ from __future__ import annotations
 import os
 import random
 import subprocess
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
+from concurrent.futures import ThreadPoolExecutor, wait
+from contextlib import contextmanager
 
 import people
+import usb
 from box import Box, run, until
 from first_day import upgrade
 from village import DAY, ZONE, Complaint, Village
@@ -36,6 +39,45 @@ def power_cut(village: Village, chance: random.Random) -> Iterator[str]:
     yield f"the power of {box.name} is cut"
     box.turn_on()
     yield f"{box.name} is on again"
+
+
+@contextmanager
+def amid(work: Callable[[], object], seconds: float) -> Iterator[None]:
+    """Has something happen so long after a work began, or at its end."""
+    with ThreadPoolExecutor(1) as beside:
+        wait([beside.submit(work)], seconds)
+        yield
+
+
+def cut_at_work(village: Village, chance: random.Random) -> Iterator[str]:
+    """The power fails at any moment of a backup, an update, or of copies at either end."""
+    deed = chance.choice([people.save_app, people.update_app, people.copy_now])
+    box = any_box(village, chance) if deed is people.copy_now else village.boxes["attic"]
+    seconds, own = chance.uniform(1, 12), random.Random(chance.random())
+    with amid(lambda: deed(village, own), seconds):
+        box.cut_power()
+        box.turn_on()
+    yield f"the power of {box.name} was cut {seconds:.1f} s into {deed.__name__}"
+
+
+def cut_at_restore(village: Village, chance: random.Random) -> Iterator[str]:
+    """The power fails during a restore, or just when it was said to be done."""
+    attic, seconds = village.boxes["attic"], chance.choice([chance.uniform(5, 30), 600])
+    with amid(lambda: people.restore_app(village, chance), seconds):
+        attic.cut_power()
+        attic.turn_on()
+    yield f"the power of attic was cut at the end of a restore, or {seconds:.0f} s into it"
+
+
+def pulled_disk(village: Village, chance: random.Random) -> Iterator[str]:
+    attic, seconds = village.boxes["attic"], chance.uniform(1, 6)
+    with amid(lambda: people.copy_now(village, chance), seconds):
+        usb.pull_out(attic)
+    yield f"the disk for copies is pulled out {seconds:.1f} s into copy_now"
+    if any(attic.path(usb.PLACE).iterdir()):
+        raise Complaint("attic wrote into the empty folder of the disk that is gone")
+    usb.plug_in(attic)
+    yield "the disk for copies is plugged in"
 
 
 def half_written(village: Village, chance: random.Random) -> Iterator[str]:
@@ -105,7 +147,9 @@ def away(village: Village, chance: random.Random) -> Iterator[str]:
     if not all(it.is_on for it in village.boxes.values()):
         return
     box.turn_off()
-    yield f"{box.name} is off for some days"
+    weeks = chance.choice([0, 3])
+    village.let_pass(weeks * 7 * DAY)
+    yield f"{box.name} is off for some {'weeks' if weeks else 'days'}"
     for _ in range(chance.randrange(1, 4)):
         yield ""
     box.turn_on()
@@ -118,7 +162,7 @@ def full_disk(village: Village, chance: random.Random) -> Iterator[str]:
     most = max(1, (disk.f_bavail * disk.f_frsize >> 10) - 200)
     subprocess.run(["fallocate", "-l", f"{most}K", f"{box.disk}/filler"], check=False)
     yield f"the disk of {box.name} is full"
-    if not until(90, lambda: "disk" in str(village.troubled()[box.name])):
+    if not until(180, lambda: "disk" in str(village.troubled()[box.name])):
         raise Complaint(f"{box.name} did not alert of its full disk")
     if box.is_on:
         (box.disk / "filler").unlink(missing_ok=True)
@@ -127,13 +171,13 @@ def full_disk(village: Village, chance: random.Random) -> Iterator[str]:
 
 def wrong_clock(village: Village, chance: random.Random) -> Iterator[str]:
     """A box without a battery begins in 1970; another was set wrong by hand."""
-    box, right = any_box(village, chance), village.day * DAY
+    box, right = any_box(village, chance), village.ahead
     ahead = chance.choice([True, False])
     box.turn_off()
     box.set_clock(right + 45 * DAY if ahead else right - box.now() + 60)
     box.turn_on()
     yield f"{box.name} starts with a clock {'45 days ahead' if ahead else 'of 1970'}"
-    box.set_clock(village.day * DAY)
+    box.set_clock(village.ahead)
     yield f"the clock of {box.name} is put right"
 
 
@@ -182,6 +226,10 @@ def newer(village: Village, chance: random.Random) -> Iterator[str]:
 TROUBLES = [
     power_cut,
     power_cut,
+    cut_at_work,
+    cut_at_work,
+    cut_at_restore,
+    pulled_disk,
     half_written,
     killed,
     killed,

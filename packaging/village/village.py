@@ -55,6 +55,7 @@ class Village:
     notes: list[str] = field(default_factory=list)
     photos: dict[str, str] = field(default_factory=dict)
     day: int = 0
+    ahead: int = 0  # Seconds by which right clocks are ahead of the machine's.
     programs: list[subprocess.Popen[bytes]] = field(default_factory=list)
 
     @staticmethod
@@ -126,8 +127,12 @@ class Village:
     def sleep(self) -> None:
         """The next morning: clocks are a day further, and what is due at night is."""
         self.day += 1
+        self.let_pass(DAY)
+
+    def let_pass(self, seconds: int) -> None:
+        self.ahead += seconds
         for box in self.boxes.values():
-            box.set_clock(box.offset + DAY)
+            box.set_clock(box.offset + seconds)
 
     def troubled(self) -> dict[str, dict[str, str]]:
         """Returns what each node told of that is not over."""
