@@ -71,9 +71,14 @@ final class Restoring {
     try {
       stacks.replace(stack, files, by, saving(save), progress);
     } catch (RuntimeException e) {
+      letGo();
       forgetImages();
       throw e;
     }
+  }
+
+  private void letGo() {
+    exchanges.ifPresent(Exchanges::close);
   }
 
   /**
@@ -93,6 +98,7 @@ final class Restoring {
       boolean swarm = archive.manifest().swarm() && !copy;
       stacks.create(stack, composeFile, files(), swarm, free, by, saving(first), progress);
     } catch (RuntimeException e) {
+      letGo();
       stacks.forget(stack);
       forgetImages();
       throw e;
@@ -108,6 +114,7 @@ final class Restoring {
     try {
       stacks.tryOut(stack, composeFile, files(), by, saving(() -> {}), progress);
     } catch (RuntimeException e) {
+      letGo();
       if (!stacks.isTrial(stack)) {
         stacks.forget(stack);
       }

@@ -130,8 +130,6 @@ public final class Exchanges {
         new Exchange(carrier(), i).change(roots.get(i));
       }
     }
-    carrier().close();
-    carrier = null;
   }
 
   /** Returns the folders on the way to {@code files}, the outermost first. */
@@ -147,6 +145,8 @@ public final class Exchanges {
 
   /** Puts everything back as it was. Nothing of the stack may run. */
   public void undo() {
+    // What has failed may have been the engine, and the carrier with it.
+    close();
     try {
       for (int i = 0; i < note.places().size(); i++) {
         if (!note.made().contains(note.places().get(i).source())) {
@@ -195,7 +195,8 @@ public final class Exchanges {
     return now;
   }
 
-  private void close() {
+  /** Lets go of the places. What is neither confirmed nor undone, the next start takes back. */
+  public void close() {
     Carrier now = carrier;
     carrier = null;
     if (now != null) {
