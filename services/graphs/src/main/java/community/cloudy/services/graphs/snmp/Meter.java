@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.function.ToLongFunction;
 
 /**
- * Makes rates of the counters of one interface. What they count outranks what the device claims: no
- * stated speed makes a rate wrong, and of the counters of 64 and of 32 bits those are used that
- * move.
+ * Makes rates of the counters of one interface. What they count outranks what the device claims: a
+ * rate above the stated speed is believed once it lasts, and of the counters of 64 and of 32 bits
+ * those are used that move.
  *
  * <p>A counter that went back has begun anew, or has wrapped at 32 bits, which those of 64 bits do
  * on some devices too. It has wrapped if the counter of the other direction went on, for both begin
@@ -31,8 +31,19 @@ final class Meter {
     /** None moves. Those of 32 bits are looked at: they move if anything does. */
     IDLE,
     /** Only those of 32 bits count. */
-    NARROW
+    NARROW,
+    /** Those of 64 bits did not come. They are asked for now and then: version 1 hides them. */
+    NO_WIDE
   }
+
+  /** In how many readings those are asked for once. */
+  private static final int ASK_AGAIN = 4;
+
+  /** So little, twice in a row, is hardly what several wraps leave over. */
+  private static final double LITTLE = 0x1p26;
+
+  /** How many times faster than ours a device's clock may go: some count milliseconds. */
+  private static final double FAST_CLOCK = 12;
 
   private static final double RANGE = 0x1p32;
   private static final double FASTER = 2;
@@ -47,6 +58,9 @@ final class Meter {
 
   private State state = State.WIDE;
   private boolean wrapsEarly;
+  private int readings;
+  private boolean wasAboveLine;
+  private boolean understatesSpeed;
   private Optional<Reading> last = Optional.empty();
 
   /** What went last, also where that was not sure. */
@@ -57,6 +71,7 @@ final class Meter {
       case WIDE -> Width.WIDE;
       case UNSURE -> Width.BOTH;
       case IDLE, NARROW -> Width.NARROW;
+      case NO_WIDE -> readings % ASK_AGAIN == 0 ? Width.BOTH : Width.NARROW;
     };
   }
 
@@ -68,7 +83,7 @@ final class Meter {
               !now.wide().known()
                   || (last.isEmpty() && (now.wide().in() == 0 || now.wide().out() == 0));
           case IDLE -> last.map(before -> !before.narrow().equals(now.narrow())).orElse(true);
-          case UNSURE, NARROW -> false;
+          case UNSURE, NARROW, NO_WIDE -> false;
         };
     state = doubts ? State.UNSURE : state;
     return doubts;
@@ -86,7 +101,10 @@ final class Meter {
     Reading now =
         state == State.IDLE ? read.withWide(before.map(Reading::wide).orElse(Octets.NONE)) : read;
     last = Optional.of(now);
-    state = state == State.UNSURE && !now.wide().known() ? State.NARROW : state;
+    readings++;
+    if (state == State.UNSURE || state == State.NO_WIDE) {
+      state = now.wide().known() ? State.UNSURE : State.NO_WIDE;
+    }
     return before.map(reading -> since(reading, now, speed, gap));
   }
 
@@ -102,20 +120,39 @@ final class Meter {
     }
     Growth in = Growth.of(before, now, Octets::in, seconds);
     Growth out = Growth.of(before, now, Octets::out, seconds);
-    boolean twice = seconds > RANGE / fastest(speed, ABOUT);
     double received =
-        twice && (wrapsEarly || !in.wide())
+        mayHideWraps(in, pace.in(), speed, seconds)
             ? Double.NaN
             : in.believed(pace.in(), out, pace.out(), seconds);
     double sent =
-        twice && (wrapsEarly || !out.wide())
+        mayHideWraps(out, pace.out(), speed, seconds)
             ? Double.NaN
             : out.believed(pace.out(), in, pace.in(), seconds);
     wrapsEarly |= in.wide() && ((in.back() && received > 0) || (out.back() && sent > 0));
     pace =
         new Rates(
             known(in.octets() / seconds, pace.in()), known(out.octets() / seconds, pace.out()));
-    return new Rates(received / seconds, sent / seconds);
+    return isSpike(Math.max(known(received, 0), known(sent, 0)), speed, seconds)
+        ? Rates.UNKNOWN
+        : new Rates(received / seconds, sent / seconds);
+  }
+
+  /** Tells whether a counter may have gone round more often than it shows. */
+  private boolean mayHideWraps(Growth growth, double before, double speed, double seconds) {
+    if (growth.octets() == 0 || (growth.wide() && !wrapsEarly)) {
+      return false;
+    }
+    boolean quiet = growth.octets() < LITTLE && before * seconds < LITTLE;
+    return seconds > RANGE / fastest(speed, ABOUT) || (seconds * speed / 8 > RANGE && !quiet);
+  }
+
+  /** Once above the line is a counter that jumped; twice in a row is a line that is faster. */
+  private boolean isSpike(double octets, double speed, double seconds) {
+    // Devices answer with counters that are some seconds old.
+    boolean above = speed > 0 && octets > ABOUT * speed / 8 * (seconds + CLOCKS_APART);
+    understatesSpeed |= above && wasAboveLine;
+    wasAboveLine = above;
+    return above && !understatesSpeed;
   }
 
   private static double known(double value, double otherwise) {
@@ -171,7 +208,7 @@ final class Meter {
     return grown < 0 ? grown + UPTIME_RANGE : grown;
   }
 
-  /** Tells whether the device began anew since the last reading. */
+  /** Tells whether the device began anew since the last reading, or is another one. */
   boolean isRestart(Reading now) {
     return last.map(before -> isRestart(before, now)).orElse(false);
   }
@@ -184,7 +221,9 @@ final class Meter {
     double ours = seconds(before, now);
     double theirs = uptime(before, now);
     boolean agree = Math.abs(ours - theirs) <= Math.max(CLOCKS_APART, ours * CLOCKS_DRIFT);
-    return !agree && now.uptime() / 100.0 <= ours + CLOCKS_APART;
+    // One that went back counts as far ahead: another device answers at this address.
+    boolean jumped = theirs > FAST_CLOCK * (ours + CLOCKS_APART);
+    return !agree && (jumped || now.uptime() / 100.0 <= ours + CLOCKS_APART);
   }
 
   /**
@@ -194,7 +233,7 @@ final class Meter {
    * @param speed as the device states it, in bits a second; 0 if it does not
    */
   double patience(double speed) {
-    return state == State.NARROW || wrapsEarly
+    return state == State.NARROW || state == State.NO_WIDE || wrapsEarly
         ? RANGE / fastest(speed, FASTER)
         : Double.POSITIVE_INFINITY;
   }

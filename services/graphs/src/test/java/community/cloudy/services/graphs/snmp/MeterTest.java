@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each file holds the readings of one interface and the rates that must come of them. */
 final class MeterTest {
@@ -143,5 +144,71 @@ final class MeterTest {
     assertThat(meter.patience(1e9)).isBetween(30.0, 35.0);
     assertThat(meter.patience(100e6)).isGreaterThan(300);
     assertThat(new Meter().patience(1e9)).isInfinite();
+  }
+
+  private static final double GIGABIT = 1e9;
+
+  /** Reads an interface that has sent as much as it received. */
+  private double read(long seconds, long uptime, long octets, boolean hasWide, double speed) {
+    Instant at = BEGIN.plusSeconds(seconds);
+    Octets wide = hasWide ? Octets.of(octets, octets) : Octets.NONE;
+    Octets narrow = Octets.of(octets & 0xffffffffL, octets & 0xffffffffL);
+    Reading both = new Reading(at, at, 100 * uptime, 1, wide, narrow);
+    Reading asked =
+        switch (meter.width()) {
+          case WIDE -> new Reading(at, at, both.uptime(), 1, wide, Octets.NONE);
+          case NARROW -> both.withWide(Octets.NONE);
+          case BOTH -> both;
+        };
+    return meter
+        .take(meter.doubts(asked) ? both : asked, speed, GAP)
+        .map(Rates::in)
+        .orElse(Double.NaN);
+  }
+
+  @Test
+  void aFastPortThatCarriesNothingIsZero() {
+    read(0, 0, 777, true, GIGABIT);
+    for (long second = 300; second < 3000; second += 300) {
+      assertThat(read(second, second, 777, true, GIGABIT)).isZero();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {40_000, 9_000_000})
+  void anUptimeThatJumpsIsAnotherDevice(long uptime) {
+    read(0, 500_000, 1_000_000, true, GIGABIT);
+
+    assertThat(read(300, uptime, 9_000_000_000L, true, GIGABIT)).isNaN();
+    assertThat(read(600, uptime + 300, 9_000_300_000L, true, GIGABIT)).isEqualTo(1000);
+  }
+
+  @Test
+  void aRateAboveTheLineIsBelievedOnlyIfItLasts() {
+    long much = 150_000_000_000L;
+    read(0, 0, 1, true, GIGABIT);
+
+    assertThat(read(300, 300, much, true, GIGABIT)).isNaN();
+    assertThat(read(600, 600, much + 300, true, GIGABIT)).isEqualTo(1);
+    assertThat(read(900, 900, 2 * much, true, GIGABIT)).isNaN();
+    assertThat(read(1200, 1200, 3 * much, true, GIGABIT)).isEqualTo(5e8);
+  }
+
+  @Test
+  void showsNothingThatWrappedSeveralTimesAndFindsThe64BitsAgain() {
+    double rate = 0;
+    for (long second = 0; second < 600; second += 30) {
+      rate = read(second, second, 500_000_000 * second, second >= 300, 10 * GIGABIT);
+      assertThat(Double.valueOf(rate)).isIn(Double.NaN, 5e8);
+    }
+    assertThat(rate).isEqualTo(5e8);
+  }
+
+  @Test
+  void aQuietPortOfTenGigabitIsMeasuredWith32Bits() {
+    read(0, 0, 0, false, 10 * GIGABIT);
+    read(30, 30, 30_000, false, 10 * GIGABIT);
+
+    assertThat(read(60, 60, 60_000, false, 10 * GIGABIT)).isEqualTo(1000);
   }
 }
