@@ -80,6 +80,11 @@ public final class Links {
     return new Link(device, port, state, habit, List.copyOf(troubles));
   }
 
+  /** On a link that loses packets that is no trouble of its own. */
+  private static boolean missedOnce(DeviceState state) {
+    return state.condition() == Condition.SILENT && state.failures() == 1;
+  }
+
   private Set<Trouble> troubles(Optional<DeviceState> state, Optional<Reachability> reached) {
     Set<Trouble> troubles = EnumSet.noneOf(Trouble.class);
     boolean asked = state.map(one -> one.condition() != Condition.UNKNOWN).orElse(false);
@@ -87,7 +92,7 @@ public final class Links {
     boolean up = reached.map(Reachability::up).orElse(false);
     if (!answers && !up && (asked || reached.isPresent())) {
       troubles.add(Trouble.DOWN);
-    } else if (asked && !answers) {
+    } else if (asked && !answers && state.filter(Links::missedOnce).isEmpty()) {
       troubles.add(Trouble.SILENT);
     }
     if (up && reached.map(one -> one.last().loss() >= limits.loss()).orElse(false)) {

@@ -19,7 +19,16 @@ import org.snmp4j.smi.VariableBinding;
  * and some devices fail at GETBULK; whoever asks here need not know. Used by the polling thread.
  */
 final class Manners implements Asker {
+  /** How often a device that spoke 2c may answer version 1 alone, and that is a lost packet. */
+  private static final int LOSSES = 2;
+
+  /** So often a device of version 1 is tried by 2c at first, and then once in so many times. */
+  private static final int PROBES = 24;
+
   private final Asker network;
+  private final Map<String, Integer> lossesLeft = new HashMap<>();
+  private final Map<String, Integer> probes = new HashMap<>();
+  private final Set<String> probing = new HashSet<>();
   private final Map<String, Manner> known = new HashMap<>();
 
   /** Objects that devices of version 1 do not have, so that each refuses for them but once. */
@@ -35,6 +44,9 @@ final class Manners implements Asker {
     if (manner == null) {
       return first(device, question);
     } else if (manner == Manner.OLD) {
+      if (question.oids().contains(Oids.IF_NUMBER)) {
+        probe(device);
+      }
       return old(device, question, missing(device, question))
           .thenApply(answer -> heard(device, answer));
     }
@@ -45,6 +57,41 @@ final class Manners implements Asker {
                 manner == Manner.USUAL && question.repetitions() > 0 && isNoAnswer(answer)
                     ? single(device, question, answer)
                     : CompletableFuture.completedFuture(heard(device, answer)));
+  }
+
+  /** Tries 2c beside a visit, which does not wait for it: its answer may only have been lost. */
+  private void probe(Device device) {
+    String id = device.id();
+    if (probing.contains(id)) {
+      return;
+    }
+    int count = probes.getOrDefault(id, 0);
+    probes.put(id, count + 1);
+    if (count < PROBES || count % PROBES == 0) {
+      probing.add(id);
+      var unused =
+          network
+              .ask(device, new Question(List.of(Oids.UPTIME), 0, false))
+              .thenAccept(
+                  answer -> {
+                    probing.remove(id);
+                    if (answer instanceof Answer.Values) {
+                      speaksAsUsual(device);
+                    }
+                  });
+    }
+  }
+
+  private void speaksAsUsual(Device device) {
+    known.put(device.id(), Manner.USUAL);
+    lossesLeft.put(device.id(), LOSSES);
+    probes.remove(device.id());
+  }
+
+  private boolean isLoss(Device device) {
+    int left = lossesLeft.getOrDefault(device.id(), 0);
+    lossesLeft.put(device.id(), Math.max(0, left - 1));
+    return left > 0;
   }
 
   private static boolean isNoAnswer(Answer answer) {
@@ -68,12 +115,12 @@ final class Manners implements Asker {
         .thenCompose(
             answer -> {
               if (!(answer instanceof Answer.Silence)) {
-                known.put(device.id(), Manner.USUAL);
+                speaksAsUsual(device);
                 return CompletableFuture.completedFuture(answer);
               }
               return old.thenApply(
                   other -> {
-                    if (other instanceof Answer.Values) {
+                    if (other instanceof Answer.Values && !isLoss(device)) {
                       known.put(device.id(), Manner.OLD);
                       return other;
                     }

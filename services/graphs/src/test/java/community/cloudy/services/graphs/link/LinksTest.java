@@ -59,6 +59,10 @@ final class LinksTest {
   }
 
   private void device(String id, Condition condition, PortState port) {
+    device(id, condition, port, 0);
+  }
+
+  private void device(String id, Condition condition, PortState port, int failures) {
     devices.add(
         new Device(id, "", "", Optional.empty(), Optional.empty(), List.of(), true, List.of()));
     Port one = new Port(1, Optional.of("eth0"), OptionalInt.of(1), "");
@@ -74,7 +78,7 @@ final class LinksTest {
             List.of(one),
             1,
             Map.of(1, port),
-            0,
+            failures,
             NOW));
   }
 
@@ -161,5 +165,18 @@ final class LinksTest {
             "eth0", 0, "no counters", Optional.empty(), Optional.empty(), Optional.empty());
     device("half", Condition.ANSWERS, missing);
     assertThat(links().get(0).troubles()).containsExactly(Trouble.UNMEASURED);
+  }
+
+  @Test
+  void oneMissedVisitOfADeviceThatAnswersPingsIsNoTrouble() {
+    device("once", Condition.SILENT, PortState.NEW, 1);
+    device("twice", Condition.SILENT, PortState.NEW, 2);
+    ping.put("once", reached(true, 0));
+    ping.put("twice", reached(true, 0));
+
+    assertThat(links())
+        .filteredOn(link -> !link.troubles().isEmpty())
+        .extracting(link -> link.device().id())
+        .containsExactly("twice");
   }
 }

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.snmp4j.smi.Null;
@@ -126,5 +127,44 @@ final class MannersTest {
     assertThat(manners.ask(DEVICE, Question.get(List.of(Oids.UPTIME))).join())
         .isEqualTo(new Answer.Silence());
     assertThat(heard).extracting(Question::manner).containsExactly(Manner.OLD, Manner.USUAL);
+  }
+
+  private boolean hasWideCounters(Manners manners) {
+    List<OID> counters = List.of(Oids.UPTIME, Oids.IF_NUMBER, Oids.at(Oids.IF_WIDE_IN, 1));
+    return manners.ask(DEVICE, Question.get(counters)).join() instanceof Answer.Values values
+        && Interface.isNumber(values.all().get(2).getVariable());
+  }
+
+  /** Speaks both versions; so many answers of 2c are lost. */
+  private Manners losing(AtomicInteger lost) {
+    agent.count(1, 5, 5, true);
+    return new Manners(
+        (device, question) ->
+            question.manner() == Manner.OLD || lost.getAndDecrement() > 0
+                ? old(device, question)
+                : answer(question));
+  }
+
+  @Test
+  void aLostFirstAnswerMakesNoDeviceVersion1ForGood() {
+    Manners manners = losing(new AtomicInteger(1));
+    assertThat(hasWideCounters(manners)).isFalse();
+    hasWideCounters(manners);
+
+    assertThat(hasWideCounters(manners)).isTrue();
+  }
+
+  @Test
+  void keepsAVersionThatWorkedUntilOnlyTheOtherAnswersAgainAndAgain() {
+    AtomicInteger lost = new AtomicInteger();
+    Manners manners = losing(lost);
+    Question uptime = Question.get(List.of(Oids.UPTIME));
+    assertThat(hasWideCounters(manners)).isTrue();
+
+    lost.set(100);
+    for (int i = 0; i < 3; i++) {
+      assertThat(manners.ask(DEVICE, uptime).join()).isInstanceOf(Answer.Silence.class);
+    }
+    assertThat(manners.ask(DEVICE, uptime).join()).isInstanceOf(Answer.Values.class);
   }
 }
