@@ -243,6 +243,6 @@ record Interface(
   }
 
   Found found() {
-    return new Found(index, name, title, said, mark);
+    return new Found(index, name, title, said, mark, up);
   }
 }

@@ -9,14 +9,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -27,6 +30,8 @@ import java.util.stream.IntStream;
 final class Ports {
   private static final int MAX_FILE = 64 << 20;
   private static final int MAX_NAMES = 4096;
+  // A container gets another such name at each start.
+  private static final Pattern OF_CONTAINER = Pattern.compile("veth[0-9a-f]{6,}");
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final Path file;
@@ -123,8 +128,9 @@ final class Ports {
    *
    * @param device as its source names it
    */
-  synchronized List<Port> numbered(Device device, List<Found> interfaces) {
+  synchronized List<Port> numbered(Device device, List<Found> listedThere) {
     SortedMap<Integer, String> known = names.computeIfAbsent(device.id(), any -> new TreeMap<>());
+    List<Found> interfaces = withoutLeftovers(listedThere, Set.copyOf(known.values()));
     Map<String, Found> byName =
         interfaces.stream()
             .collect(
@@ -144,7 +150,9 @@ final class Ports {
       for (Found one : byName.values()) {
         boolean isIn =
             ports.values().stream().anyMatch(port -> port.name().equals(Optional.of(one.name())));
-        if (!isIn && ports.size() < Device.MAX_PORTS) {
+        boolean isBrief =
+            OF_CONTAINER.matcher(one.name()).matches() && !known.containsValue(one.name());
+        if (!isIn && !isBrief && ports.size() < Device.MAX_PORTS) {
           int number = number(device.id(), known, byName, one);
           ports.put(
               number,
@@ -155,6 +163,31 @@ final class Ports {
     List<Port> all = List.copyOf(ports.values());
     found.put(device.id(), all);
     return all;
+  }
+
+  /**
+   * A tunnel that reconnects is listed twice for a while. Where a name that one had alone is now
+   * that of several, of which one is up, that one goes on under it.
+   */
+  private static List<Found> withoutLeftovers(List<Found> all, Set<String> known) {
+    Map<String, List<Found>> namesakes = all.stream().collect(Collectors.groupingBy(Found::said));
+    Set<String> reconnected = new HashSet<>();
+    namesakes.forEach(
+        (said, same) -> {
+          if (known.contains(said)
+              && same.stream().map(Found::name).noneMatch(known::contains)
+              && same.stream().filter(Found::up).count() == 1) {
+            reconnected.add(said);
+          }
+        });
+    return all.stream()
+        .filter(one -> one.up() || !reconnected.contains(one.said()))
+        .map(
+            one ->
+                reconnected.contains(one.said())
+                    ? new Found(one.index(), one.said(), one.title(), one.said(), one.mark())
+                    : one)
+        .toList();
   }
 
   /** Finds one by the name it has, or had when it was first seen; else by its index. */

@@ -125,4 +125,27 @@ final class PortsTest {
     Device written = device(false, ports.named("8", List.of("lo0.9")).get(0));
     assertThat(numbers(written, first, second)).containsValue("lo0 Management");
   }
+
+  private static Found tunnel(int index, boolean up) {
+    return new Found(index, "wg0." + index, "", "wg0", "wg0", up);
+  }
+
+  @Test
+  void aTunnelThatIsListedTwiceWhileItReconnectsKeepsItsHistory() {
+    numbers(device(true), at(5, "wg0"));
+
+    assertThat(ports.numbered(device(true), List.of(tunnel(5, false), tunnel(6, true))))
+        .containsExactly(new Port(5, Optional.of("wg0"), OptionalInt.of(6), ""));
+    assertThat(numbers(device(true), tunnel(6, true), tunnel(7, true))).hasSize(2);
+    assertThat(numbers(device(true), tunnel(6, true), tunnel(7, false))).hasSize(2);
+  }
+
+  @Test
+  void portsOfContainersAreMeasuredOnlyWhereTheyAreNamed() {
+    Found[] found = {at(1, "eth0"), at(2, "veth1"), at(9, "veth3fa91c2")};
+    Port named = new Port(9, Optional.of("veth3fa91c2"), OptionalInt.empty(), "");
+
+    assertThat(numbers(device(true), found)).containsOnlyKeys(1, 2);
+    assertThat(numbers(device(true, named), found)).containsOnlyKeys(1, 2, 9);
+  }
 }
