@@ -141,4 +141,20 @@ final class GraphsIT {
     assertThat(agent.run("graphs", "add", "later", "127.0.0.1").output())
         .contains("later is watched once the module is on: cloudy module enable graphs");
   }
+
+  @Test
+  void theHistoryOfOnePortIsForgotten() throws Exception {
+    Path files = Files.createDirectories(folder.resolve("state/services/graphs/rrdb"));
+    Path gone = Files.createFile(files.resolve("here-901_traf.rrd"));
+    Path other = Files.createFile(files.resolve("here-902_traf.rrd"));
+
+    await()
+        .atMost(LONG)
+        .until(() -> agent.run("graphs", "forget", "here", "--port", "901").exit() == 0);
+
+    assertThat(gone).doesNotExist();
+    assertThat(other).exists();
+    assertThat(agent.run("graphs", "forget", "here", "--port", "901").output())
+        .contains("Nothing is kept");
+  }
 }

@@ -191,9 +191,13 @@ final class GraphsCommand implements Runnable {
   @Command(
       name = "forget",
       aliases = "rm",
-      description = "Deletes the history of a device that is gone.")
-  void forget(@Parameters(paramLabel = "DEVICE", description = "Its id.") String id) {
-    JsonNode answer = cloudy.client().delete(device(id) + "/files");
+      description = "Deletes the history of a device that is gone, or of one port.")
+  void forget(
+      @Parameters(paramLabel = "DEVICE", description = "Its id.") String id,
+      @Option(names = "--port", paramLabel = "NUMBER", description = "Only that of this port.")
+          Optional<Integer> port) {
+    String only = port.map(number -> "/ports/" + number).orElse("");
+    JsonNode answer = cloudy.client().delete(device(id) + only + "/files");
     cloudy.print(answer, "Removed %d files.".formatted(answer.path("removed").asInt()));
   }
 

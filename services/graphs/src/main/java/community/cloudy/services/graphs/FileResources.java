@@ -31,6 +31,14 @@ final class FileResources {
                 "files.remove",
                 "Removes what is kept of a device that is gone.",
                 (graphs, call) -> Answer.json(remove(graphs, call.at("device"))))
+            .taking(),
+        Resource.<Graphs>change(
+                "DELETE",
+                Access.ADMIN,
+                "/devices/{device}/ports/{port}/files",
+                "files.remove",
+                "Removes what is kept of a port, by its number; one that is still there begins anew.",
+                (graphs, call) -> Answer.json(remove(graphs, call.at("device"), call.at("port"))))
             .taking());
   }
 
@@ -73,6 +81,21 @@ final class FileResources {
       return JsonNodeFactory.instance.objectNode().put("removed", removed);
     } catch (IllegalArgumentException e) {
       throw new ServiceException(Code.INVALID, "No device can have that id.", e);
+    } catch (IOException e) {
+      throw failed(e);
+    }
+  }
+
+  private static ObjectNode remove(Graphs graphs, String device, String port) {
+    try {
+      int removed = graphs.store().remove(device, Integer.parseInt(port));
+      if (removed == 0) {
+        throw new ServiceException(Code.NOT_FOUND, "Nothing is kept of such a port.");
+      }
+      return JsonNodeFactory.instance.objectNode().put("removed", removed);
+    } catch (IllegalArgumentException e) {
+      throw new ServiceException(
+          Code.INVALID, "Name a device by its id, and a port by its number.", e);
     } catch (IOException e) {
       throw failed(e);
     }

@@ -6,6 +6,7 @@ import community.cloudy.gossip.discovery.ServiceSpec;
 import community.cloudy.gossip.serf.DaemonThreads;
 import community.cloudy.services.graphs.link.Habits;
 import community.cloudy.services.graphs.model.Inventory;
+import community.cloudy.services.graphs.model.Sample;
 import community.cloudy.services.graphs.picture.Pictures;
 import community.cloudy.services.graphs.ping.Pinger;
 import community.cloudy.services.graphs.settings.LimitsSettings;
@@ -92,12 +93,23 @@ final class Graphs implements ServiceInstance<GraphsSettings> {
             settings.ping(),
             context.folder(),
             watch::pinged,
-            samples -> keeping.take(samples),
+            this::pinged,
             poller::wake,
             context.clock());
     var unused = reading.scheduleWithFixedDelay(this::read, 0, 1, TimeUnit.MINUTES);
+    unused = reading.scheduleWithFixedDelay(this::tidy, 1, 24, TimeUnit.HOURS);
     poller.start();
     pinger.start(settings.interval());
+  }
+
+  /** A device that answers pings gets no rest: the worst links would be asked least. */
+  private void pinged(List<Sample> samples) {
+    keeping.take(samples);
+    for (Sample sample : samples) {
+      if (sample instanceof Sample.Ping ping && ping.loss() < 100) {
+        poller.wake(ping.device());
+      }
+    }
   }
 
   private Store opened(GraphsSettings wanted) {
@@ -137,6 +149,14 @@ final class Graphs implements ServiceInstance<GraphsSettings> {
       }
     } catch (RuntimeException e) {
       log.error("Could not look for devices", e);
+    }
+  }
+
+  private void tidy() {
+    try {
+      store.tidy(context.clock().instant());
+    } catch (IOException | RuntimeException e) {
+      log.warn("Could not remove old files of measurements", e);
     }
   }
 

@@ -57,6 +57,10 @@ public record FileName(String device, Kind kind, int port) {
     return new FileName(device, Kind.TRAF, port);
   }
 
+  boolean isOfPort() {
+    return kind.ofPort;
+  }
+
   /** Returns the name in the folder. */
   public String file() {
     String suffix = "_" + kind.name().toLowerCase(Locale.ROOT) + ".rrd";

@@ -70,9 +70,9 @@ final class Importing {
       } else {
         copy(from, fresh);
       }
-      long last = adapt(fresh, name);
-      if (Files.exists(there, LinkOption.NOFOLLOW_LINKS) && last <= last(there)) {
-        say(from.getFileName().toString(), "is not newer than the one that is there");
+      adapt(fresh, name);
+      if (Files.exists(there, LinkOption.NOFOLLOW_LINKS) && !merge(there, fresh)) {
+        say(from.getFileName().toString(), "has no value that is not there already");
         return;
       }
       Files.move(fresh, there, StandardCopyOption.ATOMIC_MOVE);
@@ -98,15 +98,40 @@ final class Importing {
     }
   }
 
-  private static long last(Path path) throws IOException {
-    try (RrdFile file = RrdFile.read(path)) {
-      return file.head().seconds();
+  /**
+   * Gives the fresh one what is there, too; where both know a value, the newer file's counts.
+   *
+   * @return whether the fresh one brings anything
+   */
+  private static boolean merge(Path there, Path fresh) throws IOException {
+    try (RrdFile ours = RrdFile.read(there);
+        RrdFile theirs = RrdFile.read(fresh)) {
+      boolean isNewer = theirs.head().seconds() > ours.head().seconds();
+      RrdFile newer = isNewer ? theirs : ours;
+      RrdFile older = isNewer ? ours : theirs;
+      Layout old = older.head().layout();
+      Head head =
+          reach(old) > reach(newer.head().layout())
+              ? Head.create(old, newer.head().seconds())
+              : newer.head();
+      Merge merge = new Merge(head).add(newer);
+      long before = merge.known();
+      merge.add(older).write(fresh);
+      return isNewer || merge.known() > before;
     } catch (BadFileException e) {
-      return -1;
+      return true; // What is there is torn, and has nothing to give.
     }
   }
 
-  private static long adapt(Path path, FileName name) throws IOException {
+  /** Returns for how many seconds it keeps values. */
+  private static long reach(Layout layout) {
+    return layout.archives().stream()
+        .mapToLong(it -> layout.seconds(it) * it.rows())
+        .max()
+        .orElse(0);
+  }
+
+  private static void adapt(Path path, FileName name) throws IOException {
     try (RrdFile file = RrdFile.write(path)) {
       List<Layout.Source> sources = file.head().layout().sources();
       int wanted = Layouts.legacy(name.kind()).sources().size();
@@ -122,7 +147,6 @@ final class Importing {
         }
       }
       file.saveHead(0);
-      return file.head().seconds();
     }
   }
 

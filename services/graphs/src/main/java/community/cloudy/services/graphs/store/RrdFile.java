@@ -313,6 +313,27 @@ final class RrdFile implements Closeable {
     return stored;
   }
 
+  /** Returns in how many rows of an archive anything is known. */
+  long known(int archive) throws IOException {
+    double[] values = stored(archive);
+    int width = head.layout().sources().size();
+    return IntStream.range(0, values.length)
+        .filter(i -> !Double.isNaN(values[i]))
+        .map(i -> i / width)
+        .distinct()
+        .count();
+  }
+
+  /** Returns of how much time anything is known, by the archive that knows most. */
+  long knownSeconds() throws IOException {
+    List<Archive> archives = head.layout().archives();
+    long most = 0;
+    for (int a = 0; a < archives.size(); a++) {
+      most = Math.max(most, known(a) * head.layout().seconds(archives.get(a)));
+    }
+    return most;
+  }
+
   /** Returns all values of an archive, row by row, the oldest first. */
   double[] all(int archive) throws IOException {
     int rows = head.layout().archives().get(archive).rows();

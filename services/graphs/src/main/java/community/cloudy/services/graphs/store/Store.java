@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -19,6 +20,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +35,10 @@ import org.jspecify.annotations.Nullable;
 public final class Store implements Closeable {
   private static final int STRIPES = 64;
   private static final int MAX_FILES = 500_000;
+  private static final Duration MONTH = Duration.ofDays(30);
+  private static final Duration BRIEF = Duration.ofDays(1);
+  private static final Pattern ASIDE =
+      Pattern.compile("(\\.bad-[0-9]+|" + Pattern.quote(ClockJump.ENDING) + ")$");
 
   private final Path folder;
   private final Path fineFolder;
@@ -62,8 +69,8 @@ public final class Store implements Closeable {
   }
 
   /**
-   * Writes samples, in any order. What is not after the last of its file is left out. One call at a
-   * time; others wait.
+   * Writes samples, in any order. What is not after the last of its file is left out, unless the
+   * clock was put back by more than an hour. One call at a time; others wait.
    */
   public Written write(List<Sample> samples) {
     List<Readings> readings =
@@ -179,7 +186,7 @@ public final class Store implements Closeable {
     for (Path in : folders()) {
       try (DirectoryStream<Path> files = Files.newDirectoryStream(in, "*.rrd*")) {
         for (Path path : files) {
-          Optional<String> device = device(path);
+          Optional<String> device = name(path).map(FileName::device);
           if (device.isPresent()) {
             sizes.merge(device.get(), Files.size(path), Long::sum);
           }
@@ -193,26 +200,68 @@ public final class Store implements Closeable {
     return Files.isDirectory(fineFolder) ? List.of(folder, fineFolder) : List.of(folder);
   }
 
-  /** Also of a file that was damaged and set aside. */
-  private static Optional<String> device(Path path) {
-    String file = path.getFileName().toString().replaceFirst("\\.rrd\\.bad-[0-9]+$", ".rrd");
-    return FileName.of(file).map(FileName::device);
+  /** Also of a file that was set aside. */
+  private static Optional<FileName> name(Path path) {
+    return FileName.of(ASIDE.matcher(path.getFileName().toString()).replaceFirst(""));
   }
 
   /** Removes all files of a device; returns how many there were. */
   public int remove(String device) throws IOException {
+    return remove(device, name -> true);
+  }
+
+  /** Removes the files of a port; returns how many there were. */
+  public int remove(String device, int port) throws IOException {
+    return remove(device, name -> name.isOfPort() && name.port() == port);
+  }
+
+  private int remove(String device, Predicate<FileName> which) throws IOException {
     int removed = 0;
     FileName.ping(device); // Nothing that a pattern would take as such.
     for (Path in : folders()) {
       try (DirectoryStream<Path> files = Files.newDirectoryStream(in, device + "[-_]*.rrd*")) {
         for (Path path : files) {
-          if (device(path).equals(Optional.of(device)) && Files.deleteIfExists(path)) {
+          if (name(path).filter(which.and(it -> it.device().equals(device))).isPresent()
+              && Files.deleteIfExists(path)) {
             removed++;
           }
         }
       }
     }
     return removed;
+  }
+
+  /**
+   * Removes what was not written for a month and is no history: files of ports that were there for
+   * less than a day, such as sessions, and copies from before a jump of the clock.
+   */
+  public void tidy(Instant now) throws IOException {
+    for (Path in : folders()) {
+      try (DirectoryStream<Path> copies = Files.newDirectoryStream(in, "*" + ClockJump.ENDING)) {
+        for (Path copy : copies) {
+          if (Files.getLastModifiedTime(copy).toInstant().isBefore(now.minus(MONTH))) {
+            Files.delete(copy);
+          }
+        }
+      }
+    }
+    for (FileName name : list()) {
+      if (name.isOfPort()
+          && touched(name).filter(now.minus(MONTH)::isAfter).isPresent()
+          && isBrief(name)) {
+        for (Path in : folders()) {
+          Files.deleteIfExists(in.resolve(name.file()));
+        }
+      }
+    }
+  }
+
+  private boolean isBrief(FileName name) {
+    try {
+      return read(folder, name, file -> file.knownSeconds() < BRIEF.toSeconds()).orElse(false);
+    } catch (IOException e) {
+      return false; // A damaged one is for a person to look at.
+    }
   }
 
   /** Writes a file as the XML of {@code rrdtool dump}; false if there is no such file. */
@@ -241,8 +290,8 @@ public final class Store implements Closeable {
 
   /**
    * Takes over the files of an snpservices, or the dumps of such files ({@code NAME.xml}), with all
-   * their history. Names that are none of the store's, symbolic links, and files that are not newer
-   * than those there are, are left out.
+   * their history. Names that are none of the store's and symbolic links are left out. What is
+   * there stays, with the values that it lacks.
    *
    * @throws IOException if the folder cannot be read
    */

@@ -25,6 +25,7 @@ final class Writer {
 
   private int updates;
   private int late;
+  private int jumps;
   private int created;
   private int failed;
   private long bytes;
@@ -44,6 +45,7 @@ final class Writer {
   void begin() {
     updates = 0;
     late = 0;
+    jumps = 0;
     created = 0;
     failed = 0;
     bytes = 0;
@@ -52,6 +54,9 @@ final class Writer {
   }
 
   Written end() {
+    if (jumps > 0) {
+      LOG.info("Files go on after a long pause or a jump of the clock count={}", jumps);
+    }
     return new Written(updates, late, created, failed, bytes, problem);
   }
 
@@ -110,6 +115,20 @@ final class Writer {
   }
 
   private void take(Path path, List<Readings> part) throws IOException {
+    int done = take(path, part, false);
+    while (done < part.size()) {
+      ClockJump.follow(path, part.get(done).at());
+      jumps++;
+      done += take(path, part.subList(done, part.size()), true);
+    }
+  }
+
+  /**
+   * Takes readings up to a jump of the clock, and returns how many.
+   *
+   * @param followed whether the file is ready for a jump before the first
+   */
+  private int take(Path path, List<Readings> part, boolean followed) throws IOException {
     try (RrdFile file = RrdFile.write(path)) {
       if (file.head().layout().sources().size() != part.get(0).values().size()) {
         throw new BadFileException("does not hold " + part.get(0).values().size() + " sources");
@@ -117,7 +136,12 @@ final class Writer {
       if (torn && mended.add(path)) {
         file.mend();
       }
+      int done = 0;
       for (Readings readings : part) {
+        if ((done > 0 || !followed) && ClockJump.isBefore(readings.at(), file.head())) {
+          break;
+        }
+        done++;
         if (file.update(readings.at(), readings.values())) {
           updates++;
         } else {
@@ -125,6 +149,7 @@ final class Writer {
         }
       }
       bytes += file.written();
+      return done;
     }
   }
 

@@ -18,8 +18,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The folder of files. */
 final class StoreTest {
@@ -291,5 +294,79 @@ final class StoreTest {
           .isInstanceOf(BadFileException.class);
     }
     assertThat(folder.resolve("x.rrd")).doesNotExist();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"3", "365", "4000", "-2", "-19675", "-19675 365"})
+  void goesOnWithAllItHadOnceTheClockIsRight(String daysOff) throws IOException {
+    try (Store store = new Store(folder, StoreSettings.LEGACY)) {
+      List<Sample> pings = pings("7", 24);
+      store.write(pings.subList(0, 20));
+      for (String days : daysOff.split(" ", -1)) {
+        long wrong = BEGIN + Long.parseLong(days) * 86_400;
+        store.write(List.of(ping("7", wrong, 0, 99), ping("7", wrong + 300, 0, 99)));
+      }
+
+      assertThat(store.write(pings.subList(20, 24)).late()).isZero();
+
+      assertThat(series(store, "7", 24).values(1)).startsWith(1, 2, 3).endsWith(20, 21, 22, 23, 24);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void anImportAndWhatIsThereBecomeOneHistory(boolean isOlder, @TempDir Path old)
+      throws IOException {
+    List<Sample> pings = pings("7", 901);
+    try (Store store = new Store(folder, StoreSettings.LEGACY);
+        Store server = new Store(old, StoreSettings.LEGACY)) {
+      (isOlder ? server : store).write(pings.subList(0, 890));
+      (isOlder ? store : server).write(pings.subList(890, 900));
+
+      assertThat(store.importFrom(old).taken()).containsExactly(FileName.ping("7"));
+      store.write(pings.subList(900, 901));
+
+      Series last =
+          store
+              .averages(FileName.ping("7"), BEGIN + 300 * 200, BEGIN + 300 * 901 - 1, 300)
+              .orElseThrow();
+      assertThat(last.values(1))
+          .isEqualTo(IntStream.rangeClosed(201, 901).asDoubleStream().toArray());
+      assertThat(series(store, "7", 800).values(1))
+          .isEqualTo(series(isOlder ? server : store, "7", 800).values(1));
+    }
+  }
+
+  private static List<Sample> traffic(int port, int count) {
+    return IntStream.range(0, count)
+        .<Sample>mapToObj(
+            i -> new Sample.Traffic("7", port, Instant.ofEpochSecond(BEGIN + 300L * i), 1, 1))
+        .toList();
+  }
+
+  @Test
+  void whatIsNoHistoryGoesAfterAMonth() throws IOException {
+    try (Store store = new Store(folder, StoreSettings.LEGACY)) {
+      store.write(traffic(1, 12));
+      store.write(traffic(2, 600));
+      store.write(List.of(ping("7", BEGIN, 0, 1), ping("7", BEGIN + 1_000_000, 0, 1)));
+
+      store.tidy(Instant.now().plus(Duration.ofDays(29)));
+      assertThat(folder.toFile().list()).contains("7-1_traf.rrd", "7_ping.rrd.before-jump");
+      store.tidy(Instant.now().plus(Duration.ofDays(31)));
+      assertThat(folder.toFile().list()).containsOnly(".open", "7-2_traf.rrd", "7_ping.rrd");
+    }
+  }
+
+  @Test
+  void removesOnePort() throws IOException {
+    try (Store store = new Store(folder, StoreSettings.LEGACY)) {
+      store.write(traffic(0, 1));
+      store.write(traffic(1, 1));
+      store.write(pings("7", 1));
+
+      assertThat(store.remove("7", 0)).isEqualTo(1);
+      assertThat(store.list()).containsOnly(FileName.ping("7"), FileName.traffic("7", 1));
+    }
   }
 }
