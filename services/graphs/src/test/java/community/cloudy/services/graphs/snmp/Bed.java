@@ -1,5 +1,7 @@
 package community.cloudy.services.graphs.snmp;
 
+import static org.awaitility.Awaitility.await;
+
 import community.cloudy.services.graphs.model.Device;
 import community.cloudy.services.graphs.model.Inventory;
 import community.cloudy.services.graphs.model.Port;
@@ -73,8 +75,16 @@ final class Bed implements AutoCloseable {
     return this;
   }
 
+  /** Returns how a device is, once a cycle has begun with it. */
   DeviceState state(String id) {
-    return poller.state(id).orElseThrow();
+    return poller
+        .state(id)
+        .orElseGet(
+            () ->
+                await()
+                    .atMost(Duration.ofMinutes(1))
+                    .until(() -> poller.state(id), Optional::isPresent)
+                    .orElseThrow());
   }
 
   /** Returns the last rates of a device by port, of those that are known. */
