@@ -53,6 +53,10 @@ final class DocumentedCallsIT {
     return agent.run("members", "--name", "attic", "--status", status).output().contains("attic");
   }
 
+  private static boolean isFailing(RunningAgent agent, String service) throws Exception {
+    return agent.run("services", "--health", "failing").output().contains(service);
+  }
+
   @Test
   void theCommandsOfEveryDayDoWhatTheySay() throws Exception {
     int port = Ports.free();
@@ -69,6 +73,7 @@ final class DocumentedCallsIT {
           .reads("cloudy monitor", "timeout -s INT 3 cloudy monitor")
           .answers("cloudy user passwd", PASSWORD)
           // It finds that nobody serves what the page on services has announced.
+          .before("cloudy doctor", () -> until(() -> isFailing(roof, "Garden")))
           .isRefused("cloudy doctor")
           .before("cloudy rtt", () -> until(() -> isAttic(roof, "alive")))
           .before(
