@@ -241,7 +241,8 @@ final class TroubleIT extends AtticAndCellar {
     agree("100m");
     assertThat(done(copies.now())).isEqualTo(COPIED);
     try (Session visit = session()) {
-      visit.giveUpAfter(Duration.ofMillis(100));
+      // At once: restic 0.14 asks for its first file a single time.
+      visit.giveUpAfter(Duration.ZERO);
       assertThat(visit.snapshots()).hasSize(1);
 
       store.close();
