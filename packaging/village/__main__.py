@@ -83,7 +83,9 @@ class Life:
     def upgrade_if_failing(self, complaint: str) -> None:
         """Nobody can mend a release any more: its owner upgrades, and that must help."""
         for box in self.village.boxes.values():
-            if box.tree != box.newest and f" of {box.name} is running, failing" in complaint:
+            # A release may say "ok" of a name server that knows no name.
+            faults = (f" of {box.name} is running, failing", f"{box.name} says that ")
+            if box.tree != box.newest and any(fault in complaint for fault in faults):
                 upgrade(box)
                 self.say(f"{box.name} gets the newest Cloudy for that")
 
