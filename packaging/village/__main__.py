@@ -89,6 +89,16 @@ class Life:
                 upgrade(box)
                 self.say(f"{box.name} gets the newest Cloudy for that")
 
+    def restart_if_told(self) -> None:
+        """An agent may not restart the engine: its owner does, who has read that in an alert."""
+        for name, told in self.village.troubled().items():
+            box = self.village.boxes[name]
+            if "systemctl restart docker" in str(told) and box.is_on:
+                self.village.has_seen_to(box)
+                box.stop("dockerd")
+                box.start("dockerd")
+                self.say(f"the engine of {name} is started anew, as its alert says")
+
     def well(self) -> list[str]:
         """Waits until nobody has anything to complain of."""
         told: set[str] = set()
@@ -99,6 +109,7 @@ class Life:
                 self.say("not yet: " + first)
                 told.add(first)
                 self.upgrade_if_failing(first)
+            self.restart_if_told()
             return not first
 
         begun = time.monotonic()

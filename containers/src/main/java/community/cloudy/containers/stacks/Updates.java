@@ -421,6 +421,17 @@ final class Updates {
   }
 
   void restore(String name) {
+    try {
+      bringBack(name);
+    } catch (StackException e) {
+      StalePort port = StalePort.in(e, engine).orElseThrow(() -> e);
+      log.warn("stack waits for a restart of the engine name={} port={}", name, port.number());
+      stacks.down(name, store.journal(name));
+      store.write(name, store.journal(name).troubled(port.told()));
+    }
+  }
+
+  private void bringBack(String name) {
     Journal journal = store.journal(name);
     Optional<Path> missing =
         journal.up() ? stacks.disks().missing(name, stacks.run(name, journal)) : Optional.empty();

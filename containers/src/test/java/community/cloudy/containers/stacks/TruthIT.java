@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import community.cloudy.containers.Dockerd;
 import community.cloudy.containers.Progress;
@@ -12,6 +13,8 @@ import community.cloudy.containers.engine.EngineConfig;
 import community.cloudy.containers.policy.Policy;
 import community.cloudy.containers.policy.Settings;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -156,6 +159,35 @@ final class TruthIT {
 
     assertThat(states("s")).containsExactly("job DONE", "web OK");
     assertThat(id("s", "job")).isEqualTo(job);
+  }
+
+  @Test
+  void aPortThatTheEngineHoldsForNobodyIsNamedAndFreeAfterItsNextStart() throws Exception {
+    create("s", service("web", SERVER + "\n    ports: [\"18080:80\"]"));
+    engine.close();
+    dockerd.killEngine();
+    // As after a failure in the middle of a stop: only the bridge still knows of the container.
+    Path notes = engineFolder.resolve("data/network/files/local-kv.db");
+    String halved =
+        Files.readString(notes, StandardCharsets.ISO_8859_1)
+            .replace("v1.0/endpoint/", "v1.0/endpoint.")
+            .replace("v1.0/sandbox/", "v1.0/sandbax/");
+    Files.writeString(notes, halved, StandardCharsets.ISO_8859_1);
+    dockerd.startEngine();
+    open("127.0.0.1");
+
+    stacks.restore();
+
+    assumeFalse(states("s").contains("web OK"), "this engine forgets such ports by itself");
+    assertThat(stacks.get("s").problem()).contains("holds port 18080", "Restart this box");
+
+    engine.close();
+    dockerd.restart();
+    open("127.0.0.1");
+    stacks.restore();
+
+    assertThat(states("s")).containsExactly("web OK");
+    assertThat(stacks.get("s").problem()).isEmpty();
   }
 
   private static String id(String stack, String service) throws Exception {

@@ -101,6 +101,7 @@ enum Diagnosis {
       "Let its port through the firewall, and see: cloudy why {service}"),
   STACKS_WELL(State.OK, "{count}, none of them failing", ""),
   STACK_ILL(State.FAILING, "not working: {services}", "Look with: cloudy stack logs {stack}"),
+  STACK_DOWN(State.FAILING, "it does not run: {reason}", ""),
   STACKS_UNKNOWN(
       State.FAILING,
       "the container engine does not answer",
@@ -224,7 +225,7 @@ enum Diagnosis {
   /** Returns both, as a message says them. What was seen may end with a period of its own. */
   String sentences(Map<String, String> seen) {
     String first = evidence(seen);
-    return first + (first.endsWith(".") ? " " : ". ") + remedy(seen);
+    return remedy.isEmpty() ? first : first + (first.endsWith(".") ? " " : ". ") + remedy(seen);
   }
 
   private static String filled(String text, Map<String, String> seen) {

@@ -99,16 +99,27 @@ final class OwnFindings {
     return orWell(
         all.stream()
             .filter(stack -> StackJson.State.of(stack) == StackJson.State.FAILING)
-            .map(
-                stack ->
-                    new Finding(
-                        "stack " + Printable.of(stack.name()),
-                        Diagnosis.STACK_ILL,
-                        Map.of("services", failing(stack), "stack", Printable.of(stack.name()))))
+            .map(OwnFindings::ill)
             .toList(),
         "stack",
         Diagnosis.STACKS_WELL,
         all.size());
+  }
+
+  /** Of a stack that does not run at all, the reason says more than its log. */
+  private static Finding ill(Stack stack) {
+    String name = Printable.of(stack.name());
+    boolean isDown =
+        stack.services().orElse(List.of()).stream()
+            .flatMap(service -> service.containers().stream())
+            .noneMatch(container -> container.state().isUp());
+    return isDown && !stack.problem().isEmpty()
+        ? new Finding(
+            "stack " + name, Diagnosis.STACK_DOWN, Map.of("reason", Printable.of(stack.problem())))
+        : new Finding(
+            "stack " + name,
+            Diagnosis.STACK_ILL,
+            Map.of("services", failing(stack), "stack", name));
   }
 
   private static String failing(Stack stack) {

@@ -1,0 +1,39 @@
+package community.cloudy.containers.stacks;
+
+import community.cloudy.containers.engine.Engine;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A port that the engine holds for a container that is gone. Where its disk or the power fails
+ * while a container stops, the engine may keep the half of its notes that has the port, and takes
+ * that again at each start. It lets go only if the network is removed, and it is then started anew.
+ */
+record StalePort(int number) {
+  private static final Pattern REFUSED =
+      Pattern.compile("Bind for \\S*:([0-9]{1,5}) failed: port is already allocated");
+
+  /** Returns the port for which a start failed, if no container has it. */
+  static Optional<StalePort> in(RuntimeException failure, Engine engine) {
+    Matcher refused = REFUSED.matcher(String.valueOf(failure.getMessage()));
+    if (!refused.find()) {
+      return Optional.empty();
+    }
+    int number = Integer.parseInt(refused.group(1));
+    boolean isUsed =
+        engine.containers().list(Map.of()).stream()
+            .filter(container -> container.state().isUp())
+            .flatMap(container -> container.ports().stream())
+            .anyMatch(port -> port.port() == number);
+    return isUsed ? Optional.empty() : Optional.of(new StalePort(number));
+  }
+
+  /** Returns what the owner of a stack that was taken down for it is told. */
+  String told() {
+    return ("The container engine holds port %d for a container that is gone. Restart this box, and"
+            + " the app starts by itself. Or restart the engine: systemctl restart docker")
+        .formatted(number);
+  }
+}
