@@ -128,6 +128,18 @@ final class JobsTest {
   }
 
   @Test
+  @Timeout(60)
+  void aJobThatLacksAClassFailsToo() throws Exception {
+    String path =
+        begin(
+            progress -> {
+              throw new NoClassDefFoundError("of/a/PlugIn");
+            });
+
+    assertThat(awaited(path, "failed").toString()).contains("urn:cloudy:problem:failed");
+  }
+
+  @Test
   void endsWhatRunsAndWhatWaits() throws Exception {
     CountDownLatch never = new CountDownLatch(1);
     Jobs.Work endless = until(never);

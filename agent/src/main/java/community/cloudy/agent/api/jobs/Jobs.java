@@ -151,7 +151,8 @@ public final class Jobs implements AutoCloseable {
     try {
       Record result = (Record) work.run(new Steps(entry));
       end = now -> entry.job.done(result, now);
-    } catch (Exception e) {
+    } catch (Exception | Error e) {
+      // Whoever follows a job that has died would wait for ever.
       boolean calledOff = wasCancelled(entry);
       Problem why = calledOff ? CALLED_OFF : problem(entry.job, e);
       problem = Optional.of(why);
@@ -198,7 +199,7 @@ public final class Jobs implements AutoCloseable {
     }
   }
 
-  private static Problem problem(Job job, Exception failure) {
+  private static Problem problem(Job job, Throwable failure) {
     Problem problem = ApiException.problemOf(failure);
     if (problem.code() == ProblemCode.FAILED) {
       log.error(
