@@ -33,6 +33,7 @@ public final class Alerts implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(Alerts.class);
   private static final Duration MINUTE = Duration.ofMinutes(1);
   private static final int MOST = 256 * 1024;
+  private static final int MOST_CAUSES = 3;
 
   private final String node;
   private final List<URI> to;
@@ -40,6 +41,7 @@ public final class Alerts implements AutoCloseable {
   private final Supplier<SortedMap<String, String>> problems;
   private final Path file;
   private final Map<String, Set<String>> told = new HashMap<>();
+  private final Map<URI, Map<String, Set<String>>> causes = new HashMap<>();
   private final Set<URI> silent = new HashSet<>();
   private final ScheduledThreadPoolExecutor timer =
       new ScheduledThreadPoolExecutor(1, new DaemonThreads("alerts"));
@@ -95,17 +97,36 @@ public final class Alerts implements AutoCloseable {
       Set<String> known = told.computeIfAbsent(place.toString(), unused -> new HashSet<>());
       SortedMap<String, String> begun = new TreeMap<>(now);
       begun.keySet().retainAll(before.keySet());
-      begun.keySet().removeAll(known);
+      Map<String, Set<String>> said = causes.computeIfAbsent(place, unused -> new HashMap<>());
+      said.keySet().retainAll(known);
+      begun.entrySet().removeIf(it -> known.contains(it.getKey()) && !hasOtherCause(it, said));
       TreeSet<String> over = new TreeSet<>(known);
       over.removeAll(now.keySet());
       over.removeAll(before.keySet());
       if ((!begun.isEmpty() || !over.isEmpty()) && isSent(place, new Alert(node, begun, over))) {
         known.addAll(begun.keySet());
         known.removeAll(over);
+        begun.forEach(
+            (name, text) -> said.computeIfAbsent(name, any -> new HashSet<>()).add(cause(text)));
         write();
       }
     }
     before = now;
+  }
+
+  /** What fails for one reason must not hide that it fails for another by now. */
+  private boolean hasOtherCause(Map.Entry<String, String> problem, Map<String, Set<String>> said) {
+    String cause = cause(problem.getValue());
+    // After a restart nobody knows what was said: it is taken to be this.
+    Set<String> all = said.computeIfAbsent(problem.getKey(), any -> new HashSet<>(Set.of(cause)));
+    return cause.equals(cause(before.getOrDefault(problem.getKey(), "")))
+        && !all.contains(cause)
+        && all.size() < MOST_CAUSES;
+  }
+
+  /** Figures, times and ids change while a trouble lasts. */
+  private static String cause(String text) {
+    return text.replaceAll("[0-9a-f.]*[0-9][0-9a-f.]*", "");
   }
 
   private boolean isSent(URI place, Alert alert) {

@@ -13,7 +13,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -247,6 +250,15 @@ final class HostedModule<C extends Record, I extends ServiceInstance<C>> {
 
   private static Health.State health(Phase phase) {
     return phase == Phase.WAITING ? Health.State.FAILING : Health.State.UNKNOWN;
+  }
+
+  /** Returns what its owner is to be told of. A module that fails at that hides no other's. */
+  SortedMap<String, String> alerts() {
+    try {
+      return instance.map(ServiceInstance::alerts).orElseGet(TreeMap::new);
+    } catch (RuntimeException | LinkageError e) {
+      return new TreeMap<>(Map.of("module " + module.descriptor().id(), "it failed: " + e));
+    }
   }
 
   private static Status status(ServiceInstance<?> running) {

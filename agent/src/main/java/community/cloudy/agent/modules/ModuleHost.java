@@ -290,6 +290,13 @@ public final class ModuleHost implements AutoCloseable {
     return modules.values().stream().map(HostedModule::state).toList();
   }
 
+  /** Returns what the modules want the node's owner to be told of: sentences, by name. */
+  public SortedMap<String, String> alerts() {
+    SortedMap<String, String> all = new TreeMap<>();
+    modules.values().forEach(module -> all.putAll(module.alerts()));
+    return all;
+  }
+
   /**
    * Returns how one is.
    *

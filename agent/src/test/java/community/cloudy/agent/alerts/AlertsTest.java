@@ -68,6 +68,34 @@ final class AlertsTest {
   }
 
   @Test
+  void tellsAgainOfAnotherCauseButNotOfOtherFiguresNorOfOneThatWasTold() {
+    cut.add(CHAT);
+    problems.put("module copies", "cellar got nothing since 2027-01-17T19:13:01.85Z.");
+    assertThat(look(3)).hasSize(1);
+    problems.put("module copies", "cellar got nothing since 2027-02-08T07:00:00Z.");
+    assertThat(look(3)).isEmpty();
+
+    problems.put("module copies", "mill got nothing since 2027-01-17T19:13:06Z.");
+    assertThat(look(1)).isEmpty();
+    assertThat(look(3)).containsExactly("mailto attic: module copies");
+
+    problems.put("module copies", "cellar got nothing since 2027-02-08T07:00:00Z.");
+    assertThat(look(3)).isEmpty();
+  }
+
+  @Test
+  void tellsOfNoMoreThanThreeCausesOfOneTrouble() {
+    cut.add(CHAT);
+    int told = 0;
+    for (String word : List.of("one", "two", "three", "four", "five")) {
+      problems.put("service shop", "it says " + word);
+      told += look(3).size();
+    }
+
+    assertThat(told).isEqualTo(3);
+  }
+
+  @Test
   void saysNothingOfWhatComesAndGoes() {
     for (int i = 0; i < 4; i++) {
       problems.put("stack photos", "not working: db.");

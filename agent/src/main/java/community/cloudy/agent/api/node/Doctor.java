@@ -9,6 +9,7 @@ import community.cloudy.agent.identity.NodeClock;
 import community.cloudy.agent.identity.StateFolder;
 import community.cloudy.agent.modules.ModuleState;
 import community.cloudy.agent.people.FirstAdmin;
+import community.cloudy.agent.text.Printable;
 import community.cloudy.auth.Directory;
 import community.cloudy.auth.LdapConfig;
 import community.cloudy.containers.stacks.Compose;
@@ -87,6 +88,9 @@ public final class Doctor {
   /** Returns what stopped working; how the node is configured does not change by itself. */
   public SortedMap<String, String> problems() {
     SortedMap<String, String> problems = new TreeMap<>();
+    node.modules()
+        .alerts()
+        .forEach((name, text) -> problems.put(Printable.of(name), Printable.of(text)));
     List<Finding> found = running();
     found.add(permissions());
     for (Finding finding : found) {

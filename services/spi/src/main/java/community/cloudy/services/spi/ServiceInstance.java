@@ -1,6 +1,8 @@
 package community.cloudy.services.spi;
 
+import java.util.Collections;
 import java.util.List;
+import java.util.SortedMap;
 
 /**
  * A module at work.
@@ -18,6 +20,17 @@ public interface ServiceInstance<C extends Record> extends AutoCloseable {
 
   /** Returns how the service is. Cheap, from any thread: what is known, not what could be asked. */
   Status status();
+
+  /**
+   * Returns what the node's owner is to be told of besides the service's own health, such as a
+   * device that it watches. Each is sent once when it has been here for a minute or two, and once
+   * more, as "NAME works again", when it is gone. Cheap, from any thread.
+   *
+   * @return sentences, by a short name that stays while it lasts
+   */
+  default SortedMap<String, String> alerts() {
+    return Collections.emptySortedMap();
+  }
 
   /** Returns the last lines, at most {@code lines}, that the service has logged. */
   List<String> log(int lines);
