@@ -32,6 +32,16 @@ public sealed interface Sample {
   record Traffic(String device, int port, Instant at, double in, double out) implements Sample {}
 
   /**
+   * Packets that an interface lost, in both directions, as a mean since the sample before.
+   *
+   * @param port the {@linkplain Port#number number} of the interface
+   * @param errors packets a second that were damaged
+   * @param discards packets a second that were whole and thrown away, mostly for a full queue
+   */
+  record Faults(String device, int port, Instant at, double errors, double discards)
+      implements Sample {}
+
+  /**
    * Radio facts of an interface.
    *
    * @param port the {@linkplain Port#number number} of the interface

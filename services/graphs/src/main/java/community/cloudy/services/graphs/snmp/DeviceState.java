@@ -1,10 +1,12 @@
 package community.cloudy.services.graphs.snmp;
 
+import community.cloudy.services.graphs.model.Neighbour;
 import community.cloudy.services.graphs.model.Port;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * How a device is, as far as SNMP tells.
@@ -20,6 +22,7 @@ import java.util.Optional;
  * @param measured how each port is, by number; empty if it does not answer
  * @param failures how many visits in a row were in vain
  * @param next when it is visited next; in the past if it is due
+ * @param neighbours of whom it had heard when its interfaces were last found
  */
 public record DeviceState(
     String device,
@@ -32,7 +35,8 @@ public record DeviceState(
     int found,
     Map<Integer, PortState> measured,
     int failures,
-    Instant next) {
+    Instant next,
+    List<Neighbour> neighbours) {
   /** Whether a device answers. */
   public enum Condition {
     /** Not asked yet. */
@@ -49,11 +53,35 @@ public record DeviceState(
   public DeviceState {
     ports = List.copyOf(ports);
     measured = Map.copyOf(measured);
+    neighbours = List.copyOf(neighbours);
+  }
+
+  /** Makes one that has heard of no neighbour. */
+  public DeviceState(
+      String device,
+      Condition condition,
+      Instant since,
+      String why,
+      Optional<Instant> answered,
+      String name,
+      List<Port> ports,
+      int found,
+      Map<Integer, PortState> measured,
+      int failures,
+      Instant next) {
+    this(
+        device, condition, since, why, answered, name, ports, found, measured, failures, next,
+        List.of());
   }
 
   /** Returns what was measured last of a port. */
   public PortState port(int number) {
     return Optional.ofNullable(measured.get(number)).orElse(PortState.NEW);
+  }
+
+  /** Returns the port that is measured at an ifIndex. */
+  public Optional<Port> portAt(int index) {
+    return ports.stream().filter(port -> port.index().equals(OptionalInt.of(index))).findFirst();
   }
 
   /** Returns the ports that have no values though the device answers. */

@@ -1,13 +1,13 @@
 package community.cloudy.services.graphs.snmp;
 
 import community.cloudy.services.graphs.model.Device;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.snmp4j.smi.OID;
-import org.snmp4j.smi.Variable;
 import org.snmp4j.smi.VariableBinding;
 
 /** Finds out what a device has. */
@@ -40,21 +40,27 @@ final class Discovery {
   }
 
   private CompletableFuture<Machine.Layout> tables(List<VariableBinding> system) {
-    return Walk.table(asker, device, Interface.COLUMNS, repetitions)
-        .thenCombine(
-            Radios.tables(asker, device), (table, radios) -> layout(system, table, radios));
+    List<OID> wanted = new ArrayList<>(NeighbourTables.ENTRIES);
+    wanted.addAll(RadioTable.entries());
+    CompletableFuture<List<Interface>> interfaces =
+        Walk.table(asker, device, Interface.COLUMNS, repetitions).thenApply(Interface::all);
+    CompletableFuture<Set<OID>> present = Walk.present(asker, device, wanted);
+    return interfaces.thenCompose(all -> present.thenCompose(has -> layout(system, all, has)));
   }
 
-  private static Machine.Layout layout(
-      List<VariableBinding> system,
-      SortedMap<Integer, Map<OID, Variable>> table,
-      List<RadioTable> radios) {
+  private CompletableFuture<Machine.Layout> layout(
+      List<VariableBinding> system, List<Interface> all, Set<OID> tables) {
     Map<Integer, Interface> interfaces = new HashMap<>();
-    Interface.all(table).forEach(one -> interfaces.put(one.index(), one));
-    return new Machine.Layout(
-        interfaces,
-        Interface.text(system.get(1).getVariable()),
-        Interface.number(system.get(2).getVariable()),
-        radios);
+    all.forEach(one -> interfaces.put(one.index(), one));
+    return new NeighbourTables(asker, device, repetitions)
+        .read(tables, all)
+        .thenApply(
+            neighbours ->
+                new Machine.Layout(
+                    interfaces,
+                    Interface.text(system.get(1).getVariable()),
+                    Interface.number(system.get(2).getVariable()),
+                    RadioTable.among(tables),
+                    neighbours));
   }
 }

@@ -113,6 +113,10 @@ final class ExporterPage {
     put(Oids.IF_HIGH_SPEED, index, new Gauge32(speed > 0 ? (long) speed : 0));
     counter(Oids.IF_WIDE_IN, index, figure(figures, "node_network_receive_bytes_total"));
     counter(Oids.IF_WIDE_OUT, index, figure(figures, "node_network_transmit_bytes_total"));
+    counter(Oids.IF_IN_ERRORS, index, figure(figures, "node_network_receive_errs_total"));
+    counter(Oids.IF_OUT_ERRORS, index, figure(figures, "node_network_transmit_errs_total"));
+    counter(Oids.IF_IN_DISCARDS, index, figure(figures, "node_network_receive_drop_total"));
+    counter(Oids.IF_OUT_DISCARDS, index, figure(figures, "node_network_transmit_drop_total"));
     if (radio) {
       radio(index, figures);
     }

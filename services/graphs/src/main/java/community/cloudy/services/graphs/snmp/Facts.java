@@ -33,7 +33,7 @@ final class Facts {
     return link.isEmpty() ? Optional.empty() : Optional.of(link);
   }
 
-  private static double value(Map<Fact, Double> facts, Fact fact) {
+  static double value(Map<Fact, Double> facts, Fact fact) {
     return Optional.ofNullable(facts.get(fact)).orElse(Double.NaN);
   }
 }

@@ -1,6 +1,7 @@
 package community.cloudy.services.graphs.snmp;
 
 import community.cloudy.services.graphs.model.Device;
+import community.cloudy.services.graphs.model.Neighbour;
 import community.cloudy.services.graphs.model.Port;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,6 +35,9 @@ final class Machine {
   /** The same. */
   final Map<Integer, PortState> measured = new HashMap<>();
 
+  final FaultMeter faults = new FaultMeter();
+  final StationMeter stations = new StationMeter();
+
   int visits;
   int chunk;
   boolean busy;
@@ -55,9 +59,14 @@ final class Machine {
    * @param name what it calls itself
    * @param count its ifNumber
    * @param radios where it tells of its radios
+   * @param neighbours of whom it has heard
    */
   record Layout(
-      Map<Integer, Interface> interfaces, String name, long count, List<RadioTable> radios) {}
+      Map<Integer, Interface> interfaces,
+      String name,
+      long count,
+      List<RadioTable> radios,
+      List<Neighbour> neighbours) {}
 
   Machine(Device device, int chunk, Instant now) {
     this.device = device;
@@ -88,6 +97,8 @@ final class Machine {
     numbered.forEach(port -> numbers.add(port.number()));
     meters.keySet().retainAll(numbers);
     measured.keySet().retainAll(numbers);
+    faults.retain(numbers);
+    stations.retain(numbers);
   }
 
   /** Returns how a port is counted. */
@@ -186,6 +197,7 @@ final class Machine {
         layout.map(found -> found.interfaces().size()).orElse(0),
         measured,
         failures,
-        next);
+        next,
+        layout.map(Layout::neighbours).orElse(List.of()));
   }
 }

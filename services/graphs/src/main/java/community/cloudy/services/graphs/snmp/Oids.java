@@ -16,7 +16,11 @@ final class Oids {
   static final OID IF_HARDWARE = new OID("1.3.6.1.2.1.2.2.1.6");
   static final OID IF_STATUS = new OID("1.3.6.1.2.1.2.2.1.8");
   static final OID IF_IN = new OID("1.3.6.1.2.1.2.2.1.10");
+  static final OID IF_IN_DISCARDS = new OID("1.3.6.1.2.1.2.2.1.13");
+  static final OID IF_IN_ERRORS = new OID("1.3.6.1.2.1.2.2.1.14");
   static final OID IF_OUT = new OID("1.3.6.1.2.1.2.2.1.16");
+  static final OID IF_OUT_DISCARDS = new OID("1.3.6.1.2.1.2.2.1.19");
+  static final OID IF_OUT_ERRORS = new OID("1.3.6.1.2.1.2.2.1.20");
   static final OID IF_NAME = new OID("1.3.6.1.2.1.31.1.1.1.1");
   static final OID IF_WIDE_IN = new OID("1.3.6.1.2.1.31.1.1.1.6");
   static final OID IF_WIDE_OUT = new OID("1.3.6.1.2.1.31.1.1.1.10");

@@ -15,20 +15,21 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.snmp4j.smi.Null;
 import org.snmp4j.smi.OID;
 import org.snmp4j.smi.Variable;
-import org.snmp4j.smi.VariableBinding;
 
 /**
  * What the radios of a device tell, by the interface they are. Of some chains or stations it is the
  * mean; of what several tables tell, the first counts.
  */
 final class Radios {
-  private static final int IN_A_QUESTION = 6;
+  /** Of a device without radios. */
+  static final Radios NONE = new Radios(List.of());
+
   private static final Pattern NAMED =
       Pattern.compile("(clients|noise-floor|snr|rate-tx|rate-rx)-(.+?)(-avg)?");
   private static final Map<String, Fact> NAMES =
@@ -42,6 +43,8 @@ final class Radios {
   private final Collection<Interface> interfaces;
   private final Map<Integer, Map<Fact, Double>> facts = new HashMap<>();
 
+  private final Map<Integer, List<Registration>> stations = new HashMap<>();
+
   /** Which interfaces radios are, by their numbers, as the device says it. */
   private final Map<Integer, Integer> told = new HashMap<>();
 
@@ -49,39 +52,8 @@ final class Radios {
     this.interfaces = interfaces;
   }
 
-  /** Returns the tables that a device has, by asking what comes after the begin of each. */
-  static CompletableFuture<List<RadioTable>> tables(Asker asker, Device device) {
-    List<RadioTable> found = new ArrayList<>();
-    CompletableFuture<Void> all = CompletableFuture.completedFuture(null);
-    for (int i = 0; i < RadioTable.values().length; i += IN_A_QUESTION) {
-      List<RadioTable> some =
-          List.of(RadioTable.values())
-              .subList(i, Math.min(i + IN_A_QUESTION, RadioTable.values().length));
-      all =
-          all.thenCompose(
-                  any ->
-                      asker.ask(
-                          device,
-                          new Question(some.stream().map(RadioTable::entry).toList(), 1, true)))
-              .thenAccept(
-                  answer -> {
-                    if (answer instanceof Answer.Values values) {
-                      some.stream().filter(table -> isIn(values.all(), table)).forEach(found::add);
-                    }
-                  });
-    }
-    return all.thenApply(any -> List.copyOf(found));
-  }
-
-  private static boolean isIn(List<VariableBinding> values, RadioTable table) {
-    return values.stream()
-        .anyMatch(
-            value ->
-                value.getOid().startsWith(table.entry()) && !(value.getVariable() instanceof Null));
-  }
-
   /** Reads tables one after the other; one that does not answer is left out. */
-  static CompletableFuture<Map<Integer, Map<Fact, Double>>> read(
+  static CompletableFuture<Radios> read(
       Asker asker,
       Device device,
       List<RadioTable> tables,
@@ -110,35 +82,62 @@ final class Radios {
     }
     Map<Integer, Map<Fact, List<Double>>> here = new HashMap<>();
     rows.forEach(
-        (row, values) ->
+        (row, values) -> {
+          if (table.stations().map(it -> it.isThere(table.entry(), values)).orElse(true)) {
             place(table, row, values)
                 .ifPresent(
-                    index ->
-                        collect(
-                            table, values, here.computeIfAbsent(index, any -> new HashMap<>()))));
+                    index -> {
+                      Map<Fact, List<Double>> all =
+                          here.computeIfAbsent(index, any -> new HashMap<>());
+                      row(table, index, row, values)
+                          .forEach(
+                              (fact, value) ->
+                                  all.computeIfAbsent(fact, any -> new ArrayList<>())
+                                      .addAll(value));
+                    });
+          }
+        });
     here.forEach(
         (index, all) ->
             all.forEach(
                 (fact, values) -> {
-                  double sum = values.stream().mapToDouble(value -> value).sum();
+                  double sum = sum(values);
                   put(index, fact, table.rows() == Rows.SUMMED ? sum : sum / values.size());
                 }));
   }
 
-  private static void collect(
-      RadioTable table, Map<OID, Variable> values, Map<Fact, List<Double>> to) {
+  /** Returns what a row says, and notes it if it is a station. */
+  private Map<Fact, List<Double>> row(
+      RadioTable table, int index, OID row, Map<OID, Variable> values) {
+    Map<Fact, List<Double>> said = new EnumMap<>(Fact.class);
     for (Column column : table.columns()) {
-      double value = value(values.get(column.oid()), column.fact(), column.unit());
+      Fact fact = table.rows() == Rows.BY_END && row.last() == 2 ? Fact.FAR : column.fact();
+      double value = fact.checked(number(values.get(column.oid())) * column.unit());
       if (!Double.isNaN(value)) {
-        to.computeIfAbsent(column.fact(), any -> new ArrayList<>()).add(value);
+        said.computeIfAbsent(fact, any -> new ArrayList<>()).add(value);
       }
     }
+    if (table.stations().isPresent()) {
+      Map<Fact, Double> means = new EnumMap<>(Fact.class);
+      said.forEach((fact, all) -> means.put(fact, sum(all) / all.size()));
+      stations
+          .computeIfAbsent(index, any -> new ArrayList<>())
+          .add(table.stations().get().read(table.entry(), row, values, means));
+    }
+    return said;
   }
 
-  private static double value(@Nullable Variable value, Fact fact, double unit) {
-    return value != null && Interface.isNumber(value)
-        ? fact.checked(value.toLong() * unit)
-        : Double.NaN;
+  private static double sum(List<Double> values) {
+    return values.stream().mapToDouble(value -> value).sum();
+  }
+
+  /** Some devices write numbers as texts. */
+  private static double number(@Nullable Variable value) {
+    if (value != null && Interface.isNumber(value)) {
+      return (double) value.toLong();
+    }
+    String text = Interface.text(value);
+    return text.matches("-?[0-9]{1,12}(\\.[0-9]{1,6})?") ? Double.parseDouble(text) : Double.NaN;
   }
 
   private void put(int index, Fact fact, double value) {
@@ -149,13 +148,24 @@ final class Radios {
     if (table.rows() == Rows.BY_INTERFACE) {
       return OptionalInt.of(row.last());
     }
+    if (table.rows() == Rows.NAMING_INTERFACE) {
+      return called(Interface.text(values.get(table.index()))::equals);
+    }
     int number = table.rows() == Rows.BY_RADIO ? row.last() : 1;
     long index = Interface.number(values.get(table.index()));
     if (table == RadioTable.AIROS && interfaces.stream().anyMatch(one -> one.index() == index)) {
       told.put(number, (int) index);
     }
     Integer known = told.get(number);
-    return known == null ? radio(number) : OptionalInt.of(known);
+    OptionalInt found = known == null ? radio(number) : OptionalInt.of(known);
+    return found.isPresent() ? found : called(table::isRadio);
+  }
+
+  private OptionalInt called(Predicate<String> name) {
+    return interfaces.stream()
+        .filter(one -> name.test(one.said()))
+        .mapToInt(Interface::index)
+        .min();
   }
 
   /**
@@ -188,19 +198,18 @@ final class Radios {
       letters[i] = (byte) row.get(i + 1);
     }
     Matcher name = NAMED.matcher(new String(letters, StandardCharsets.US_ASCII));
-    String text = Interface.text(value);
-    if (!name.matches() || !text.matches("-?[0-9]{1,12}")) {
+    if (!name.matches()) {
       return;
     }
     Fact fact = Optional.ofNullable(NAMES.get(name.group(1))).orElseThrow();
-    double number = fact.checked(Double.parseDouble(text));
+    double number = fact.checked(number(value));
     interfaces.stream()
         .filter(one -> one.said().equals(name.group(2)) && !Double.isNaN(number))
         .findFirst()
         .ifPresent(one -> put(one.index(), fact, number));
   }
 
-  private Map<Integer, Map<Fact, Double>> whole() {
+  private Radios whole() {
     facts
         .values()
         .forEach(
@@ -211,6 +220,16 @@ final class Radios {
                 all.putIfAbsent(Fact.SIGNAL, noise + above);
               }
             });
+    return this;
+  }
+
+  /** Returns what was told, by ifIndex. */
+  Map<Integer, Map<Fact, Double>> facts() {
     return facts;
+  }
+
+  /** Returns the other ends of the radio at an ifIndex. */
+  List<Registration> stations(int index) {
+    return stations.getOrDefault(index, List.of());
   }
 }

@@ -102,7 +102,7 @@ final class Trial {
         .thenCompose(
             radios -> {
               if (!layout.radios().isEmpty()) {
-                steps.add(radio(radios, layout));
+                steps.add(radio(radios.facts(), layout));
               }
               return here.isEmpty()
                   ? CompletableFuture.completedFuture(List.copyOf(steps))

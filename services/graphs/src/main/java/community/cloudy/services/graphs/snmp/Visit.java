@@ -31,7 +31,7 @@ import org.snmp4j.smi.VariableBinding;
  */
 final class Visit {
   /** Name, received and sent. */
-  private static final int PER_PORT = 3;
+  static final int PER_PORT = 3;
 
   /** A speed changes seldom; in how many visits it is asked for once. */
   private static final int SPEEDS = 6;
@@ -48,7 +48,8 @@ final class Visit {
   private final Deque<Port> open = new ArrayDeque<>();
   private final Map<Integer, Reading> readings = new HashMap<>();
   private final Set<Integer> uncounted = new HashSet<>();
-  private Map<Integer, Map<Fact, Double>> radios = Map.of();
+  private final Map<Integer, Sample.Faults> faults = new HashMap<>();
+  private Radios radios = Radios.NONE;
   private boolean between;
   private boolean looked;
   private boolean answeredOnce;
@@ -90,7 +91,10 @@ final class Visit {
     between = hastily;
     CompletableFuture<Void> counters =
         machine.mustLook(clock.instant()) ? look() : begin().thenCompose(any -> lookIfChanged());
-    return counters.thenCompose(any -> radios()).thenApply(any -> samples());
+    return counters
+        .thenCompose(any -> radios())
+        .thenCompose(any -> faults())
+        .thenApply(any -> samples());
   }
 
   private CompletableFuture<Void> lookIfChanged() {
@@ -252,15 +256,7 @@ final class Visit {
   private void speed(Port port, Interface found, double speed) {
     PortState before = machine.port(port);
     if (before.speed() != speed || !before.said().equals(found.verbatim())) {
-      machine.measured.put(
-          port.number(),
-          new PortState(
-              found.verbatim(),
-              speed,
-              before.missing(),
-              before.traffic(),
-              before.wireless(),
-              before.link()));
+      machine.measured.put(port.number(), before.called(found.verbatim(), speed));
     }
   }
 
@@ -275,6 +271,12 @@ final class Visit {
                 layout().interfaces().values(),
                 repetitions)
             .thenAccept(found -> radios = found);
+  }
+
+  private CompletableFuture<Void> faults() {
+    return between
+        ? CompletableFuture.completedFuture(null)
+        : machine.faults.read(asker, machine, clock).thenAccept(faults::putAll);
   }
 
   private List<Sample> samples() {
@@ -298,11 +300,14 @@ final class Visit {
                       r.in(),
                       r.out()));
       traffic.ifPresent(samples::add);
-      Map<Fact, Double> radio =
-          port.index().isPresent()
-              ? Optional.ofNullable(radios.get(port.index().getAsInt())).orElse(Map.of())
-              : Map.of();
-      keep(port, missing(port, rates), traffic, radio, samples);
+      if (rates.filter(Rates::isUnknown).isPresent()) {
+        machine.faults.forget(port);
+        faults.remove(port.number());
+      }
+      PortState counted = machine.port(port).counted(missing(port, rates), traffic);
+      machine.measured.put(
+          port.number(),
+          between ? counted : told(port, counted, rates.orElse(Rates.UNKNOWN), samples));
     }
     return samples;
   }
@@ -320,24 +325,26 @@ final class Visit {
         : "";
   }
 
-  private void keep(
-      Port port,
-      String missing,
-      Optional<Sample.Traffic> traffic,
-      Map<Fact, Double> radio,
-      List<Sample> samples) {
-    PortState before = machine.port(port);
+  /** Returns a port with what was told of it beside its counters, and adds the samples of that. */
+  private PortState told(Port port, PortState counted, Rates rates, List<Sample> samples) {
     Instant now = clock.instant();
-    Optional<Sample.Wireless> wireless = before.wireless();
-    Optional<Sample.Link> link = before.link();
-    if (!between) {
-      wireless = Facts.wireless(machine.device.id(), port.number(), now, radio);
-      link = Facts.link(machine.device.id(), port.number(), now, radio);
-      wireless.ifPresent(samples::add);
-      link.ifPresent(samples::add);
-    }
-    machine.measured.put(
-        port.number(),
-        new PortState(before.said(), before.speed(), missing, traffic, wireless, link));
+    int index = port.index().orElse(-1);
+    Map<Fact, Double> radio = radios.facts().getOrDefault(index, Map.of());
+    Optional<Sample.Wireless> wireless =
+        Facts.wireless(machine.device.id(), port.number(), now, radio);
+    Optional<Sample.Link> link = Facts.link(machine.device.id(), port.number(), now, radio);
+    Optional<Sample.Faults> lost = Optional.ofNullable(faults.get(port.number()));
+    wireless.ifPresent(samples::add);
+    link.ifPresent(samples::add);
+    lost.filter(any -> machine.faults.isWatched(port)).ifPresent(samples::add);
+    return new PortState(
+        counted.said(),
+        counted.speed(),
+        counted.missing(),
+        counted.traffic(),
+        wireless,
+        link,
+        rates.isUnknown() ? lost : lost.or(counted::faults),
+        machine.stations.take(port, radios.stations(index), now, rates));
   }
 }

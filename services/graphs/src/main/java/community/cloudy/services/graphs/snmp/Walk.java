@@ -3,8 +3,10 @@ package community.cloudy.services.graphs.snmp;
 import community.cloudy.services.graphs.model.Device;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -26,6 +28,9 @@ final class Walk {
 
   /** About what fits a packet; pieces of packets get lost on radio links. */
   private static final int MAX_VALUES = 40;
+
+  /** Of so many tables it is asked at once whether they are there. */
+  private static final int IN_A_QUESTION = 7;
 
   private final Asker asker;
   private final Device device;
@@ -76,6 +81,30 @@ final class Walk {
   static CompletableFuture<SortedMap<OID, Map<OID, Variable>>> rows(
       Asker asker, Device device, List<OID> columns, int repetitions) {
     return new Walk(asker, device, false, columns, repetitions, new TreeMap<>()).step();
+  }
+
+  /** Returns the tables that a device has, by asking what comes after the begin of each. */
+  static CompletableFuture<Set<OID>> present(Asker asker, Device device, List<OID> tables) {
+    Set<OID> found = new HashSet<>();
+    CompletableFuture<Void> all = CompletableFuture.completedFuture(null);
+    for (int i = 0; i < tables.size(); i += IN_A_QUESTION) {
+      List<OID> some = tables.subList(i, Math.min(i + IN_A_QUESTION, tables.size()));
+      all =
+          all.thenCompose(any -> asker.ask(device, new Question(some, 1, true)))
+              .thenAccept(
+                  answer -> {
+                    if (answer instanceof Answer.Values values) {
+                      some.stream().filter(table -> isIn(values.all(), table)).forEach(found::add);
+                    }
+                  });
+    }
+    return all.thenApply(any -> found);
+  }
+
+  private static boolean isIn(List<VariableBinding> values, OID table) {
+    return values.stream()
+        .anyMatch(
+            value -> value.getOid().startsWith(table) && !(value.getVariable() instanceof Null));
   }
 
   private CompletableFuture<SortedMap<OID, Map<OID, Variable>>> step() {

@@ -18,7 +18,7 @@ public record FileName(String device, Kind kind, int port) {
   private static final Pattern FILE =
       Pattern.compile(
           "([A-Za-z0-9-]{1,40})_(ping|smoke)\\.rrd"
-              + "|([A-Za-z0-9-]{1,40})-([0-9]{1,10})_(traf|wifi|link)\\.rrd");
+              + "|([A-Za-z0-9-]{1,40})-([0-9]{1,10})_(traf|wifi|link|errs)\\.rrd");
 
   /** What a file holds; two sources each, but that of links. */
   public enum Kind {
@@ -31,7 +31,9 @@ public record FileName(String device, Kind kind, int port) {
     /** Signal in dBm, stations. */
     WIFI(true),
     /** What else a radio tells of a link; the names of the sources say it. */
-    LINK(true);
+    LINK(true),
+    /** Packets a second that were damaged, and discarded. */
+    ERRS(true);
 
     private final boolean ofPort;
 

@@ -43,6 +43,8 @@ final class Layouts {
       case SMOKE -> List.of(gauge("best", step, 0, MAX_PING), gauge("worst", step, 0, MAX_PING));
       case TRAF -> List.of(gauge("ds0", step, 0, MAX_TRAFFIC), gauge("ds1", step, 0, MAX_TRAFFIC));
       case WIFI -> List.of(gauge("signal", step, -200, 100), gauge("clients", step, 0, 100_000));
+      case ERRS ->
+          List.of(gauge("errors", step, 0, MAX_RATE), gauge("discards", step, 0, MAX_RATE));
       case LINK ->
           List.of(
               gauge("far", step, -200, 100),

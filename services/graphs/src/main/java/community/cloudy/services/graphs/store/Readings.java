@@ -28,6 +28,8 @@ record Readings(FileName name, Instant at, List<String> values) {
       readings.add(of(new FileName(device, Kind.TRAF, t.port()), t.at(), t.in(), t.out()));
     } else if (sample instanceof Sample.Wireless w) {
       readings.add(of(new FileName(device, Kind.WIFI, w.port()), w.at(), w.signal(), w.clients()));
+    } else if (sample instanceof Sample.Faults f) {
+      readings.add(of(new FileName(device, Kind.ERRS, f.port()), f.at(), f.errors(), f.discards()));
     } else if (sample instanceof Sample.Link l) {
       readings.add(
           of(

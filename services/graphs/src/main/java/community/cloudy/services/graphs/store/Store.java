@@ -40,6 +40,13 @@ public final class Store implements Closeable {
   private static final Pattern ASIDE =
       Pattern.compile("(\\.bad-[0-9]+|" + Pattern.quote(ClockJump.ENDING) + ")$");
 
+  /** Without making the names of files for each comparison. */
+  private static final Comparator<Readings> BY_FILE =
+      Comparator.comparing((Readings readings) -> readings.name().device())
+          .thenComparingInt(readings -> readings.name().port())
+          .thenComparing(readings -> readings.name().kind())
+          .thenComparing(Readings::at);
+
   private final Path folder;
   private final Path fineFolder;
   private final StoreSettings settings;
@@ -76,8 +83,7 @@ public final class Store implements Closeable {
     List<Readings> readings =
         samples.stream()
             .flatMap(sample -> Readings.of(sample, settings.smoke()).stream())
-            .sorted(
-                Comparator.comparing((Readings r) -> r.name().file()).thenComparing(Readings::at))
+            .sorted(BY_FILE)
             .toList();
     synchronized (writer) {
       writer.begin();

@@ -14,6 +14,8 @@ public enum Measure {
   TRAFFIC(FileName.Kind.TRAF, "in B/s", "out B/s"),
   /** The signal and the stations of a port that is a radio. */
   WIRELESS(FileName.Kind.WIFI, "signal dBm", "clients "),
+  /** Packets that a port lost; kept only of ports that lose some. */
+  FAULTS(FileName.Kind.ERRS, "errors /s", "discards /s"),
   /** What else it tells of its link. */
   LINK(
       FileName.Kind.LINK,

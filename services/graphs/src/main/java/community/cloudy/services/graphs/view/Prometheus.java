@@ -35,6 +35,8 @@ public final class Prometheus {
   private final StringBuilder loss = new StringBuilder();
   private final StringBuilder latency = new StringBuilder();
   private final StringBuilder traffic = new StringBuilder();
+  private final StringBuilder errors = new StringBuilder();
+  private final StringBuilder discards = new StringBuilder();
   private final StringBuilder signal = new StringBuilder();
   private final StringBuilder stations = new StringBuilder();
   private final StringBuilder far = new StringBuilder();
@@ -64,6 +66,8 @@ public final class Prometheus {
         + metric("ping_loss_ratio", "Echo requests without an answer, 0 to 1.", text.loss)
         + metric("ping_latency_seconds", "Mean time of answers to echo requests.", text.latency)
         + metric("traffic_bytes_per_second", "Traffic of a port.", text.traffic)
+        + metric("errors_per_second", "Damaged packets of a port that has some.", text.errors)
+        + metric("discards_per_second", "Whole packets that it threw away.", text.discards)
         + metric("wireless_signal_dbm", "Strength of what a radio receives.", text.signal)
         + metric("wireless_stations", "Stations connected to a radio.", text.stations)
         + metric("wireless_far_signal_dbm", "Strength of what the other end receives.", text.far)
@@ -127,6 +131,10 @@ public final class Prometheus {
       case TRAF -> {
         sample(traffic, "traffic_bytes_per_second" + of + RECEIVED, first);
         sample(traffic, "traffic_bytes_per_second" + of + SENT, second);
+      }
+      case ERRS -> {
+        sample(errors, "errors_per_second" + of + "}", first);
+        sample(discards, "discards_per_second" + of + "}", second);
       }
       case WIFI -> {
         sample(signal, "wireless_signal_dbm" + of + "}", first);

@@ -3,6 +3,7 @@ package community.cloudy.services.graphs.snmp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import community.cloudy.services.graphs.model.Device;
+import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.snmp4j.smi.Gauge32;
 import org.snmp4j.smi.Integer32;
+import org.snmp4j.smi.IpAddress;
 import org.snmp4j.smi.OID;
 import org.snmp4j.smi.OctetString;
 
@@ -26,13 +28,16 @@ final class RadiosTest {
     agent.objects.put(new OID(oid), new Integer32((int) value));
   }
 
+  private List<RadioTable> tables() {
+    return RadioTable.among(Walk.present(agent, DEVICE, RadioTable.entries()).join());
+  }
+
   /** What is found, such as {@code ath0 SIGNAL=-61.0}, in order. */
   private List<String> found() {
-    List<RadioTable> tables = Radios.tables(agent, DEVICE).join();
     List<Interface> interfaces =
         Interface.all(Walk.table(agent, DEVICE, Interface.COLUMNS, 10).join());
     Map<Integer, Map<Fact, Double>> radios =
-        Radios.read(agent, DEVICE, tables, interfaces, 10).join();
+        Radios.read(agent, DEVICE, tables(), interfaces, 10).join().facts();
     return interfaces.stream()
         .sorted(Comparator.comparing(Interface::said))
         .flatMap(
@@ -156,10 +161,91 @@ final class RadiosTest {
             "wlan0 CLIENTS=2.0");
   }
 
+  private List<String> stations(int index) {
+    List<Interface> interfaces =
+        Interface.all(Walk.table(agent, DEVICE, Interface.COLUMNS, 10).join());
+    return Radios.read(agent, DEVICE, tables(), interfaces, 10).join().stations(index).stream()
+        .map(
+            row ->
+                String.join(
+                    " ",
+                    row.station().hardware(),
+                    row.station().name(),
+                    row.station().address().map(InetAddress::getHostAddress).orElse("-"),
+                    row.station().signal() + " " + row.station().sent(),
+                    row.octets().in() + "/" + row.octets().out()))
+        .toList();
+  }
+
+  @Test
+  void airosStationsWithTheirNamesAddressesAndCounters() {
+    agent.interfaces(Map.of(2, "eth0", 7, "ath0"), true);
+    String table = "1.3.6.1.4.1.41112.1.4.7.1.";
+    String row = ".1.0.21.109.0.0.200";
+    agent.objects.put(new OID(table + 2 + row), new OctetString("Can Pep"));
+    agent.objects.put(new OID(table + 10 + row), new IpAddress("10.1.2.3"));
+    Map.of(3, -64, 11, 130_000_000, 13, 5000, 14, 700)
+        .forEach((column, value) -> says(table + column + row, value));
+
+    assertThat(stations(7))
+        .containsExactly("00:15:6d:00:00:c8 Can Pep 10.1.2.3 -64.0 1.3E8 700/5000");
+  }
+
+  @Test
+  void unifisNetworksByTheNamesOfTheirInterfaces() {
+    agent.interfaces(Map.of(2, "eth0", 5, "ath0", 6, "ath1"), true);
+    agent.objects.put(new OID("1.3.6.1.4.1.41112.1.6.1.2.1.7.1"), new OctetString("ath1"));
+    says("1.3.6.1.4.1.41112.1.6.1.2.1.3.1", 950);
+    says("1.3.6.1.4.1.41112.1.6.1.2.1.8.1", 14);
+
+    assertThat(found()).containsExactly("ath1 QUALITY=95.0", "ath1 CLIENTS=14.0");
+  }
+
+  @Test
+  void cambiumPmpsSubscriberAndItsAccessPointWithoutThoseThatHaveLeft() {
+    agent.interfaces(Map.of(1, "Cambium 10/100 FEC", 2, "Canopy MultiPoint"), true);
+    says("1.3.6.1.4.1.161.19.3.2.2.21.0", -58);
+    assertThat(found()).containsExactly("Canopy MultiPoint SIGNAL=-58.0");
+
+    agent.objects.remove(new OID("1.3.6.1.4.1.161.19.3.2.2.21.0"));
+    String table = "1.3.6.1.4.1.161.19.3.1.4.1.";
+    says("1.3.6.1.4.1.161.19.3.1.7.1.0", 1);
+    for (int row = 2; row <= 3; row++) {
+      agent.objects.put(
+          new OID(table + "3." + row), OctetString.fromHexString("0a:00:3e:00:00:0" + row));
+      agent.objects.put(new OID(table + "33." + row), new OctetString("Mas " + row));
+      agent.objects.put(new OID(table + "35." + row), new OctetString("-7" + row + ".5"));
+      says(table + "19." + row, 3 - row);
+    }
+
+    assertThat(found())
+        .containsExactly("Canopy MultiPoint SIGNAL=-72.5", "Canopy MultiPoint CLIENTS=1.0");
+    assertThat(stations(2)).containsExactly("0a:00:3e:00:00:02 Mas 2 - -72.5 NaN 0/0");
+  }
+
+  @Test
+  void sikluAtItsFirstPort() {
+    agent.interfaces(Map.of(1, "host", 2, "eth0", 3, "eth1"), true);
+    says("1.3.6.1.4.1.31926.2.1.1.19.1", -41);
+
+    assertThat(found()).containsExactly("eth0 SIGNAL=-41.0");
+  }
+
+  @Test
+  void safWithBothEndsOrWithOne() {
+    agent.interfaces(Map.of(1, "LAN1", 4, "WAN"), true);
+    says("1.3.6.1.4.1.7571.100.1.1.7.1.2.3.0", -48);
+    assertThat(found()).containsExactly("WAN SIGNAL=-48.0");
+
+    says("1.3.6.1.4.1.7571.100.1.1.5.1.1.1.10.1.5.1", -44);
+    says("1.3.6.1.4.1.7571.100.1.1.5.1.1.1.10.1.5.2", -46);
+    assertThat(found()).containsExactly("WAN SIGNAL=-44.0", "WAN FAR=-46.0");
+  }
+
   @Test
   void aDeviceWithoutRadiosHasNone() {
     agent.interfaces(Map.of(5, "wlan0"), true);
     agent.objects.put(new OID("1.3.6.1.4.1.99999.1.0"), new Gauge32(1));
-    assertThat(Radios.tables(agent, DEVICE).join()).isEmpty();
+    assertThat(tables()).isEmpty();
   }
 }

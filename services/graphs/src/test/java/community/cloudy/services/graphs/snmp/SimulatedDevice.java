@@ -23,7 +23,11 @@ public final class SimulatedDevice {
     Oids.IF_SPEED,
     Oids.IF_STATUS,
     Oids.IF_IN,
+    Oids.IF_IN_DISCARDS,
+    Oids.IF_IN_ERRORS,
     Oids.IF_OUT,
+    Oids.IF_OUT_DISCARDS,
+    Oids.IF_OUT_ERRORS,
     Oids.IF_NAME,
     Oids.IF_WIDE_IN,
     Oids.IF_WIDE_OUT,
@@ -99,6 +103,7 @@ public final class SimulatedDevice {
         case 5 -> new Gauge32(1_000_000_000);
         case 8 -> new Integer32(1);
         case 10 -> new Counter32(octets(port, 1) & 0xffffffffL);
+        case 13, 14, 19, 20 -> new Counter32(0);
         default -> new Counter32(octets(port, 2) & 0xffffffffL);
       };
     }
