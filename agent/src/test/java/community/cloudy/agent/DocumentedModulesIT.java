@@ -249,6 +249,7 @@ final class DocumentedModulesIT {
       Typist typist = new Typist(folder, agent);
       typist
           .reads("10.1.2.3", "127.0.0.2")
+          .reads("10.1.2.5", "127.0.0.5")
           .reads("/var/lib/snpservices/rrdb", old.toString())
           // Devices are looked for in the background.
           .before("cloudy graphs test", () -> until(() -> says(agent, "here", "graphs")))

@@ -50,6 +50,12 @@ public final class RunningAgent implements AutoCloseable {
     return start(List.of(), "engine: ", name, gossipPort, folder, gossip, sections);
   }
 
+  /** Starts one that does every two seconds what others do every minute. */
+  static RunningAgent hasty(Path folder, String sections) throws Exception {
+    List<String> paced = List.of("env", "JAVA_OPTS=-Dcloudy.pace=30");
+    return start(paced, "engine: ", "attic", Ports.free(), folder, "", sections);
+  }
+
   /**
    * Starts one as {@code attic} beside a container engine.
    *

@@ -35,6 +35,12 @@ final class Commands {
           .addSubcommand(new WebAllowCommand(cloudy))
           .addSubcommand(new WebClientCommand(cloudy))
           .addSubcommand(new WebRootCommand(cloudy));
+    } else if (command instanceof GraphsCommand) {
+      return new CommandLine(command)
+          .addSubcommand(new GraphsAddCommand(cloudy))
+          .addSubcommand(new GraphsNeighboursCommand(cloudy))
+          .addSubcommand(new GraphsUsersCommand(cloudy))
+          .addSubcommand(new GraphsOutagesCommand(cloudy));
     } else if (command instanceof RunCommand || command instanceof ExecCommand) {
       // Their own options come first: what follows is for the program they run.
       return new CommandLine(command).setStopAtPositional(true);

@@ -1,9 +1,12 @@
 package community.cloudy.agent.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.agent.json.Json;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -16,9 +19,9 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "graphs",
     description = "Shows and manages the devices that this node measures (module graphs).",
-    synopsisSubcommandLabel = "[list|links|show|add|test|import|export|refresh|files|forget]")
+    synopsisSubcommandLabel = "[COMMAND]")
 final class GraphsCommand implements Runnable {
-  private static final String PATH = "/v1/modules/graphs";
+  static final String PATH = "/v1/modules/graphs";
   private static final String DEVICES = PATH + "/devices";
   private static final int BARS = 60;
 
@@ -116,6 +119,11 @@ final class GraphsCommand implements Runnable {
       Optional<JsonNode> traffic = series(id, "traffic", number, hours);
       draw("  %s in".formatted(name), traffic, 0, rate(port.path("in")));
       draw("  %s out".formatted(name), traffic, 1, rate(port.path("out")));
+      if (port.has("faults")) {
+        Optional<JsonNode> faults = series(id, "faults", number, hours);
+        draw("  %s errors".formatted(name), faults, 0, aMinute(port.path("errors")));
+        draw("  %s discards".formatted(name), faults, 1, aMinute(port.path("discards")));
+      }
       if (port.has("radio")) {
         draw(
             "  %s signal".formatted(name),
@@ -127,7 +135,7 @@ final class GraphsCommand implements Runnable {
   }
 
   /** Here, and at the other end if that is told. */
-  private static String signal(JsonNode radio) {
+  static String signal(JsonNode radio) {
     String here = radio.has("signal") ? "%.0f".formatted(radio.path("signal").asDouble()) : "–";
     String there = radio.has("far") ? " / %.0f".formatted(radio.path("far").asDouble()) : "";
     return radio.has("signal") || radio.has("far") ? here + there + " dBm" : "";
@@ -157,7 +165,10 @@ final class GraphsCommand implements Runnable {
     Table table = new Table("DEVICE", "PORT", "IN", "OUT", "LOAD", "SIGNAL", "TROUBLE");
     for (JsonNode link : answer.path("links")) {
       List<String> troubles = new ArrayList<>();
-      link.path("troubles").forEach(trouble -> troubles.add(trouble.asText()));
+      link.path("troubles").forEach(trouble -> troubles.add(trouble(link, trouble.asText())));
+      if (link.has("behind")) {
+        troubles.add("behind " + link.path("behind").asText());
+      }
       table.add(
           link.path("device").asText(),
           link.path("name").asText(),
@@ -168,6 +179,22 @@ final class GraphsCommand implements Runnable {
           String.join(", ", troubles));
     }
     table.print(cloudy.out());
+  }
+
+  private static String trouble(JsonNode link, String name) {
+    JsonNode spell = link.path("spells").path(name);
+    int times = spell.path("times").asInt();
+    return name
+        + (spell.has("since") ? " since " + when(spell.path("since")) : "")
+        + (times > 1 ? " (%d of the last 7 days)".formatted(times) : "");
+  }
+
+  /** Returns a time by this machine's zone; with its day, unless that is today. */
+  static String when(JsonNode time) {
+    ZonedDateTime at = Instant.parse(time.asText()).atZone(ZoneId.systemDefault());
+    boolean isToday = at.toLocalDate().equals(LocalDate.now(at.getZone()));
+    return at.format(
+        DateTimeFormatter.ofPattern(isToday ? "HH:mm" : "yyyy-MM-dd HH:mm", Locale.ROOT));
   }
 
   @Command(name = "files", description = "Lists the stored history of each device, with its size.")
@@ -201,12 +228,16 @@ final class GraphsCommand implements Runnable {
     cloudy.print(answer, "Removed %d files.".formatted(answer.path("removed").asInt()));
   }
 
-  private static RequestPath device(String id) {
+  static RequestPath device(String id) {
     return new RequestPath(DEVICES).at(id);
   }
 
-  private static String rate(JsonNode bytes) {
+  static String rate(JsonNode bytes) {
     return bytes.isNumber() ? figure(bytes.asDouble() * 8) + "bit/s" : "";
+  }
+
+  private static String aMinute(JsonNode aSecond) {
+    return aSecond.isNumber() ? figure(aSecond.asDouble() * 60).strip() + " a minute" : "";
   }
 
   private void draw(String title, Optional<JsonNode> series, int which, String now) {
@@ -233,7 +264,7 @@ final class GraphsCommand implements Runnable {
     }
   }
 
-  private static String figure(double value) {
+  static String figure(double value) {
     String[] sizes = {"", "k", "M", "G", "T"};
     int size = 0;
     double rest = value;
@@ -242,44 +273,6 @@ final class GraphsCommand implements Runnable {
       size++;
     }
     return String.format(Locale.ROOT, rest < 10 ? "%.1f %s" : "%.0f %s", rest, sizes[size]);
-  }
-
-  @Command(
-      name = "add",
-      description = "Adds a device to the configuration and starts measuring it.")
-  void add(
-      @Parameters(paramLabel = "DEVICE", description = "Its id, which names its files.") String id,
-      @Parameters(paramLabel = "ADDRESS", description = "Its address.") String address,
-      @Option(names = "--title", paramLabel = "TEXT", description = "Shown to people.")
-          String title,
-      @Option(
-              names = "--credential",
-              paramLabel = "NAME",
-              description = "The SNMP credential; without one, the device is only pinged.")
-          String credential,
-      @Option(
-              names = "--port",
-              paramLabel = "IFNAME",
-              description = "An interface to measure; may be repeated. Without it all are.")
-          List<String> ports) {
-    JsonNode config = cloudy.client().get(PATH + "/config");
-    ObjectNode wanted = (ObjectNode) config.deepCopy();
-    ArrayNode devices = wanted.withArray("/devices");
-    ObjectNode device = devices.addObject().put("id", id).put("address", address);
-    Optional.ofNullable(title).ifPresent(text -> device.put("title", text));
-    Optional.ofNullable(credential).ifPresent(name -> device.put("credential", name));
-    if (ports != null) {
-      ArrayNode names = device.putArray("ports");
-      ports.forEach(names::add);
-    }
-    JsonNode answer = cloudy.client().put(PATH + "/config", wanted);
-    String next =
-        !answer.path("enabled").asBoolean()
-            ? "%s is watched once the module is on: cloudy module enable graphs"
-            : credential == null
-                ? "Pinging %s. See how it answers with: cloudy graphs show %<s"
-                : "Watching %s. Try it with: cloudy graphs test %<s";
-    cloudy.print(answer, next.formatted(id));
   }
 
   @Command(name = "test", description = "Tests a device now, step by step.")

@@ -62,6 +62,9 @@ final class GraphJson {
       ObjectNode one = ports.addObject().put("port", port.number()).put("title", port.title());
       port.name().ifPresent(name -> one.put("name", name));
       snmp.ifPresent(state -> measured(one, state.port(port.number())));
+      if (graphs.store().has(new FileName(device.id(), Kind.ERRS, port.number()))) {
+        one.put("faults", true);
+      }
       // Of a device that is silent since we began, its files tell that there was a radio.
       if (!one.has("at")
           && !one.has("radio")
@@ -90,6 +93,8 @@ final class GraphJson {
               known(json, "in", last.in());
               known(json, "out", last.out());
             });
+    port.faults()
+        .ifPresent(last -> json.put("errors", last.errors()).put("discards", last.discards()));
     if (port.wireless().isPresent() || port.link().isPresent()) {
       radio(json.putObject("radio"), port);
     }

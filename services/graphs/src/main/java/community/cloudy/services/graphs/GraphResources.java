@@ -53,7 +53,13 @@ final class GraphResources {
   private GraphResources() {}
 
   static List<Resource<Graphs>> all() {
-    return Stream.concat(devices().stream(), FileResources.all().stream()).toList();
+    return Stream.of(
+            devices(),
+            List.of(UserResources.resource(), OutageResources.resource()),
+            AddingResources.all(),
+            FileResources.all())
+        .flatMap(List::stream)
+        .toList();
   }
 
   private static List<Resource<Graphs>> devices() {
@@ -95,13 +101,14 @@ final class GraphResources {
         Resource.get(
             Access.VIEWER,
             "/links",
-            Set.of("node", "most"),
+            Set.of("node", "device", "most"),
             "Lists all links, those in trouble first, then those with the most traffic.",
             (graphs, call) ->
                 Answer.json(
                     LinkJson.links(
                         graphs,
                         call.query().getOrDefault("node", ""),
+                        call.query().getOrDefault("device", ""),
                         (int)
                             Math.max(1, Math.min(MOST_LINKS, number(call, "most", USUAL_LINKS)))))),
         Resource.get(
@@ -157,7 +164,7 @@ final class GraphResources {
             .taking("folder"));
   }
 
-  private static Device device(Graphs graphs, Call call) {
+  static Device device(Graphs graphs, Call call) {
     return graphs
         .watch()
         .inventory()

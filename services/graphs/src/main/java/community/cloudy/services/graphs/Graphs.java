@@ -4,11 +4,17 @@ import community.cloudy.gossip.discovery.Health;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.gossip.discovery.ServiceSpec;
 import community.cloudy.gossip.serf.DaemonThreads;
+import community.cloudy.services.graphs.incident.Incidents;
+import community.cloudy.services.graphs.incident.Round;
+import community.cloudy.services.graphs.incident.Topology;
 import community.cloudy.services.graphs.link.Habits;
+import community.cloudy.services.graphs.link.Links;
+import community.cloudy.services.graphs.link.Spells;
 import community.cloudy.services.graphs.model.Inventory;
 import community.cloudy.services.graphs.model.Sample;
 import community.cloudy.services.graphs.picture.Pictures;
 import community.cloudy.services.graphs.ping.Pinger;
+import community.cloudy.services.graphs.settings.CredentialSettings;
 import community.cloudy.services.graphs.settings.LimitsSettings;
 import community.cloudy.services.graphs.snmp.DeviceState;
 import community.cloudy.services.graphs.snmp.DeviceState.Condition;
@@ -36,6 +42,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -59,6 +66,10 @@ final class Graphs implements ServiceInstance<GraphsSettings> {
   private volatile Store store;
   private volatile Keeping keeping;
   private final Habits habits = new Habits(this::store);
+  private final Topology topology;
+  private final Incidents incidents;
+  private final Communities communities;
+  private final AtomicBoolean isToBeJudged = new AtomicBoolean();
   private Optional<SnpServer> server;
 
   Graphs(GraphsSettings settings, ModuleContext context) {
@@ -72,13 +83,16 @@ final class Graphs implements ServiceInstance<GraphsSettings> {
             context.clock(),
             context.catalogue(),
             context.node());
+    topology = new Topology(context.folder().resolve("topology.json"));
+    incidents = new Incidents(context.folder().resolve("incidents.json"), topology);
+    communities = new Communities(context.folder().resolve("communities"));
     try {
       server = serve(settings);
     } catch (ServiceException e) {
       closeStore();
       throw e;
     }
-    keeping = new Keeping(store, context::changed);
+    keeping = new Keeping(store, this::kept);
     poller =
         new Poller(
             settings.snmp(),
@@ -152,6 +166,43 @@ final class Graphs implements ServiceInstance<GraphsSettings> {
     }
   }
 
+  /** Pings and visits of a round have ended a fifth of it after the first. */
+  private void kept() {
+    context.changed();
+    if (!isToBeJudged.getAndSet(true) && !reading.isShutdown()) {
+      var unused =
+          reading.schedule(this::judge, settings.interval().toMillis() / 5, TimeUnit.MILLISECONDS);
+    }
+  }
+
+  private void judge() {
+    isToBeJudged.set(false);
+    try {
+      GraphsSettings now = settings;
+      Links links = links();
+      topology.learn(watch.listed(), poller::state, links::answers);
+      Round round =
+          new Round(
+              context.clock().instant(),
+              now.interval(),
+              watch.listed(),
+              links,
+              spells(),
+              now.alerted(),
+              now.alerts().behind());
+      if (incidents.judge(round)) {
+        context.changed();
+      }
+    } catch (RuntimeException e) {
+      log.error("Could not look for outages", e);
+    }
+  }
+
+  @Override
+  public SortedMap<String, String> alerts() {
+    return incidents.alerts();
+  }
+
   private void tidy() {
     try {
       store.tidy(context.clock().instant());
@@ -204,7 +255,7 @@ final class Graphs implements ServiceInstance<GraphsSettings> {
       closeStore();
       throw e;
     }
-    keeping = new Keeping(store, context::changed);
+    keeping = new Keeping(store, this::kept);
   }
 
   private void closeDoors() {
@@ -377,8 +428,28 @@ final class Graphs implements ServiceInstance<GraphsSettings> {
     return new Pictures(store, watch::inventory, settings.snpservices().zone().id());
   }
 
-  Habits habits() {
-    return habits;
+  Links links() {
+    return new Links(poller::state, pinger::state, habits, limits(), context.clock().instant());
+  }
+
+  Spells spells() {
+    return new Spells(store, limits(), context.clock().instant());
+  }
+
+  Topology topology() {
+    return topology;
+  }
+
+  Incidents incidents() {
+    return incidents;
+  }
+
+  Communities communities() {
+    return communities;
+  }
+
+  List<CredentialSettings> credentials() {
+    return settings.credentials();
   }
 
   LimitsSettings limits() {

@@ -1,5 +1,6 @@
 package community.cloudy.services.graphs;
 
+import community.cloudy.services.graphs.settings.AlertSettings;
 import community.cloudy.services.graphs.settings.CnmlSettings;
 import community.cloudy.services.graphs.settings.CommunitySettings;
 import community.cloudy.services.graphs.settings.CredentialSettings;
@@ -14,6 +15,9 @@ import community.cloudy.services.graphs.store.StoreSettings;
 import community.cloudy.services.spi.settings.Setting;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** What a person can set of the graph server. */
 public record GraphsSettings(
@@ -74,7 +78,12 @@ public record GraphsSettings(
             value = "Answers to programs that know guifi.net's snpservices",
             ca = "Respostes per a programes que coneixen l'snpservices de guifi.net",
             es = "Respuestas para programas que conocen el snpservices de guifi.net")
-        SnpSettings snpservices) {
+        SnpSettings snpservices,
+    @Setting(
+            value = "Messages when a device goes down, or a link fills or fades",
+            ca = "Missatges quan cau un dispositiu, o un enllaç s'omple o s'afebleix",
+            es = "Mensajes cuando cae un dispositivo, o un enlace se llena o se debilita")
+        AlertSettings alerts) {
   private static final int MIN_SECONDS = 10;
   private static final int MAX_SECONDS = 300;
 
@@ -86,6 +95,45 @@ public record GraphsSettings(
       throw new IllegalArgumentException("must have an interval from 10s to 300s");
     }
     var unused = new Sources(devices, cnml, csv, community, credentials);
+  }
+
+  /** Makes them with the usual alerts. */
+  public GraphsSettings(
+      Duration interval,
+      List<DeviceSettings> devices,
+      CnmlSettings cnml,
+      CsvSettings csv,
+      CommunitySettings community,
+      List<CredentialSettings> credentials,
+      SnmpSettings snmp,
+      PingSettings ping,
+      StoreSettings store,
+      LimitsSettings limits,
+      SnpSettings snpservices) {
+    this(
+        interval,
+        devices,
+        cnml,
+        csv,
+        community,
+        credentials,
+        snmp,
+        ping,
+        store,
+        limits,
+        snpservices,
+        AlertSettings.USUAL);
+  }
+
+  /** Tells of a device's id whether alerts tell of it. */
+  Predicate<String> alerted() {
+    Set<String> written = devices.stream().map(DeviceSettings::id).collect(Collectors.toSet());
+    return id ->
+        switch (alerts.of()) {
+          case DEVICES -> written.contains(id);
+          case ALL -> true;
+          case NONE -> false;
+        };
   }
 
   Sources sources() {

@@ -18,11 +18,19 @@ public final class Habits {
   private final Supplier<Store> store;
   private final Map<String, Kept> kept = new ConcurrentHashMap<>();
 
+  private final Steadiness steadiness;
+
   private record Kept(long hour, Habit habit) {}
 
   /** Makes one that looks into a store. */
   public Habits(Supplier<Store> store) {
     this.store = store;
+    steadiness = new Steadiness(store);
+  }
+
+  /** Tells whether a port that receives nothing now always did before. */
+  boolean isCut(String device, int port, Instant now) {
+    return steadiness.isCut(device, port, now.getEpochSecond());
   }
 
   /** Tells whether a port need not be looked up. */

@@ -34,11 +34,35 @@ public record Link(
     return Math.max(in, Double.isNaN(traffic.out()) ? 0 : traffic.out());
   }
 
-  /** Returns how full it is, 0 to 1, or more where it does more than it says; NaN if not known. */
-  public double load() {
+  /** Returns what it can carry, in bits a second: of a radio, at the moment. NaN if not known. */
+  public double speed() {
     double radio =
         now.link().map(link -> Math.max(link.sent(), link.received())).orElse(Double.NaN);
-    double speed = now.speed() > 0 ? now.speed() : radio;
-    return traffic() * BITS / speed;
+    return now.speed() > 0 ? now.speed() : radio;
+  }
+
+  /** Returns how full it is, 0 to 1, or more where it does more than it says; NaN if not known. */
+  public double load() {
+    return traffic() * BITS / speed();
+  }
+
+  /** Returns what its device calls the port; empty if it is about the device. */
+  public String name() {
+    return now.said().isEmpty() ? port.flatMap(Port::name).orElse("") : now.said();
+  }
+
+  /** Tells whether what was measured shows that a trouble is not there. */
+  public boolean isKnownToBeWithout(Trouble trouble) {
+    return !troubles.contains(trouble)
+        && switch (trouble) {
+          case CUT -> received() > 0;
+          case FADING -> Double.isFinite(habit.fade());
+          default -> Double.isFinite(received());
+        };
+  }
+
+  /** Returns how many bytes a second it received; NaN if that is not known. */
+  double received() {
+    return now.traffic().map(Sample.Traffic::in).orElse(Double.NaN);
   }
 }

@@ -22,6 +22,9 @@ public final class Links {
   /** How many ports are looked up in their files for one answer; the next does more. */
   private static final int MOST_LOOKED_UP = 2000;
 
+  /** Damaged packets a second. A sound cable has none; radios always have some. */
+  static final double MANY_ERRORS = 1;
+
   private final Function<String, Optional<DeviceState>> snmp;
   private final Function<String, Optional<Reachability>> ping;
   private final Habits habits;
@@ -50,6 +53,44 @@ public final class Links {
 
   /** Returns all links of some devices, those in trouble first, then by their traffic. */
   public List<Link> of(Collection<Device> devices) {
+    List<Link> plain = plain(devices);
+    // What is looked up first is what carries most.
+    plain.sort(Comparator.comparingDouble(Link::traffic).reversed());
+    List<Link> links =
+        new ArrayList<>(plain.stream().map(link -> judged(link, habit(link))).toList());
+    links.sort(
+        Comparator.comparing((Link link) -> worst(link))
+            .thenComparing(Comparator.comparingDouble(Link::traffic).reversed()));
+    return links;
+  }
+
+  /**
+   * Returns the links of a device, without looking up which traffic is usual: that is too much work
+   * for all of them after each cycle.
+   */
+  public List<Link> briefly(Device device) {
+    return plain(List.of(device)).stream()
+        .map(link -> judged(link, isRadio(link) ? habit(link) : Habit.UNKNOWN))
+        .toList();
+  }
+
+  /** Tells whether a device answers, by any means. */
+  public boolean answers(String device) {
+    return ping.apply(device).filter(Reachability::up).isPresent()
+        || snmp.apply(device).filter(it -> it.condition() == Condition.ANSWERS).isPresent();
+  }
+
+  /** Tells whether a port is measured no more, though its device answers. */
+  public boolean hasLost(String device, int port) {
+    return snmp.apply(device)
+        .map(
+            it ->
+                it.condition() == Condition.ANSWERS
+                    && it.ports().stream().noneMatch(one -> one.number() == port))
+        .orElse(false);
+  }
+
+  private List<Link> plain(Collection<Device> devices) {
     List<Link> plain = new ArrayList<>();
     for (Device device : devices) {
       Optional<DeviceState> state = snmp.apply(device.id());
@@ -62,13 +103,7 @@ public final class Links {
           .map(port -> port(device, port, state.orElseThrow().port(port.number())))
           .forEach(plain::add);
     }
-    // What is looked up first is what carries most.
-    plain.sort(Comparator.comparingDouble(Link::traffic).reversed());
-    List<Link> links = new ArrayList<>(plain.stream().map(this::judged).toList());
-    links.sort(
-        Comparator.comparing((Link link) -> worst(link))
-            .thenComparing(Comparator.comparingDouble(Link::traffic).reversed()));
-    return links;
+    return plain;
   }
 
   private static int worst(Link link) {
@@ -105,18 +140,30 @@ public final class Links {
     return link(device, Optional.of(port), state, Habit.UNKNOWN, Set.of());
   }
 
-  private Link judged(Link link) {
+  private Habit habit(Link link) {
     if (link.port().isEmpty()) {
-      return link;
+      return Habit.UNKNOWN;
     }
     String device = link.device().id();
     int number = link.port().get().number();
     boolean known = habits.knows(device, number, now);
-    Habit habit =
-        known || lookedUp++ < MOST_LOOKED_UP ? habits.of(device, number, now) : Habit.UNKNOWN;
+    return known || lookedUp++ < MOST_LOOKED_UP ? habits.of(device, number, now) : Habit.UNKNOWN;
+  }
+
+  private Link judged(Link link, Habit habit) {
+    if (link.port().isEmpty()) {
+      return link;
+    }
     PortState state = link.now();
+    boolean cut =
+        link.received() == 0 && habits.isCut(link.device().id(), link.port().get().number(), now);
     Set<Trouble> troubles = EnumSet.noneOf(Trouble.class);
+    add(troubles, Trouble.CUT, cut);
     add(troubles, Trouble.UNMEASURED, !state.missing().isEmpty());
+    add(
+        troubles,
+        Trouble.ERRORS,
+        !isRadio(link) && state.faults().filter(it -> it.errors() >= MANY_ERRORS).isPresent());
     add(troubles, Trouble.FADING, habit.fade() >= limits.fade());
     double near = state.wireless().map(radio -> radio.signal()).orElse(Double.NaN);
     double far = state.link().map(radio -> radio.far()).orElse(Double.NaN);
@@ -125,8 +172,12 @@ public final class Links {
     add(
         troubles,
         Trouble.UNUSUAL,
-        state.traffic().map(last -> habit.isUnusual(last.in(), last.out())).orElse(false));
+        !cut && state.traffic().map(last -> habit.isUnusual(last.in(), last.out())).orElse(false));
     return link(link.device(), link.port(), state, habit, troubles);
+  }
+
+  private static boolean isRadio(Link link) {
+    return link.now().wireless().isPresent() || link.now().link().isPresent();
   }
 
   private static void add(Set<Trouble> troubles, Trouble trouble, boolean there) {

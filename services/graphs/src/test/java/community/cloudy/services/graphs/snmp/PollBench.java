@@ -1,10 +1,17 @@
 package community.cloudy.services.graphs.snmp;
 
+import community.cloudy.services.graphs.incident.Incidents;
+import community.cloudy.services.graphs.incident.Round;
+import community.cloudy.services.graphs.incident.Topology;
+import community.cloudy.services.graphs.link.Habits;
+import community.cloudy.services.graphs.link.Links;
+import community.cloudy.services.graphs.link.Spells;
 import community.cloudy.services.graphs.model.Device;
 import community.cloudy.services.graphs.model.Inventory;
 import community.cloudy.services.graphs.model.Port;
 import community.cloudy.services.graphs.model.Sample;
 import community.cloudy.services.graphs.settings.CredentialSettings;
+import community.cloudy.services.graphs.settings.LimitsSettings;
 import community.cloudy.services.graphs.settings.SnmpSettings;
 import community.cloudy.services.graphs.store.Store;
 import community.cloudy.services.graphs.store.StoreSettings;
@@ -15,6 +22,7 @@ import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -59,11 +67,27 @@ public final class PollBench {
   private static final class Keeper implements Consumer<List<Sample>>, AutoCloseable {
     private final Store store;
     private final ExecutorService thread = Executors.newSingleThreadExecutor();
+    private final Topology topology;
+    private final Incidents incidents;
+    private final Habits habits;
     private long updates;
     private long bytes;
 
     Keeper(Path folder) throws IOException {
       store = new Store(folder, StoreSettings.LEGACY);
+      topology = new Topology(folder.resolve("topology.json"));
+      incidents = new Incidents(folder.resolve("incidents.json"), topology);
+      habits = new Habits(() -> store);
+    }
+
+    /** Looks for outages, as the module does after each cycle. */
+    void judge(Poller poller, Inventory inventory, Duration interval) {
+      Instant now = InstantSource.system().instant();
+      LimitsSettings limits = new LimitsSettings(80, -75, 4, 20);
+      Links links = new Links(poller::state, any -> Optional.empty(), habits, limits, now);
+      topology.learn(inventory, poller::state, links::answers);
+      Spells spells = new Spells(store, limits, now);
+      incidents.judge(new Round(now, interval, inventory, links, spells, any -> true, Map.of()));
     }
 
     @Override
@@ -160,6 +184,7 @@ public final class PollBench {
       for (int i = 1; i <= cycles; i++) {
         Cycle cycle = over(poller, i == 1 ? Optional.empty() : poller.cycle());
         String written = keeper.written();
+        keeper.judge(poller, inventory, interval);
         Duration stored = Duration.between(cycle.begun(), InstantSource.system().instant());
         System.out.printf(
             Locale.ROOT,
