@@ -1,7 +1,7 @@
 // What is measured of devices, in charts.
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { button, card, goTo, row } from '../browser.mjs';
+import { button, card, goTo, row, sure } from '../browser.mjs';
 import { until } from '../community.mjs';
 import { turnOn } from '../forms.mjs';
 import { closed, open, stage } from '../stage.mjs';
@@ -108,7 +108,7 @@ describe('the graph server', () => {
     await row(links, 'This machine').first().getByRole('button').click();
     await card(page, 'This machine').waitFor();
     await page.getByLabel(t.range, { exact: true }).selectOption('3600');
-    await page.waitForURL(/#\/modules\/graphs\/here\?range=3600$/);
+    await page.waitForURL(/#\/modules\/graphs\/here\?range=3600&port=0$/);
     await page.keyboard.press('n');
     await card(page, 'The other').waitFor();
     await page.waitForURL(/\/there\?range=3600$/);
@@ -117,16 +117,26 @@ describe('the graph server', () => {
     await closed(page, NOTHING_YET);
   });
 
-  it('takes another device by its form', async () => {
-    const t = words('en');
+  it('takes another device by name, address and community, and lets it go', async () => {
+    const t = words('en').graphs;
     const page = await open({ locale: 'en', size: 'phone' });
     await goTo(page, 'modules/graphs');
-    await stage.attic.cloudy('graphs', 'add', 'other', '127.0.0.9', '--title', 'Another device');
-    await until('it is watched', async () =>
-      (await stage.attic.get(`${BASE}/devices`)).devices.some((one) => one.id === 'other'),
-    );
-    await button(card(page, t.graphs.devices), t.graphs.refresh).click();
-    await row(card(page, t.graphs.devices), 'Another device').waitFor();
-    await closed(page, NOTHING_YET);
+    const form = card(page, t.addDevice);
+    await form.getByLabel(t.name).fill('Ràdio del terrat');
+    await form.getByLabel(t.address).fill('roof.example');
+    await form.getByLabel(t.community).fill('a word');
+    await button(form, t.add).click();
+    await form.getByRole('alert').getByText('10.1.2.3').waitFor();
+    await form.getByLabel(t.address).fill('127.0.0.9');
+    await button(form, t.add).click();
+    await button(card(page, t.devices), 'Ràdio del terrat').click();
+    await page.waitForURL(/\/graphs\/radio-del-terrat$/);
+    const config = await stage.attic.get(`${BASE}/config`);
+    assert.equal(config.devices.at(-1).credential, config.credentials.at(-1).name);
+    assert.ok(!JSON.stringify(config).includes('a word'));
+    await sure(page, button(page, t.stop), t.stop, t.stopLoses('Ràdio del terrat'));
+    await row(card(page, t.devices), 'This machine').waitFor();
+    await row(card(page, t.devices), 'Ràdio').waitFor({ state: 'detached' });
+    await closed(page, /404.*\/(series|devices\/radio)|4\d\d.*\/entries/);
   });
 });

@@ -116,7 +116,14 @@ export function Attention({
 const ADVICE = ['config-insecure', 'config-plain-ldap', 'config-open-gossip', 'ldap-unused'];
 
 /** Findings about what has lines of its own here, with the buttons that mend it. */
-const OWN_LINES = ['service-ill', 'stack-ill', 'stack-down', 'backup-missed', 'backups-open', 'backups-off'];
+const OWN_LINES = [
+  'service-ill',
+  'stack-ill',
+  'stack-down',
+  'backup-missed',
+  'backups-open',
+  'backups-off',
+];
 
 /** Where the way out of a finding is, by its code; of the others, the page of checks tells it. */
 const WAYS: Record<string, () => ComponentChildren> = {

@@ -38,7 +38,7 @@ const QUESTIONS: Record<string, string[]> = {
   syncthing: ['paths', 'global_discovery', 'relays'],
   squid: ['port', 'disk_mb', 'who'],
   bind: ['zones', 'recursion', 'forwarders'],
-  graphs: ['devices', 'credentials', 'interval'],
+  graphs: ['interval'],
   peerstreamer: ['paths', 'devices', 'max_kbit'],
   images: ['share', 'room', 'rate', 'hours'],
 };
@@ -57,7 +57,7 @@ const PANELS: Record<string, () => Promise<ComponentType>> = {
 
 export function Modules({ place }: { place: Place }) {
   const id = place.parts[1];
-  return id ? <One id={id} key={id} /> : <All />;
+  return id ? <One id={id} key={id} below={place.parts.length > 2} /> : <All />;
 }
 
 export function titleOf(module: Module): string {
@@ -118,9 +118,11 @@ function All() {
   );
 }
 
-function One({ id }: { id: string }) {
+/** `below` is a page below the module's own, such as that of a device: it has the panel alone. */
+function One({ id, below }: { id: string; below: boolean }) {
   const t = modules();
   const live = useLive<Module>(path`/v1/modules/${id}`, ofModule(id));
+  const deep = below && live.value?.phase === 'running';
   const operator = useMay('operator');
   return (
     <>
@@ -133,11 +135,11 @@ function One({ id }: { id: string }) {
             actions={operator && module.enabled && <Deeds module={module} reload={live.reload} />}
           >
             <div class="grid">
-              {module.enabled && <Status module={module} />}
+              {module.enabled && !deep && <Status module={module} />}
               {module.phase === 'running' &&
                 (module.health === 'ok' || BY_THEMSELVES.includes(id)) && <Panel id={id} />}
-              {operator && <Settings module={module} reload={live.reload} />}
-              {operator && module.enabled && <Log id={id} />}
+              {operator && !deep && <Settings module={module} reload={live.reload} />}
+              {operator && module.enabled && !deep && <Log id={id} />}
             </div>
           </Page>
         )}

@@ -14,6 +14,8 @@ export interface Curve {
   area?: boolean;
   /** A pale ground for the curve it belongs to, which comes after it. */
   thin?: boolean;
+  /** A dashed line that the others should stay below. */
+  limit?: boolean;
   tone: 1 | 2 | 3 | 4;
 }
 
@@ -118,6 +120,7 @@ export function Chart({
             scale: curve.unit,
             stroke: colour(`--curve-${curve.tone}`) + (curve.thin ? '55' : ''),
             width: curve.thin ? 1 : 1.5,
+            ...(curve.limit && { dash: [6, 6] }),
             ...(curve.area || curve.thin
               ? { fill: `${colour(`--curve-${curve.tone}`)}${curve.thin ? '22' : '44'}` }
               : {}),

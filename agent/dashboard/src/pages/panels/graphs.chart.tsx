@@ -3,9 +3,10 @@ import { useMemo } from 'preact/hooks';
 import { path } from '../../api';
 import { language } from '../../i18n';
 import { ofModule, useLive } from '../../live';
-import { Card, Empty, Table } from '../../ui';
+import { Card, Empty } from '../../ui';
 import { Chart, type Curve, prefixed } from '../../ui/chart';
 import { graphs } from './graphs.lang';
+import { Line } from './graphs.lines';
 import { BASE } from './graphs.types';
 
 type Values = (number | null)[];
@@ -16,12 +17,13 @@ interface Series {
   series: { name: string; values: Values }[];
 }
 
-export type Drawing = 'ping' | 'traffic' | 'signal' | 'rate' | 'clients';
+export type Drawing = 'ping' | 'traffic' | 'faults' | 'signal' | 'rate' | 'clients';
 
 /** What the node has to be asked for to draw something; what comes first must be there. */
 const SOURCES: Record<Drawing, string[]> = {
   ping: ['ping'],
   traffic: ['traffic'],
+  faults: ['faults'],
   signal: ['wireless', 'link'],
   rate: ['link'],
   clients: ['wireless'],
@@ -40,6 +42,7 @@ export function Drawn({
   title,
   wide,
   optional,
+  speed,
 }: {
   device: string;
   measure: Drawing;
@@ -49,6 +52,8 @@ export function Drawn({
   wide: boolean;
   /** Not shown where there is nothing. */
   optional?: boolean;
+  /** What the line can carry, in bits a second. */
+  speed?: number | undefined;
 }) {
   const t = graphs();
   const query = (of: string) => path`?measure=${of}&port=${port}&from=${`-${seconds}`}`;
@@ -61,8 +66,8 @@ export function Drawn({
   const kind = PICTURES[measure];
   const picture = `${BASE + path`/pictures/${device}`}?kind=${kind}&port=${port}&from=-${seconds}&width=1000&height=300&lang=${language()}`;
   const drawn = useMemo(
-    () => live.value && curves(measure, live.value, more.value),
-    [live.value, more.value, language()],
+    () => live.value && withSpeed(curves(measure, live.value, more.value), speed),
+    [live.value, more.value, speed, language()],
   );
   if (optional && !drawn?.curves.length) return null;
   return (
@@ -132,6 +137,10 @@ function curves(measure: Drawing, found: Series, more: Series | undefined): Draw
       { name: t.received, values: of('in', 8) ?? [], ...rates, area: true, tone: 1 },
       { name: t.sent, values: of('out', 8) ?? [], ...rates, tone: 2 },
     ],
+    faults: () => [
+      ...curve(t.errors, of('errors', 60), { unit: '/min', tone: 3 }),
+      ...curve(t.discards, of('discards', 60), { unit: '/min', tone: 2 }),
+    ],
     signal: () => [
       { name: t.here, values: of('signal') ?? [], unit: 'dBm', tone: 4 },
       // Both are from the same times, or the second is left out until it is.
@@ -148,27 +157,32 @@ function curves(measure: Drawing, found: Series, more: Series | undefined): Draw
   return { times, curves: all[measure]() };
 }
 
+/** Far above the traffic, the line's speed would press all curves flat. */
+function withSpeed({ times, curves }: Drawable, speed: number | undefined): Drawable {
+  if (!speed || !curves.some(({ values }) => values.some((one) => (one ?? 0) >= speed / 4))) {
+    return { times, curves };
+  }
+  const values = times.map(() => speed);
+  const line: Curve = { name: graphs().speed, values, unit: 'bit/s', limit: true, tone: 3 };
+  return { times, curves: [...curves, line] };
+}
+
 /** What one wants to read without pointing at a curve. */
 function Figures({ times, curves }: Drawable) {
   const t = graphs();
   const step = (times[1] ?? 0) - (times[0] ?? 0);
-  const rows = curves.filter((curve) => !curve.thin);
-  const isRate = rows.some((curve) => curve.unit === 'bit/s');
-  const titles = [t.now, t.average, t.percentile, t.peak, ...(isRate ? [t.total] : [])];
+  const rows = curves.filter((curve) => !curve.thin && !curve.limit);
+  const titles = [t.now, t.average, t.percentile, t.peak, t.total];
   return (
-    <Table
-      caption={t.figures}
-      rows={rows}
-      id={(curve) => curve.name}
-      columns={[
-        { title: t.curve, cell: (curve) => curve.name },
-        ...titles.map((title, i) => ({
-          title,
-          end: true,
-          cell: (curve: Curve) => figures(curve, curves, step)[i] ?? '–',
-        })),
-      ]}
-    />
+    <ul class="lines" aria-label={t.figures}>
+      {rows.map((curve) => (
+        <Line
+          key={curve.name}
+          name={[curve.name]}
+          figures={figures(curve, curves, step).map((figure, i) => `${titles[i]}: ${figure}`)}
+        />
+      ))}
+    </ul>
   );
 }
 

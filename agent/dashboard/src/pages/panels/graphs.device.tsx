@@ -1,14 +1,19 @@
 /** A device: how it is, and its charts, alone or beside those of another. */
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { call, path } from '../../api';
 import { number } from '../../i18n';
 import { ofModule, useLive } from '../../live';
 import { plain } from '../../plain';
 import { useMay } from '../../session';
 import { Await, Button, Card, Copy, Facts, State } from '../../ui';
+import { prefixed } from '../../ui/chart';
+import { StopWatching } from './graphs.add';
 import { Drawn } from './graphs.chart';
 import { graphs } from './graphs.lang';
-import { BASE, type Device, nameOf, open, type Port } from './graphs.types';
+import { bringUp, Few, figuresOf, Line, Troubles } from './graphs.lines';
+import { OutagesCard } from './graphs.outages';
+import { BASE, type Chosen, type Device, type Link, nameOf, open, type Port } from './graphs.types';
+import { UsersCard } from './graphs.users';
 
 interface Summary {
   availability?: number;
@@ -21,11 +26,12 @@ interface Step {
   found: string;
 }
 
-interface Chosen {
-  id: string;
-  range: string;
-  beside: string;
+interface Shown {
+  device: Device;
+  port: Port | undefined;
 }
+
+const MOST_PORTS = 1025;
 
 export function DevicePage({
   device,
@@ -38,14 +44,15 @@ export function DevicePage({
 }) {
   const t = graphs();
   const { range, beside } = chosen;
+  const admin = useMay('admin');
+  const choose = (other: Partial<Chosen>) =>
+    open(device.id, { range, beside, port: chosen.port, ...other });
   const operator = useMay('operator');
   const [steps, setSteps] = useState<Step[]>();
   const hint = useRef<HTMLParagraphElement>(null);
   useEffect(() => {
     setSteps(undefined);
-    const card = hint.current!.closest('section')!;
-    card.style.scrollMarginTop = '5rem'; // Beneath the bar that stays at the top.
-    card.scrollIntoView();
+    bringUp(hint.current!);
   }, [device.id]);
   useNextKey(device, all);
   const figures = useLive<Summary>(
@@ -58,6 +65,19 @@ export function DevicePage({
   };
   const other = all.find((one) => one.id === beside);
   const missing = device.ports.filter((port) => port.missing);
+  const links = useLive<{ links: Link[] }>(
+    `${BASE}/links` + path`?device=${device.id}&most=${MOST_PORTS}`,
+    ofModule('graphs'),
+  ).value?.links;
+  const own = links?.find((link) => link.port === undefined);
+  const ports = ordered(device, links ?? []);
+  // What matters most is chosen once: it must not change under somebody who reads it.
+  const first = useMemo(() => ports[0]?.port.port, [device.id, !links, ports.length === 0]);
+  const port =
+    links &&
+    (device.ports.find((one) => `${one.port}` === chosen.port) ??
+      device.ports.find((one) => one.port === first));
+  const twin = other?.ports.find((one) => one.name === port?.name) ?? other?.ports[0];
   return (
     <>
       <Card
@@ -70,7 +90,7 @@ export function DevicePage({
               label={t.range}
               value={range}
               options={Object.entries(t.ranges)}
-              change={(value) => open(device.id, { range: value, beside })}
+              change={(value) => choose({ range: value })}
             />
             <Choice
               label={t.compare}
@@ -81,13 +101,19 @@ export function DevicePage({
                   .filter((one) => one.id !== device.id)
                   .map((one): [string, string] => [one.id, nameOf(one)]),
               ]}
-              change={(value) => open(device.id, { range, beside: value })}
+              change={(value) => choose({ beside: value })}
             />
             <Copy text={location.href} label={t.share} />
             {operator && <Button onClick={test}>{t.test}</Button>}
+            {admin && <StopWatching device={device} />}
           </div>
         }
       >
+        {own && (
+          <p class="trouble">
+            <Troubles link={own} all={all} />
+          </p>
+        )}
         <Await live={figures}>
           {({ availability, latency }) => (
             <Facts
@@ -117,9 +143,47 @@ export function DevicePage({
           {t.zoom} {all.length > 1 && t.keys}
         </p>
       </Card>
-      <Charts devices={other ? [device, other] : [device]} seconds={range} />
+      {ports.length > 0 && (
+        <Card title={t.ports} wide>
+          <Few all={ports} few={4}>
+            {({ port: one, link }) => (
+              <Line
+                key={one.port}
+                name={[titleOf(one, t.traffic), one.title]}
+                choose={() => choose({ port: `${one.port}` })}
+                chosen={one === port}
+                figures={link ? figuresOf(link) : []}
+              >
+                {link && <Troubles link={link} all={all} />}
+              </Line>
+            )}
+          </Few>
+        </Card>
+      )}
+      {port && (
+        <UsersCard
+          device={device.id}
+          port={port.port}
+          name={titleOf(port, t.traffic)}
+          sought={chosen.port !== ''}
+        />
+      )}
+      <Charts
+        shown={[{ device, port }, ...(other ? [{ device: other, port: twin }] : [])]}
+        seconds={range}
+      />
+      <OutagesCard device={device.id} all={all} />
     </>
   );
+}
+
+/** As the links are, those in trouble first; then the ports that only have a history. */
+function ordered(device: Device, links: Link[]): { port: Port; link: Link | undefined }[] {
+  const places = new Map(links.map((link, place) => [link.port, place]));
+  const placeOf = (port: Port) => places.get(port.port) ?? links.length;
+  return [...device.ports]
+    .sort((a, b) => placeOf(a) - placeOf(b))
+    .map((port) => ({ port, link: links[placeOf(port)] }));
 }
 
 function Choice({
@@ -167,17 +231,26 @@ function titleOf(port: Port, otherwise: string): string {
   return plain(port.name ?? (port.title || `${otherwise} ${port.port}`));
 }
 
-/** The charts of one device, or of two side by side: answers first, then each port. */
-function Charts({ devices, seconds }: { devices: Device[]; seconds: string }) {
+/** The charts of one device, or of two side by side: those of a port, then its answers. */
+function Charts({ shown, seconds }: { shown: Shown[]; seconds: string }) {
   const t = graphs();
-  const wide = devices.length === 1;
+  const wide = shown.length === 1;
   const named = (device: Device, title: string) => (wide ? title : `${nameOf(device)}: ${title}`);
-  const rows = Math.max(...devices.map((device) => device.ports.length));
   const common = { seconds, wide };
   return (
     <>
-      {devices.map(
-        (device) =>
+      {shown.map(
+        ({ device, port }) =>
+          port && (
+            <PortCharts
+              key={`${device.id} ${port.port}`}
+              {...common}
+              {...{ device, port, named }}
+            />
+          ),
+      )}
+      {shown.map(
+        ({ device }) =>
           device.ping && (
             <Drawn
               key={device.id}
@@ -188,20 +261,6 @@ function Charts({ devices, seconds }: { devices: Device[]; seconds: string }) {
               title={named(device, t.latency)}
             />
           ),
-      )}
-      {Array.from({ length: rows }, (_, row) =>
-        devices.map((device) => {
-          const port = device.ports[row];
-          return (
-            port && (
-              <PortCharts
-                key={`${device.id} ${port.port}`}
-                {...common}
-                {...{ device, port, named }}
-              />
-            )
-          );
-        }),
       )}
     </>
   );
@@ -225,7 +284,15 @@ function PortCharts({
   const aside = { wide: false, optional: true };
   return (
     <>
-      <Drawn {...chart} measure="traffic" title={title} />
+      <Drawn
+        {...chart}
+        measure="traffic"
+        speed={port.speed}
+        title={port.speed ? `${title} · ${prefixed(port.speed, 'bit/s')}` : title}
+      />
+      {port.faults && (
+        <Drawn {...chart} optional measure="faults" title={`${title}: ${t.faults}`} />
+      )}
       {port.radio && (
         <>
           <Drawn {...chart} {...aside} measure="signal" title={`${title}: ${t.signal}`} />

@@ -1,19 +1,24 @@
 /** What is measured of devices and links: which need somebody, and all there are. */
 import { useState } from 'preact/hooks';
 import { call } from '../../api';
-import { common } from '../../common.lang';
 import { number } from '../../i18n';
 import { ofModule, useLive } from '../../live';
 import { usePlace } from '../../router';
 import { said } from '../../said';
 import { useMay } from '../../session';
-import { Await, Button, Card, Empty, Facts, State, Table, Search } from '../../ui';
+import { Await, Button, Card, Empty, Facts, State, Search } from '../../ui';
+import { AddCard } from './graphs.add';
 import { DevicePage } from './graphs.device';
 import { graphs } from './graphs.lang';
+import { Few, Line } from './graphs.lines';
 import { LinksCard } from './graphs.links';
+import { OutagesCard } from './graphs.outages';
 import { BASE, chosenAt, type Device, nameOf, open, type Source } from './graphs.types';
 
 const CHANGES = ofModule('graphs');
+/** Sources that are no lists: the settings, and the nodes of the community. */
+const OWN = ['devices', 'community'];
+const FEW = 6;
 const SHOWN = 100;
 
 export function GraphsPanel() {
@@ -22,16 +27,22 @@ export function GraphsPanel() {
   const chosen = chosenAt(usePlace());
   const [wanted, setWanted] = useState('');
   const operator = useMay('operator');
-  const device = live.value?.devices.find((one) => one.id === chosen.id);
+  const admin = useMay('admin');
+  const all = live.value?.devices ?? [];
+  const device = all.find((one) => one.id === chosen.id);
   if (device) {
-    return <DevicePage device={device} all={live.value!.devices} chosen={chosen} />;
+    return <DevicePage device={device} all={all} chosen={chosen} />;
   }
-  const fits = (live.value?.devices ?? []).filter((one) =>
+  const lists = (live.value?.sources ?? []).filter(
+    (source) => source.problem || !OWN.includes(source.name),
+  );
+  const fits = all.filter((one) =>
     `${one.id} ${one.title} ${one.address ?? ''}`.toLowerCase().includes(wanted.toLowerCase()),
   );
   return (
     <>
-      {(live.value?.devices.length ?? 0) > 0 && <LinksCard devices={live.value!.devices} />}
+      {all.length > 0 && <LinksCard devices={all} />}
+      <OutagesCard all={all} />
       <Card
         title={t.devices}
         wide
@@ -54,46 +65,49 @@ export function GraphsPanel() {
             devices.length === 0 ? (
               <Empty title={t.none}>{t.noneHow}</Empty>
             ) : (
-              <Table
-                caption={t.devices}
-                rows={fits.slice(0, SHOWN)}
-                id={(one) => one.id}
-                columns={[
-                  {
-                    title: common().name,
-                    cell: (one) => (
-                      <Button kind="quiet" onClick={() => open(one.id)}>
-                        {nameOf(one)}
-                      </Button>
-                    ),
-                  },
-                  { title: t.address, cell: (one) => <code>{one.address ?? '–'}</code> },
-                  { title: t.ping, cell: (one) => <Ping device={one} /> },
-                  { title: t.snmp, cell: (one) => <Snmp device={one} /> },
-                ]}
-              />
+              <Few all={fits.slice(0, SHOWN)} few={FEW}>
+                {(one) => (
+                  <Line
+                    key={one.id}
+                    name={[nameOf(one)]}
+                    choose={() => open(one.id)}
+                    figures={[one.address]}
+                  >
+                    <span class="row">
+                      <Ping device={one} />
+                      <Snmp device={one} />
+                    </span>
+                  </Line>
+                )}
+              </Few>
             )
           }
         </Await>
       </Card>
-      <Card title={t.sources}>
-        <Facts
-          facts={(live.value?.sources ?? []).map((source) => [
-            source.name,
-            (source.problem && said(source.problem, source.problem_said)) ??
-              [t.source(source.devices), ...(source.skipped > 0 ? [t.skipped(source.skipped)] : [])]
-                .concat(source.reasons ?? [])
-                .join('. '),
-          ])}
-        />
-      </Card>
+      {admin && <AddCard all={all} added={live.reload} />}
+      {lists.length > 0 && (
+        <Card title={t.sources}>
+          <Facts
+            facts={lists.map((source) => [
+              source.name,
+              (source.problem && said(source.problem, source.problem_said)) ??
+                [
+                  t.source(source.devices),
+                  ...(source.skipped > 0 ? [t.skipped(source.skipped)] : []),
+                ]
+                  .concat(source.reasons ?? [])
+                  .join('. '),
+            ])}
+          />
+        </Card>
+      )}
     </>
   );
 }
 
 function Ping({ device }: { device: Device }) {
   const t = graphs();
-  if (!device.ping) return <>–</>;
+  if (!device.ping) return null;
   const { up, latency, loss } = device.ping;
   return up ? (
     <State state={loss > 0 ? 'warning' : 'ok'} word={`${number(latency ?? 0, 1)} ms`} />
@@ -104,12 +118,12 @@ function Ping({ device }: { device: Device }) {
 
 function Snmp({ device }: { device: Device }) {
   const t = graphs();
-  if (!device.snmp) return <>–</>;
+  if (!device.snmp) return null;
   const { condition, why, unmeasured = 0 } = device.snmp;
   if (condition !== 'answers') return <State state="failed" word={why} />;
   return unmeasured > 0 ? (
     <State state="warning" word={`${t.answers}, ${t.unmeasured(unmeasured)}`} />
   ) : (
-    <State state="ok" word={t.answers} />
+    <State state="ok" word={`${t.snmp}: ${t.answers}`} />
   );
 }

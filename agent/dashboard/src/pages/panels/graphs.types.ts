@@ -17,6 +17,10 @@ export interface Port {
   title: string;
   name?: string;
   missing?: string;
+  /** In bits a second. */
+  speed?: number;
+  /** Whether errors or discards of it are kept. */
+  faults?: boolean;
   radio?: Radio;
 }
 
@@ -52,8 +56,19 @@ export interface Link {
   fade?: number;
   fade_days?: number;
   days_left?: number;
+  errors?: number;
+  discards?: number;
   radio?: Radio;
   troubles: string[];
+  spells?: Record<string, Spell>;
+  /** The id of the device whose outage explains this one's. */
+  behind?: string;
+}
+
+/** Since when a trouble is there, and on how many days of the last seven at that hour. */
+export interface Spell {
+  since: string;
+  times: number;
 }
 
 /** What a device is called; lists of strangers name some. */
@@ -61,18 +76,32 @@ export function nameOf(device: { id: string; title: string }): string {
   return plain(device.title || device.id);
 }
 
+/** What the device of an id is called. */
+export function nameIn(all: Device[], id: string): string {
+  return nameOf(all.find((one) => one.id === id) ?? { id, title: '' });
+}
+
 /** Leads to a device, with what is chosen there, so that it can be sent to somebody. */
-export function open(id: string, chosen: { range?: string; beside?: string } = {}) {
+export function open(id: string, chosen: Partial<Omit<Chosen, 'id'>> = {}) {
   const query = new URLSearchParams(
     Object.entries(chosen).filter(([, value]) => value !== undefined && value !== ''),
   );
   location.hash = link('modules', 'graphs', ...(id ? [id] : [])) + (`${query}` && `?${query}`);
 }
 
-export function chosenAt(place: Place) {
+export interface Chosen {
+  id: string;
+  range: string;
+  beside: string;
+  /** The number of the port whose charts are shown; empty for the one that matters most. */
+  port: string;
+}
+
+export function chosenAt(place: Place): Chosen {
   return {
     id: place.parts[2] ?? '',
     range: place.query.get('range') ?? '86400',
     beside: place.query.get('beside') ?? '',
+    port: place.query.get('port') ?? '',
   };
 }
