@@ -101,8 +101,20 @@ public final class Chromium implements AutoCloseable {
     call("Page.setBypassCSP", Json.object().put("enabled", true));
   }
 
+  /** Has it say that it is another browser, of somebody who reads that language. */
+  public void pretend(String agent, String language) {
+    call(
+        "Emulation.setUserAgentOverride",
+        Json.object().put("userAgent", agent).put("acceptLanguage", language));
+  }
+
   /** Goes to a page and returns once it is loaded. */
   public void open(String url) {
+    open(url, url);
+  }
+
+  /** Goes to a page that leads to {@code end}, and returns once that is loaded. */
+  public void open(String url, String end) {
     call("Page.navigate", Json.object().put("url", url));
     await("the page loads")
         .atMost(Duration.ofSeconds(SECONDS))
@@ -110,7 +122,7 @@ public final class Chromium implements AutoCloseable {
             () ->
                 run("location.href + ' ' + document.readyState")
                     .asText()
-                    .equals(url + " complete"));
+                    .equals(end + " complete"));
   }
 
   /** Goes to a page that it does not show, and returns the reason. */

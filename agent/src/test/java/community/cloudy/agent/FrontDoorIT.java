@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import community.cloudy.agent.json.Json;
+import community.cloudy.gossip.discovery.store.SafeFile;
 import community.cloudy.services.spi.Ports;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
@@ -115,6 +117,7 @@ final class FrontDoorIT {
       assertThat(said("dig +short -p " + dns + " @127.0.0.1 any.attic.cloudy.internal"))
           .isEqualTo("127.0.0.1");
 
+      comeForTheFirstTime(node);
       browse();
       passWhatIsLargeOrSlow(app);
       loseNothingWhileThingsChange(node, app);
@@ -130,6 +133,46 @@ final class FrontDoorIT {
   private static void announce(RunningAgent node, String name, int port) throws Exception {
     String at = "--port=" + port;
     assertThat(node.run("announce", "--type", "website", "--name", name, at).exit()).isZero();
+  }
+
+  /** A phone that lacks the root opens the app's name, and one that has it. */
+  private void comeForTheFirstTime(RunningAgent node) throws Exception {
+    String config = node.run("module", "config", "web", "-o", "json").output();
+    int port = Json.read(config.getBytes(StandardCharsets.UTF_8)).path("http_port").asInt();
+    String plain = "http://" + SHOP + ":" + port + "/?page=2#bread";
+    String secure = "https://" + SHOP + ":" + atticPort + "/?page=2#bread";
+    Path phone = Files.createDirectories(folder.resolve("phone/.pki/nssdb")).resolveSibling("..");
+    said("certutil -d sql:phone/.pki/nssdb -N --empty-password");
+    try (Chromium browser = Chromium.start(phone.toRealPath(), "MAP * 127.0.0.1")) {
+      browser.pretend("Mozilla/5.0 (Linux; Android 14) Chrome/120 Mobile", "ca");
+      browser.open("http://attic.cloudy.internal:" + port + "/");
+      await()
+          .atMost(SOON)
+          .until(() -> browser.run("!document.querySelector('a[href^=https]')").asBoolean());
+      browser.open(plain);
+      await()
+          .atMost(SOON)
+          .untilAsserted(
+              () ->
+                  assertThat(browser.run("document.body.innerText").asText())
+                      .contains("encara no coneix el certificat", "certificat de CA")
+                      .doesNotContain("Safari", "Windows"));
+      String root = browser.run("document.querySelector('a[href$=crt]').href").asText();
+      said("curl -sS --resolve '*:" + port + ":127.0.0.1' -o fetched.crt " + root);
+
+      said("certutil -d sql:phone/.pki/nssdb -A -t C,, -n valley -i fetched.crt");
+    }
+    SafeFile.deleteTree(phone.toRealPath().resolve("chromium"));
+    // On Linux a browser reads its list of roots when it starts.
+    try (Chromium browser = Chromium.start(phone.toRealPath(), "MAP * 127.0.0.1")) {
+      browser.open(plain, secure);
+      assertThat(browser.run("isSecureContext && document.title").asText()).isEqualTo("The shop");
+    }
+    assertThat(
+            said(
+                "curl -sS --resolve '*:%d:127.0.0.1' -w '%%{redirect_url}' '%s'"
+                    .formatted(port, plain)))
+        .startsWith("https://" + SHOP);
   }
 
   private void browse() throws Exception {

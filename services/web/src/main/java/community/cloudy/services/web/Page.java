@@ -2,6 +2,7 @@ package community.cloudy.services.web;
 
 import static community.cloudy.services.spi.web.Html.escaped;
 
+import community.cloudy.services.web.caddy.CaddyConf;
 import community.cloudy.services.web.caddy.Door;
 import community.cloudy.services.web.caddy.Site;
 import community.cloudy.services.web.certificates.NodeChain;
@@ -15,11 +16,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 
 /**
  * What everybody sees who comes without the name of a site: what there is, and what to install so
- * that it opens with a padlock.
+ * that it opens with a padlock. The same steps stand before a site that is opened without HTTPS.
  *
  * @param node the node's name
  * @param door where it is
@@ -28,7 +28,7 @@ import java.util.regex.Pattern;
  */
 record Page(String node, Door door, List<Site> sites, List<X509Certificate> roots) {
   private static final List<String> LANGUAGES = List.of("ca", "es", "en");
-  private static final Pattern WITH_ROOT = Pattern.compile("(?s)<!-- root -->.*<!-- /root -->\n?");
+  private static final String LIST = "list";
 
   /** Copies the lists. */
   Page {
@@ -42,7 +42,10 @@ record Page(String node, Door door, List<Site> sites, List<X509Certificate> root
     for (int i = 0; i < roots.size(); i++) {
       files.put(name(i), Pem.write(List.of(roots.get(i))));
     }
-    LANGUAGES.forEach(language -> files.put(language + ".html", html(language)));
+    for (String language : LANGUAGES) {
+      files.put(language + ".html", html(language, "visit"));
+      files.put(CaddyConf.VISIT + language + ".html", html(language, LIST));
+    }
     return files;
   }
 
@@ -50,15 +53,29 @@ record Page(String node, Door door, List<Site> sites, List<X509Certificate> root
     return root == 0 ? "root.crt" : "root" + (root + 1) + ".crt";
   }
 
-  private String html(String language) {
-    String text = template("page." + language + ".html");
-    if (roots.isEmpty()) {
-      text = WITH_ROOT.matcher(text).replaceAll("");
-    }
-    return text.replace("@style@", template("page.css"))
+  /**
+   * Returns the list of sites, or what stands before a site for who may lack the root.
+   *
+   * @param without the part of the template that is for the other of them
+   */
+  private String html(String language, String without) {
+    String text = cut(template("page." + language + ".html"), without);
+    Door.Base own = door.own();
+    String plain = new Door.Base(own.name(), false).url("", door.httpPort(), door.httpsPort());
+    String secure = new Door.Base(own.name(), true).url("", door.httpPort(), door.httpsPort());
+    // What strangers have written comes last, so that no word of theirs is taken for a place.
+    return (roots.isEmpty() ? cut(text, "root") : text)
+        .replace("@style@", template("page.css"))
+        .replace("@script@", template("page.js"))
+        .replace("@https@", secure.substring(0, secure.length() - 1))
+        .replace("@code@", QrPicture.svg(plain))
         .replace("@node@", escaped(node))
-        .replace("@sites@", siteLinks())
-        .replace("@roots@", rootLinks());
+        .replace("@roots@", rootLinks(without.equals(LIST) ? plain : "/"))
+        .replace("@sites@", siteLinks());
+  }
+
+  private static String cut(String text, String part) {
+    return text.replaceAll("(?s)<!-- %1$s -->.*?<!-- /%1$s -->\n?".formatted(part), "");
   }
 
   private String siteLinks() {
@@ -71,11 +88,11 @@ record Page(String node, Door door, List<Site> sites, List<X509Certificate> root
     return list.toString();
   }
 
-  private String rootLinks() {
+  private String rootLinks(String at) {
     StringBuilder list = new StringBuilder();
     for (int i = 0; i < roots.size(); i++) {
       String name = roots.get(i).getSubjectX500Principal().getName().replaceFirst("^CN=", "");
-      list.append(link("/" + name(i), name))
+      list.append(link(at + name(i), name))
           .append("<p class=\"print\">SHA-256 ")
           .append(NodeChain.fingerprint(roots.get(i)))
           .append("</p>\n");

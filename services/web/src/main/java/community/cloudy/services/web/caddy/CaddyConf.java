@@ -28,6 +28,9 @@ public final class CaddyConf {
   /** The socket by which Caddy is controlled, below the door's folder. */
   public static final String SOCKET = "caddy.sock";
 
+  /** How the files begin that stand before a site, for who may lack the community's root. */
+  public static final String VISIT = "visit.";
+
   private static final String UNKNOWN = "@mark@";
   private static final String TEXT = "text/plain; charset=utf-8";
 
@@ -170,6 +173,9 @@ public final class CaddyConf {
     if (!open.isEmpty()) {
       door.sites().forEach(site -> routes.addAll(open(site, hosts(site, open))));
     }
+    if (door.own().isSecure()) {
+      routes.add(visit());
+    }
     if (!secure.isEmpty()) {
       Set<String> hosts = new TreeSet<>();
       door.sites().forEach(site -> hosts.addAll(hosts(site, secure)));
@@ -181,6 +187,25 @@ public final class CaddyConf {
     }
     routes.addAll(page());
     return routes;
+  }
+
+  /**
+   * Who opens a site in a browser gets a page that leads on to HTTPS if the browser trusts that,
+   * and else says what to do. Programs are led on at once.
+   */
+  private ObjectNode visit() {
+    Set<String> hosts = new TreeSet<>();
+    door.sites().forEach(site -> hosts.addAll(hosts(site, List.of(door.own()))));
+    List<ObjectNode> matches = new ArrayList<>();
+    matches.add(Json.texts(host(Set.of(door.own().name())), "path", List.of(Guard.OWN + "visit")));
+    if (!hosts.isEmpty()) {
+      ObjectNode browser = Json.texts(host(hosts), "method", List.of("GET"));
+      Json.texts(browser.putObject("header"), "Accept", List.of("text/html*"));
+      matches.add(browser);
+    }
+    ObjectNode fresh = Json.handler("headers");
+    fresh.putObject("response").putObject("set").putArray("Cache-Control").add("no-store");
+    return Json.route(matches, fresh, Json.all(inTheirLanguage(VISIT).toArray(ObjectNode[]::new)));
   }
 
   private List<ObjectNode> secure() {
@@ -339,15 +364,21 @@ public final class CaddyConf {
     door.publicPage()
         .ifPresent(
             at -> routes.add(Json.route(List.of(Json.not(host(ownHosts()))), Json.pass(at))));
+    routes.addAll(inTheirLanguage(""));
+    return routes;
+  }
+
+  private List<ObjectNode> inTheirLanguage(String prefix) {
+    List<ObjectNode> routes = new ArrayList<>();
     for (String language : LANGUAGES) {
       ObjectNode match = Json.object();
       match
           .putObject("header_regexp")
           .putObject("Accept-Language")
           .put("pattern", "^\\s*" + language);
-      routes.add(Json.route(List.of(match), rewrite(language), files(page)));
+      routes.add(Json.route(List.of(match), rewrite(prefix + language), files(page)));
     }
-    routes.add(Json.route(List.of(), rewrite("en"), files(page)));
+    routes.add(Json.route(List.of(), rewrite(prefix + "en"), files(page)));
     return routes;
   }
 
@@ -357,8 +388,8 @@ public final class CaddyConf {
     return hosts;
   }
 
-  private static ObjectNode rewrite(String language) {
-    return Json.handler("rewrite").put("uri", "/" + language + ".html");
+  private static ObjectNode rewrite(String name) {
+    return Json.handler("rewrite").put("uri", "/" + name + ".html");
   }
 
   private static ObjectNode files(Path folder) {

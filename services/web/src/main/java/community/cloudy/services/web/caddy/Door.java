@@ -61,6 +61,11 @@ public record Door(
     return first().url(site.labels().get(0), httpPort, httpsPort);
   }
 
+  /** Returns the node's name in the community's zone, which comes after a domain of its own. */
+  public Base own() {
+    return bases.get(bases.size() - 1);
+  }
+
   /** Returns the name of the node that people are told. */
   public Base first() {
     return bases.stream().filter(Base::isSecure).findFirst().orElse(bases.get(0));
