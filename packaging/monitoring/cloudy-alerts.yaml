@@ -24,12 +24,40 @@ groups:
           summary: "{{ $labels.instance }} sees {{ $value }} nodes failed"
           description: "Part of the network may be cut off. Run: cloudy members --status failed."
       - alert: CloudyModuleFailing
-        expr: '{__name__=~"cloudy_module_.+_ok"} == 0'
+        expr: cloudy_module_ok == 0
         for: 10m
         labels: {severity: warn}
         annotations:
-          summary: "{{ $labels.instance }}: a service it manages does not work"
-          description: "Run: cloudy module, then cloudy module logs MODULE."
+          summary: "{{ $labels.instance }}: the module {{ $labels.module }} does not work"
+          description: "Run: cloudy module logs {{ $labels.module }}."
+      - alert: CloudyServiceFailing
+        expr: cloudy_service_failing == 1
+        for: 10m
+        labels: {severity: warn}
+        annotations:
+          summary: "{{ $labels.instance }}: the service {{ $labels.service }} does not work"
+          description: "Run: cloudy why {{ $labels.service }}."
+      - alert: CloudyStackFailing
+        expr: cloudy_stack_failing == 1
+        for: 10m
+        labels: {severity: warn}
+        annotations:
+          summary: "{{ $labels.instance }}: the stack {{ $labels.stack }} does not work"
+          description: "Run: cloudy stack show {{ $labels.stack }}."
+      - alert: CloudyBackupOld
+        expr: cloudy_backup_age_seconds > cloudy_backup_period_seconds + 86400
+        for: 1h
+        labels: {severity: warn}
+        annotations:
+          summary: "{{ $labels.instance }}: {{ $labels.stack }} has had no backup for {{ $value | humanizeDuration }}"
+          description: "Run: cloudy backup schedules."
+      - alert: CloudyDiskFull
+        expr: cloudy_disk_free_bytes < 1024 ^ 3
+        for: 15m
+        labels: {severity: warn}
+        annotations:
+          summary: "{{ $labels.instance }} has {{ $value | humanize1024 }}B free"
+          description: "Backups and installations stop at 512 MiB. Make room."
       - alert: CloudyNameConflict
         expr: increase(cloudy_serf_conflicts_total[15m]) > 0
         labels: {severity: warn}
@@ -43,7 +71,7 @@ groups:
           summary: "A node announces with another key than it had"
           description: "Seen by {{ $labels.instance }}. A reinstalled node, or somebody who plays it. Run: cloudy trust."
       - alert: CloudyRejectedPackets
-        expr: sum by (instance) (rate({__name__=~"cloudy_serf_rejected_.+_total"}[15m])) > 1
+        expr: sum by (instance) (rate(cloudy_serf_rejections_total[15m])) > 1
         for: 15m
         labels: {severity: warn}
         annotations:

@@ -42,9 +42,7 @@ record BackupFindings(
       return List.of(new Finding("backup", Diagnosis.BACKUP_DISK, seen));
     }
     Schedules schedules = apps.schedules();
-    Map<String, Instant> newest =
-        apps.backups().list().stream()
-            .collect(Collectors.toMap(SavedStack::stack, SavedStack::made, (one, older) -> one));
+    Map<String, Instant> newest = newest(apps);
     List<Schedules.Entry> done =
         schedules.list().stream()
             .filter(entry -> !schedules.isSaving(entry.schedule().stack()))
@@ -53,6 +51,12 @@ record BackupFindings(
     return found.isEmpty() && schedules.isLooked() && schedules.list().isEmpty()
         ? List.of(new Finding("backup", Diagnosis.BACKUPS_NEEDLESS, Map.of()))
         : found;
+  }
+
+  /** Returns when the newest backup of each stack was made. */
+  static Map<String, Instant> newest(AppsHost apps) {
+    return apps.backups().list().stream()
+        .collect(Collectors.toMap(SavedStack::stack, SavedStack::made, (one, older) -> one));
   }
 
   List<Finding> look() {

@@ -9,10 +9,11 @@ import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
+import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -22,6 +23,8 @@ public final class Metrics {
 
   private static final String CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
   private static final Pattern MEMORY = Pattern.compile("(?m)^(VmSize|VmRSS):\\s+(\\d+) kB$");
+
+  private static final Pattern REJECTED = Pattern.compile("rejected_(.+)_total");
 
   private final Node node;
   private final Certificates certificates;
@@ -52,27 +55,50 @@ public final class Metrics {
         .forEach(
             (name, value) ->
                 number(text, "cloudy_discovery_" + name, "Announcement and discovery.", value));
+    labelled(text);
     certificates(text);
     modules(text);
     process(text);
     return new Reply(200, CONTENT_TYPE, text.toString().getBytes(StandardCharsets.UTF_8));
   }
 
+  /** Prometheus drops the names of what it computes with, so rules cannot tell those apart. */
+  private void labelled(StringBuilder text) {
+    Map<String, Long> rejected = new TreeMap<>();
+    node.community()
+        .metrics()
+        .forEach(
+            (name, value) -> {
+              Matcher reason = REJECTED.matcher(name);
+              if (reason.matches()) {
+                rejected.put(reason.group(1), value);
+              }
+            });
+    OwnFigures own = new OwnFigures(node);
+    family(text, "cloudy_serf_rejections_total", "reason", "Gossip that was refused.", rejected);
+    family(text, "cloudy_disk_free_bytes", "disk", "Room on a disk.", own.freeBytes());
+    family(text, "cloudy_module_ok", "module", "Whether it is seen to work.", own.modules());
+    family(text, "cloudy_service_failing", "service", "Whether it fails.", own.failingServices());
+    family(text, "cloudy_stack_failing", "stack", "Whether it fails.", own.failingStacks());
+    family(text, "cloudy_backup_age_seconds", "stack", "Since the newest.", own.backupAges());
+    family(text, "cloudy_backup_period_seconds", "stack", "As scheduled.", own.backupPeriods());
+  }
+
+  private static void family(
+      StringBuilder text, String name, String label, String help, Map<String, Long> values) {
+    if (!values.isEmpty()) {
+      header(text, name, type(name), help);
+    }
+    values.forEach(
+        (key, value) ->
+            text.append(name + "{" + label + "=\"" + escaped(key) + "\"} " + value + "\n"));
+  }
+
   private void certificates(StringBuilder text) {
-    List<Certificates.End> ends = certificates.ends();
-    if (ends.isEmpty()) {
-      return;
-    }
-    String name = "cloudy_certificate_expires_seconds";
-    header(text, name, "gauge", "When a certificate expires, since 1970.");
-    for (Certificates.End end : ends) {
-      text.append(name)
-          .append("{name=\"")
-          .append(escaped(end.name()))
-          .append("\"} ")
-          .append(end.at().getEpochSecond())
-          .append('\n');
-    }
+    Map<String, Long> ends = new LinkedHashMap<>();
+    certificates.ends().forEach(end -> ends.put(end.name(), end.at().getEpochSecond()));
+    String help = "When a certificate expires, since 1970.";
+    family(text, "cloudy_certificate_expires_seconds", "name", help, ends);
   }
 
   private void modules(StringBuilder text) {

@@ -24,11 +24,7 @@ public final class NodeRoutes {
     JobsEndpoint work = new JobsEndpoint(jobs, waiting.jobs());
     return List.of(
         Route.get("agent", VIEWER, "/v1/agent", call -> Reply.now(AgentEndpoint.answer(node))),
-        Route.get(
-            "metrics",
-            VIEWER,
-            Metrics.PATH,
-            call -> CompletableFuture.completedFuture(metrics.answer())),
+        Route.get("metrics", VIEWER, Metrics.PATH, call -> blocking.run(metrics::answer)),
         Route.open(
             "health",
             "GET",

@@ -1,0 +1,106 @@
+package community.cloudy.agent.api.node;
+
+import community.cloudy.agent.api.call.Node;
+import community.cloudy.agent.api.stacks.StackJson;
+import community.cloudy.agent.community.Services;
+import community.cloudy.agent.containers.ContainerHost;
+import community.cloudy.agent.modules.ModuleState;
+import community.cloudy.containers.backup.Schedules;
+import community.cloudy.containers.stacks.Stack;
+import community.cloudy.gossip.discovery.Health;
+import community.cloudy.gossip.discovery.ServiceSpec;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The figures of what a node offers, each by the value of one label: what rules for alerts are
+ * written with. Looks at the disk, and asks the engine.
+ */
+final class OwnFigures {
+  private final Node node;
+
+  OwnFigures(Node node) {
+    this.node = node;
+  }
+
+  /** Returns 1 for each module that is on and seen to work, and 0 for the others that are on. */
+  Map<String, Long> modules() {
+    Map<String, Long> all = new TreeMap<>();
+    for (ModuleState state : node.modules().states()) {
+      if (state.phase() != ModuleState.Phase.DISABLED) {
+        all.put(state.descriptor().id(), flag(state.status().health().state() == Health.State.OK));
+      }
+    }
+    return all;
+  }
+
+  /** Returns 1 for each service of this node that fails. One that is being backed up does not. */
+  Map<String, Long> failingServices() {
+    Services services = node.community().services();
+    Map<String, Long> all = new TreeMap<>();
+    for (ServiceSpec spec : services.own()) {
+      Optional<Health.State> state = services.report(spec.id()).map(it -> it.health().state());
+      all.put(spec.id(), flag(state.equals(Optional.of(Health.State.FAILING))));
+    }
+    return all;
+  }
+
+  /** Returns 1 for each stack that fails, or should run and has no engine that answers. */
+  Map<String, Long> failingStacks() {
+    Map<String, Long> all = new TreeMap<>();
+    for (Stack stack : node.containers().map(host -> host.stacks().list()).orElse(List.of())) {
+      StackJson.State state = StackJson.State.of(stack);
+      boolean isLost = state == StackJson.State.UNKNOWN && stack.services().isEmpty() && stack.up();
+      all.put(stack.name(), flag(state == StackJson.State.FAILING || isLost));
+    }
+    return all;
+  }
+
+  /** Returns for how many seconds each stack with a schedule has had no backup. */
+  Map<String, Long> backupAges() {
+    Map<String, Long> all = new TreeMap<>();
+    node.containers()
+        .map(ContainerHost::apps)
+        .ifPresent(
+            apps -> {
+              Instant now = node.clock().instant();
+              Map<String, Instant> newest = BackupFindings.newest(apps);
+              for (Schedules.Entry entry : apps.schedules().list()) {
+                String stack = entry.schedule().stack();
+                Instant made = newest.getOrDefault(stack, entry.schedule().since());
+                all.put(stack, Math.max(0, Duration.between(made, now).toSeconds()));
+              }
+            });
+    return all;
+  }
+
+  /** Returns how many seconds lie between two backups of each stack with a schedule. */
+  Map<String, Long> backupPeriods() {
+    Map<String, Long> all = new TreeMap<>();
+    for (Schedules.Entry entry :
+        node.containers().map(host -> host.apps().schedules().list()).orElse(List.of())) {
+      Duration period = Duration.ofDays(entry.schedule().day().isEmpty() ? 1 : 7);
+      all.put(entry.schedule().stack(), period.toSeconds());
+    }
+    return all;
+  }
+
+  /** Returns the free bytes of the disk with the node's state; nothing if it does not tell. */
+  Map<String, Long> freeBytes() {
+    try {
+      return Map.of("state", Files.getFileStore(node.config().node().data()).getUsableSpace());
+    } catch (IOException e) {
+      return Map.of();
+    }
+  }
+
+  private static long flag(boolean holds) {
+    return holds ? 1 : 0;
+  }
+}
