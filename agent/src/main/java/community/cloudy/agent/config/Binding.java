@@ -8,6 +8,7 @@ import community.cloudy.settings.Problems;
 import community.cloudy.settings.Section;
 import community.cloudy.settings.Values;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -187,7 +188,12 @@ final class Binding {
 
   static Path path(String text) {
     try {
-      return Path.of(text.strip()).toAbsolutePath().normalize();
+      Path path = Path.of(text.strip()).toAbsolutePath().normalize();
+      // An older version took it for the name of a folder; what it has put there is still found.
+      if (text.strip().startsWith("~") && !Files.exists(path)) {
+        throw new IllegalArgumentException("must be written out from / on: only a shell knows ~");
+      }
+      return path;
     } catch (InvalidPathException e) {
       throw new IllegalArgumentException("is not a path: " + e.getReason(), e);
     }

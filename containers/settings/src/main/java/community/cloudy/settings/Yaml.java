@@ -32,7 +32,7 @@ public sealed interface Yaml {
 
     @Override
     public String kind() {
-      return "a single value";
+      return plain && Slip.lacksBlank(text) ? "a single value: " + Slip.NO_BLANK : "a single value";
     }
   }
 

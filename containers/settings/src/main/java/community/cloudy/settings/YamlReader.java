@@ -62,16 +62,21 @@ public final class YamlReader {
   public static Optional<Yaml> read(String source, String text, Problems problems) {
     LoadSettings settings =
         LoadSettings.builder().setLabel(source).setCodePointLimit(text.length() + 1).build();
+    // Text from web pages brings blanks that YAML takes for letters.
+    String plain = text.replace(NO_BREAK, ' ');
     try {
-      // Text from web pages brings blanks that YAML takes for letters.
-      String plain = text.replace(NO_BREAK, ' ');
       Iterator<Event> events = new Parse(settings).parseString(plain).iterator();
       return new YamlReader(source, events, problems).document();
     } catch (Refusal e) {
       problems.add(e.origin, e.reason);
     } catch (MarkedYamlEngineException e) {
       Origin origin = e.getProblemMark().map(mark -> at(source, mark)).orElse(Origin.whole(source));
-      problems.add(origin, reason(e));
+      Slip.of(e, plain)
+          .ifPresentOrElse(
+              slip ->
+                  problems.add(
+                      at(source, slip.line(), slip.column()), "not YAML: " + slip.words() + "."),
+              () -> problems.add(origin, reason(e)));
     } catch (YamlEngineException e) {
       problems.add(Origin.whole(source), "not YAML: " + e.getMessage() + ".");
     }
@@ -176,8 +181,12 @@ public final class YamlReader {
   }
 
   private static Origin at(String source, Mark mark) {
+    return at(source, mark.getLine(), mark.getColumn());
+  }
+
+  private static Origin at(String source, int line, int column) {
     return source.startsWith("--")
         ? Origin.whole(source)
-        : new Origin(source, mark.getLine() + 1, mark.getColumn() + 1);
+        : new Origin(source, line + 1, column + 1);
   }
 }
