@@ -137,12 +137,18 @@ public final class Cloudy implements Runnable {
     if (files.isPresent()) {
       return run(agent, files.get(), err);
     }
-    String name = args.length == 0 ? "" : args[0];
+    Optional<String> suggestion = Synonyms.suggestion(args);
+    if (suggestion.isPresent()) {
+      err.println(suggestion.get());
+      return WRONG_USE;
+    }
+    String[] words = Synonyms.resolved(args);
+    String name = words.length == 0 ? "" : words[0];
     return Commands.of(new Cloudy(version, environment, in), agent, name)
         .setOut(out)
         .setErr(err)
         .setExecutionExceptionHandler((failure, line, result) -> failed(failure, err))
-        .execute(args);
+        .execute(words);
   }
 
   private static int run(AgentRunner agent, ConfigFiles files, PrintWriter err) {

@@ -16,7 +16,10 @@ final class Commands {
   static CommandLine of(Cloudy cloudy, AgentRunner agent, String name) {
     List<Object> all = all(cloudy, agent);
     List<Object> named =
-        all.stream().filter(it -> name(it).equals(name) && !(it instanceof HelpCommand)).toList();
+        all.stream()
+            .filter(it -> !(it instanceof HelpCommand || it instanceof CompletionCommand))
+            .filter(it -> name(it).equals(name))
+            .toList();
     CommandLine line = new CommandLine(cloudy);
     line.getCommandSpec().version("cloudy " + cloudy.version());
     (named.isEmpty() ? all : named).forEach(one -> line.addSubcommand(whole(one, cloudy)));
@@ -112,6 +115,7 @@ final class Commands {
         new AlertsCommand(cloudy),
         new ConfigCommand(cloudy),
         new VersionCommand(cloudy),
+        new CompletionCommand(),
         new HelpCommand());
   }
 }

@@ -25,6 +25,16 @@ final class ExecCommand implements Callable<Integer> {
       description = "How long to wait (default: 30s). It runs on when that is over.")
   private Optional<String> timeout = Optional.empty();
 
+  @Option(
+      names = {"-i", "--interactive"},
+      description = "As with Docker, for a command that ends by itself: it gets no input.")
+  private boolean interactive;
+
+  @Option(
+      names = {"-t", "--tty"},
+      description = "Likewise: it gets no terminal.")
+  private boolean terminal;
+
   @Parameters(index = "0", paramLabel = "CONTAINER", description = "Its name or id.")
   private String container = "";
 
@@ -37,6 +47,12 @@ final class ExecCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
+    if ((interactive || terminal) && String.join(" ", command).matches("(\\S*/)?(a|ba|da|z)?sh")) {
+      throw new CliException(
+          Cloudy.WRONG_USE,
+          "The agent lends no terminal. Give the shell a command: cloudy exec %s sh -c 'ls /'. Or, on the node: docker exec -it %<s %s"
+              .formatted(Printable.of(container), Printable.of(command.get(0))));
+    }
     ObjectNode body = Json.object();
     command.forEach(body.putArray("command")::add);
     timeout.ifPresent(time -> body.put("timeout", time));

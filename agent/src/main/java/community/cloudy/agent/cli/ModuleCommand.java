@@ -120,7 +120,16 @@ final class ModuleCommand implements Runnable {
               paramLabel = "LINES",
               defaultValue = "100",
               description = "How many (default: ${DEFAULT-VALUE}).")
-          int lines) {
+          int lines,
+      @Option(
+              names = {"-f", "--follow"},
+              description = "Goes on with what is logged, until Ctrl-C.")
+          boolean follow)
+      throws InterruptedException {
+    if (follow) {
+      new PolledLog(cloudy, path(module).at("logs").toString()).follow(lines);
+      return;
+    }
     JsonNode answer = cloudy.client().get(path(module).at("logs") + "?lines=" + lines);
     if (cloudy.wantsJson()) {
       cloudy.printJson(answer);

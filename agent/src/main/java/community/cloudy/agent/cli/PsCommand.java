@@ -19,6 +19,13 @@ final class PsCommand implements Runnable {
       description = "Only those with this label. May be repeated.")
   private List<String> labels = new ArrayList<>();
 
+  @Option(
+      names = {"-a", "--all"},
+      description = "As with Docker; stopped ones are listed anyway.")
+  void all(boolean wanted) {
+    // Fingers type it.
+  }
+
   PsCommand(Cloudy cloudy) {
     this.cloudy = cloudy;
   }

@@ -77,6 +77,13 @@ final class RunCommand implements Runnable {
       description = "The command and its arguments.")
   private List<String> command = new ArrayList<>();
 
+  @Option(
+      names = {"-d", "--detach"},
+      description = "As with Docker; it runs in the background anyway.")
+  void detach(boolean wanted) {
+    // Fingers type it.
+  }
+
   RunCommand(Cloudy cloudy) {
     this.cloudy = cloudy;
   }

@@ -71,7 +71,7 @@ final class TokenCommand implements Runnable {
     cloudy.print(made, made.path("token").asText());
   }
 
-  @Command(name = "revoke", description = "Ends a token.")
+  @Command(name = "revoke", aliases = "rm", description = "Ends a token.")
   void revoke(
       @Parameters(paramLabel = "NAME", description = "As cloudy token list names it.") String name,
       @Option(
