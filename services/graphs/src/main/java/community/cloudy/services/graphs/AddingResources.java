@@ -105,7 +105,7 @@ final class AddingResources {
       return new DeviceEntry(id, Optional.empty(), Optional.empty());
     }
     try {
-      Communities.Kept kept = graphs.communities().keep(community, graphs.credentials());
+      Communities.Kept kept = graphs.communities().keep(community, graphs.settings().credentials());
       return new DeviceEntry(id, Optional.of(kept.name()), kept.file().map(Path::toString));
     } catch (IOException e) {
       throw new ServiceException(Code.FAILED, "Could not keep the community: " + e.getMessage(), e);

@@ -4,9 +4,6 @@ import community.cloudy.gossip.discovery.Health;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.gossip.discovery.ServiceSpec;
 import community.cloudy.gossip.serf.DaemonThreads;
-import community.cloudy.services.graphs.incident.Incidents;
-import community.cloudy.services.graphs.incident.Round;
-import community.cloudy.services.graphs.incident.Topology;
 import community.cloudy.services.graphs.link.Habits;
 import community.cloudy.services.graphs.link.Links;
 import community.cloudy.services.graphs.link.Spells;
@@ -14,8 +11,6 @@ import community.cloudy.services.graphs.model.Inventory;
 import community.cloudy.services.graphs.model.Sample;
 import community.cloudy.services.graphs.picture.Pictures;
 import community.cloudy.services.graphs.ping.Pinger;
-import community.cloudy.services.graphs.settings.CredentialSettings;
-import community.cloudy.services.graphs.settings.LimitsSettings;
 import community.cloudy.services.graphs.snmp.DeviceState;
 import community.cloudy.services.graphs.snmp.DeviceState.Condition;
 import community.cloudy.services.graphs.snmp.Poller;
@@ -42,7 +37,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -66,10 +60,8 @@ final class Graphs implements ServiceInstance<GraphsSettings> {
   private volatile Store store;
   private volatile Keeping keeping;
   private final Habits habits = new Habits(this::store);
-  private final Topology topology;
-  private final Incidents incidents;
+  private final Judging judging;
   private final Communities communities;
-  private final AtomicBoolean isToBeJudged = new AtomicBoolean();
   private Optional<SnpServer> server;
 
   Graphs(GraphsSettings settings, ModuleContext context) {
@@ -83,8 +75,7 @@ final class Graphs implements ServiceInstance<GraphsSettings> {
             context.clock(),
             context.catalogue(),
             context.node());
-    topology = new Topology(context.folder().resolve("topology.json"));
-    incidents = new Incidents(context.folder().resolve("incidents.json"), topology);
+    judging = new Judging(this, context.folder(), reading);
     communities = new Communities(context.folder().resolve("communities"));
     try {
       server = serve(settings);
@@ -166,41 +157,14 @@ final class Graphs implements ServiceInstance<GraphsSettings> {
     }
   }
 
-  /** Pings and visits of a round have ended a fifth of it after the first. */
   private void kept() {
     context.changed();
-    if (!isToBeJudged.getAndSet(true) && !reading.isShutdown()) {
-      var unused =
-          reading.schedule(this::judge, settings.interval().toMillis() / 5, TimeUnit.MILLISECONDS);
-    }
-  }
-
-  private void judge() {
-    isToBeJudged.set(false);
-    try {
-      GraphsSettings now = settings;
-      Links links = links();
-      topology.learn(watch.listed(), poller::state, links::answers);
-      Round round =
-          new Round(
-              context.clock().instant(),
-              now.interval(),
-              watch.listed(),
-              links,
-              spells(),
-              now.alerted(),
-              now.alerts().behind());
-      if (incidents.judge(round)) {
-        context.changed();
-      }
-    } catch (RuntimeException e) {
-      log.error("Could not look for outages", e);
-    }
+    judging.soon();
   }
 
   @Override
   public SortedMap<String, String> alerts() {
-    return incidents.alerts();
+    return judging.incidents().alerts();
   }
 
   private void tidy() {
@@ -429,31 +393,24 @@ final class Graphs implements ServiceInstance<GraphsSettings> {
   }
 
   Links links() {
-    return new Links(poller::state, pinger::state, habits, limits(), context.clock().instant());
+    return new Links(
+        poller::state, pinger::state, habits, settings.limits(), context.clock().instant());
   }
 
   Spells spells() {
-    return new Spells(store, limits(), context.clock().instant());
+    return new Spells(store, settings.limits(), context.clock().instant());
   }
 
-  Topology topology() {
-    return topology;
-  }
-
-  Incidents incidents() {
-    return incidents;
+  Judging judging() {
+    return judging;
   }
 
   Communities communities() {
     return communities;
   }
 
-  List<CredentialSettings> credentials() {
-    return settings.credentials();
-  }
-
-  LimitsSettings limits() {
-    return settings.limits();
+  GraphsSettings settings() {
+    return settings;
   }
 
   ModuleContext context() {

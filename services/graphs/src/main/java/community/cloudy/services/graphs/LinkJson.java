@@ -36,7 +36,7 @@ final class LinkJson {
             .filter(device -> node.isEmpty() || device.node().equals(node))
             .filter(device -> id.isEmpty() || device.id().equals(id))
             .toList();
-    LimitsSettings limits = graphs.limits();
+    LimitsSettings limits = graphs.settings().limits();
     List<Link> links = graphs.links().of(devices);
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("count", links.size());
@@ -46,7 +46,7 @@ final class LinkJson {
     for (Link link : links.subList(0, Math.min(most, links.size()))) {
       ObjectNode one = link(link, limits);
       if (list.size() < MOST_SPELLS) {
-        spells(one, link, spells, graphs.incidents().outage(link));
+        spells(one, link, spells, graphs.judging().incidents().outage(link));
       }
       list.add(one);
     }

@@ -42,7 +42,7 @@ final class OutageResources {
   }
 
   private static Outages outages(Graphs graphs, String device) {
-    List<Incident> all = graphs.incidents().outages();
+    List<Incident> all = graphs.judging().incidents().outages();
     return new Outages(
         all.stream()
             .filter(it -> device.isEmpty() ? it.cause().isEmpty() : it.device().equals(device))

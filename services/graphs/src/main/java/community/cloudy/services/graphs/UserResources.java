@@ -71,13 +71,14 @@ final class UserResources {
     List<End> here = ends(graphs, device);
     End end = end(here, number);
     Stream<End> beyond =
-        graphs.topology().beyond(device.id(), end.port().number()).stream()
+        graphs.judging().topology().beyond(device.id(), end.port().number()).stream()
             .flatMap(id -> graphs.watch().inventory().device(id).stream())
             .flatMap(other -> ends(graphs, other).stream())
             .filter(
                 it ->
                     !it.now().stations().isEmpty()
                         || !graphs
+                            .judging()
                             .topology()
                             .beyond(it.device().id(), it.port().number())
                             .contains(device.id()));
@@ -149,7 +150,7 @@ final class UserResources {
 
   private static Optional<PortUse> use(Graphs graphs, End end) {
     Device device = end.device();
-    List<String> beyond = graphs.topology().beyond(device.id(), end.port().number());
+    List<String> beyond = graphs.judging().topology().beyond(device.id(), end.port().number());
     String to =
         beyond.stream()
             .filter(any -> beyond.size() == 1 && end.now().stations().size() <= 1)

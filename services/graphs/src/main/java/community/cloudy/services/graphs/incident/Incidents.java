@@ -184,7 +184,8 @@ public final class Incidents {
     }
     return key.port() == Incident.WHOLE
         ? round.links().answers(key.device())
-        : round.links().hasLost(key.device(), key.port());
+        : device.flatMap(Device::credential).isEmpty()
+            || round.links().hasLost(key.device(), key.port());
   }
 
   private static boolean isAnyUp(Round round) {
