@@ -62,5 +62,9 @@ async function leadByTheVisit() {
 }
 
 showOwnSteps();
-if (visit) visit.hidden = true;
+if (visit) {
+  // Who has the certificate sees nothing of this, unless HTTPS takes long to answer.
+  visit.hidden = true;
+  setTimeout(() => (visit.hidden = false), 3000);
+}
 void (visit ? goOnOnceTrusted() : leadByTheVisit());
