@@ -6,14 +6,20 @@ import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /**
- * Makes lines of a log's frames. Without a terminal each frame is a line, or a piece of one, with
- * its time before it; with one, frames are cut anywhere, and so are lines found in them.
+ * Makes lines of a log's frames. Without a terminal the engine sends each line, or 16 KiB of one,
+ * with its time before it, and docker-java hands that on in pieces: of 1 KiB, or as much as had
+ * arrived. With a terminal, frames are cut anywhere, and so are lines found in them.
  */
 final class LogFrames {
+  private static final Pattern TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT[\\d:]{8}\\.\\d{9}Z ");
+  private static final int TIME_LENGTH = 31;
+
   private final Consumer<LogLine> lines;
   private final ByteArrayOutputStream pending = new ByteArrayOutputStream();
+  private LogLine.Stream pendingStream = LogLine.Stream.STDOUT;
   private Instant last = Instant.EPOCH;
 
   LogFrames(Consumer<LogLine> lines) {
@@ -23,8 +29,8 @@ final class LogFrames {
   void next(Frame frame) {
     byte[] bytes = frame.getPayload();
     switch (frame.getStreamType()) {
-      case STDERR -> message(bytes, LogLine.Stream.STDERR);
-      case STDOUT, STDIN -> message(bytes, LogLine.Stream.STDOUT);
+      case STDERR -> piece(bytes, LogLine.Stream.STDERR);
+      case STDOUT, STDIN -> piece(bytes, LogLine.Stream.STDOUT);
       case RAW -> terminal(bytes);
     }
   }
@@ -32,9 +38,28 @@ final class LogFrames {
   /** Gives out what is left without an end of line. */
   void end() {
     if (pending.size() > 0) {
-      message(pending.toByteArray(), LogLine.Stream.STDOUT);
+      message(pending.toByteArray(), pendingStream);
       pending.reset();
     }
+  }
+
+  private void piece(byte[] bytes, LogLine.Stream stream) {
+    if (bytes.length == 0) {
+      return;
+    }
+    if (stream != pendingStream || beginsWithATime(bytes)) {
+      end();
+    }
+    pendingStream = stream;
+    pending.writeBytes(bytes);
+    if (bytes[bytes.length - 1] == '\n' || pending.size() >= TIME_LENGTH + LogLine.MAX_LENGTH) {
+      end();
+    }
+  }
+
+  private static boolean beginsWithATime(byte[] bytes) {
+    return bytes.length >= TIME_LENGTH
+        && TIME.matcher(new String(bytes, 0, TIME_LENGTH, StandardCharsets.ISO_8859_1)).matches();
   }
 
   private void terminal(byte[] bytes) {

@@ -7,6 +7,7 @@ import com.github.dockerjava.api.model.StreamType;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -36,6 +37,29 @@ class LogFramesTest {
     hear(StreamType.RAW, "rst\r\n" + TIME + " second");
     frames.end();
     assertThat(lines).extracting(LogLine::text).containsExactly("first", "second");
+  }
+
+  @Test
+  void joinsALineWhereverItWasCut() {
+    byte[] line = (TIME + " añadió 151\n").getBytes(StandardCharsets.UTF_8);
+    for (int cut = 1; cut < line.length; cut++) {
+      lines.clear();
+      frames.next(new Frame(StreamType.STDERR, Arrays.copyOfRange(line, 0, cut)));
+      frames.next(new Frame(StreamType.STDERR, Arrays.copyOfRange(line, cut, line.length)));
+      assertThat(lines)
+          .containsExactly(new LogLine(Instant.parse(TIME), LogLine.Stream.STDERR, "añadió 151"));
+    }
+  }
+
+  @Test
+  void lastWordsWithoutAnEndOfLineAreALineOfTheirOwn() {
+    hear(StreamType.STDOUT, TIME + " bye");
+    hear(StreamType.STDOUT, TIME + " hello");
+    hear(StreamType.STDERR, TIME + " oh");
+    frames.end();
+    assertThat(lines)
+        .extracting(line -> line.stream() + " " + line.text())
+        .containsExactly("STDOUT bye", "STDOUT hello", "STDERR oh");
   }
 
   @Test

@@ -89,6 +89,39 @@ class RestartIT {
     }
   }
 
+  @Test
+  void longLogIsReadLineByLineAsItWasWritten(@TempDir Path folder) throws Exception {
+    try (Dockerd dockerd = Dockerd.start(folder);
+        Engine engine = engine(dockerd)) {
+      String id =
+          run(
+              engine,
+              "seq 2000 | sed 's/^/line /'; printf '%05000d\\n%020000d\\nbye' 0 0",
+              RestartPolicy.NO);
+      await().atMost(LONG).until(() -> textOf(engine, id).contains("bye"));
+      List<String> written = new ArrayList<>();
+      IntStream.rangeClosed(1, 2000).forEach(number -> written.add("line " + number));
+      written.add("0".repeat(5000));
+      written.add("0".repeat(LogLine.MAX_LENGTH));
+      written.add("0".repeat(20_000 - LogLine.MAX_LENGTH));
+      written.add("bye");
+      assertThat(textOf(engine, id)).isEqualTo(written);
+    }
+  }
+
+  private static List<String> textOf(Engine engine, String id) throws InterruptedException {
+    return logOf(engine, id).stream().map(LogLine::text).toList();
+  }
+
+  private static List<LogLine> logOf(Engine engine, String id) throws InterruptedException {
+    List<LogLine> lines = new ArrayList<>();
+    LogOptions whole = new LogOptions(false, Optional.empty(), LogOptions.MAX_TAIL, true, true);
+    try (EngineStream log = engine.containers().logs(id, whole, lines::add)) {
+      assertThat(log.await(LONG)).isTrue();
+    }
+    return lines;
+  }
+
   /** Returns how far each run has counted; fails if one has left out or repeated a number. */
   private static List<Integer> runsOf(Iterable<LogLine> lines) {
     List<Integer> runs = new ArrayList<>();
@@ -140,17 +173,7 @@ class RestartIT {
       engine.containers().stop(ids.get(0), Duration.ofSeconds(10));
       await().atMost(LONG).until(() -> heard.hasHeard("die", ids.get(0)));
       for (String id : ids) {
-        List<LogLine> lines = new ArrayList<>();
-        try (EngineStream log =
-            engine
-                .containers()
-                .logs(
-                    id,
-                    new LogOptions(false, Optional.empty(), LogOptions.MAX_TAIL, true, true),
-                    lines::add)) {
-          assertThat(log.await(LONG)).isTrue();
-        }
-        assertThat(runsOf(lines)).as("one run, no line lost").hasSize(1);
+        assertThat(runsOf(logOf(engine, id))).as("one run, no line lost").hasSize(1);
       }
       leave.run();
     }
