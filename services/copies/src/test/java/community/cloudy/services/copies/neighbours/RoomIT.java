@@ -98,7 +98,9 @@ final class RoomIT extends AtticAndCellar {
     assertThat(done(copies.now())).isEqualTo(COPIED);
     try (Stream<Path> all = Files.walk(folder.resolve("cellar/store"))) {
       for (Path beside : all.filter(it -> it.endsWith("new")).toList()) {
+        // A folder that is only missing is made again, and root writes whatever its mode says.
         Files.delete(beside);
+        Files.createFile(beside);
       }
     }
     save(1);
