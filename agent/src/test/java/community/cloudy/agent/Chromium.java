@@ -151,8 +151,9 @@ public final class Chromium implements AutoCloseable {
   @Override
   public void close() {
     socket.abort();
-    // Debian's command is a script that starts the browser, which outlives it.
-    process.descendants().forEach(ProcessHandle::destroy);
+    // Debian's command is a script that starts the browser, which outlives it. One that is only
+    // asked to end goes on tidying its profile while the test removes that.
+    process.descendants().toList().forEach(ProcessHandle::destroyForcibly);
     process.destroy();
     process.onExit().completeOnTimeout(process, 10, TimeUnit.SECONDS).join();
     process.destroyForcibly();
