@@ -71,9 +71,8 @@ final class AddingResources {
   }
 
   private static HeardDevices neighbours(Graphs graphs) {
-    Set<InetAddress> known = new HashSet<>();
+    Set<InetAddress> known = new HashSet<>(graphs.watch().listed().byAddress().keySet());
     Set<String> names = new HashSet<>();
-    graphs.watch().listed().all().forEach(device -> device.address().ifPresent(known::add));
     // A router tells each neighbour another of its addresses.
     graphs.poller().states().forEach(state -> names.add(state.name()));
     List<HeardDevice> heard = new ArrayList<>();

@@ -13,7 +13,6 @@ import community.cloudy.services.spi.ServiceException.Code;
 import community.cloudy.services.spi.json.Doc;
 import java.net.InetAddress;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -83,12 +82,7 @@ final class UserResources {
                             .beyond(it.device().id(), it.port().number())
                             .contains(device.id()));
     List<End> others = Stream.concat(here.stream().filter(it -> !it.equals(end)), beyond).toList();
-    Map<InetAddress, Device> watched = new HashMap<>();
-    graphs
-        .watch()
-        .inventory()
-        .all()
-        .forEach(it -> it.address().ifPresent(at -> watched.putIfAbsent(at, it)));
+    Map<InetAddress, Device> watched = graphs.watch().inventory().byAddress();
     return new LinkUsers(
         (end.now().stations().isEmpty() ? others : List.of(end))
             .stream()

@@ -54,15 +54,14 @@ public final class Topology {
       Inventory inventory,
       Function<String, Optional<DeviceState>> snmp,
       Predicate<String> answers) {
-    Map<InetAddress, String> ids = new HashMap<>();
-    inventory.all().forEach(it -> it.address().ifPresent(at -> ids.putIfAbsent(at, it.id())));
+    Map<InetAddress, Device> watched = inventory.byAddress();
     Set<Edge> now = new LinkedHashSet<>();
     Set<String> told = new HashSet<>();
     for (Device device : inventory.all()) {
       device.clients().forEach(client -> now.add(new Edge(device.id(), NO_PORT, client)));
       Optional<DeviceState> state = snmp.apply(device.id());
       if (state.isEmpty() || state.get().condition() == Condition.ANSWERS) {
-        state.ifPresent(it -> heard(it, ids, now));
+        state.ifPresent(it -> heard(it, watched, now));
         told.add(device.id());
       }
     }
@@ -81,10 +80,11 @@ public final class Topology {
     }
   }
 
-  private static void heard(DeviceState state, Map<InetAddress, String> ids, Set<Edge> to) {
+  private static void heard(DeviceState state, Map<InetAddress, Device> watched, Set<Edge> to) {
     for (Neighbour neighbour : state.neighbours()) {
       int port = state.portAt(neighbour.index()).map(Port::number).orElse(NO_PORT);
-      Optional.ofNullable(ids.get(neighbour.address()))
+      Optional.ofNullable(watched.get(neighbour.address()))
+          .map(Device::id)
           .ifPresent(other -> to.add(new Edge(state.device(), port, other)));
     }
     state
@@ -94,7 +94,8 @@ public final class Topology {
               for (Station station : measured.stations()) {
                 station
                     .address()
-                    .map(ids::get)
+                    .map(watched::get)
+                    .map(Device::id)
                     .ifPresent(other -> to.add(new Edge(state.device(), port, other)));
               }
             });

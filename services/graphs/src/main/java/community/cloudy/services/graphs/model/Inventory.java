@@ -1,7 +1,9 @@
 package community.cloudy.services.graphs.model;
 
+import java.net.InetAddress;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,5 +38,12 @@ public record Inventory(Map<String, Device> devices, Map<String, String> nodes) 
   /** Returns the devices that stand at a node. */
   public List<Device> at(String node) {
     return all().stream().filter(device -> device.node().equals(node)).toList();
+  }
+
+  /** Returns the devices by their addresses; of several at one address, the first. */
+  public Map<InetAddress, Device> byAddress() {
+    Map<InetAddress, Device> found = new HashMap<>();
+    all().forEach(device -> device.address().ifPresent(at -> found.putIfAbsent(at, device)));
+    return found;
   }
 }
