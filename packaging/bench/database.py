@@ -78,5 +78,8 @@ def written(engine: Any) -> Iterator[None]:
 
 
 def sums(engine: Any, stack: str) -> str:
-    right, count = run(engine, stack, "psql", "-Atc", SUMS).strip().split("|")
+    try:
+        right, count = run(engine, stack, "psql", "-Atc", SUMS).strip().split("|")
+    except subprocess.CalledProcessError as failed:
+        sys.exit(f"Could not ask the restored database: {failed.stderr}")
     return f"the sums of {count} bookings are {'right' if right == 't' else 'WRONG'}"
