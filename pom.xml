@@ -16,10 +16,10 @@
   </licenses>
 
   <modules>
+    <module>gossip/base</module>
     <module>gossip/serf</module>
     <module>gossip/discovery</module>
     <module>auth</module>
-    <module>containers/settings</module>
     <module>containers</module>
     <module>services/spi</module>
     <module>services/example</module>
@@ -84,7 +84,7 @@
       </dependency>
       <dependency>
         <groupId>community.cloudy</groupId>
-        <artifactId>cloudy-settings</artifactId>
+        <artifactId>cloudy-base</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -33,7 +33,7 @@
     </dependency>
     <dependency>
       <groupId>community.cloudy</groupId>
-      <artifactId>cloudy-settings</artifactId>
+      <artifactId>cloudy-base</artifactId>
     </dependency>
     <dependency>
       <groupId>community.cloudy</groupId>

@@ -15,6 +15,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>community.cloudy</groupId>
+      <artifactId>cloudy-base</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
     </dependency>

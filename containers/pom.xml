@@ -20,7 +20,7 @@
     </dependency>
     <dependency>
       <groupId>community.cloudy</groupId>
-      <artifactId>cloudy-settings</artifactId>
+      <artifactId>cloudy-base</artifactId>
     </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>

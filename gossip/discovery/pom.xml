@@ -16,6 +16,10 @@
   <dependencies>
     <dependency>
       <groupId>community.cloudy</groupId>
+      <artifactId>cloudy-base</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>community.cloudy</groupId>
       <artifactId>cloudy-serf</artifactId>
     </dependency>
     <dependency>

@@ -20,6 +20,7 @@ import java.time.LocalDateTime;
 import java.util.Random;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
 
 /** The architecture: who may use whom. Think about the layering before changing this file. */
 @AnalyzeClasses(
@@ -88,6 +89,8 @@ final class ArchitectureTest {
   @ArchTest static final ArchRule authStandsAlone = modulesUseOnly("auth", "auth");
 
   @ArchTest static final ArchRule settingsStandAlone = modulesUseOnly("settings", "settings");
+
+  @ArchTest static final ArchRule baseKnowsNobody = modulesUseOnly("base");
 
   @ArchTest
   static final ArchRule servicesStandOnContainersAndDiscovery =
@@ -223,10 +226,10 @@ final class ArchitectureTest {
       noClasses().should().callMethod(java.net.InetAddress.class, "getLocalHost");
 
   private static ArchRule modulesUseOnly(String module, String... used) {
-    String[] packages = new String[used.length];
-    for (int i = 0; i < used.length; i++) {
-      packages[i] = "community.cloudy." + used[i] + "..";
-    }
+    String[] packages =
+        Stream.concat(Stream.of("base"), Stream.of(used))
+            .map(name -> "community.cloudy." + name + "..")
+            .toArray(String[]::new);
     return noClasses()
         .that()
         .resideInAPackage("community.cloudy." + module + "..")

@@ -1,5 +1,6 @@
 package community.cloudy.auth;
 
+import community.cloudy.base.Printable;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 
@@ -49,7 +50,7 @@ public record AuditEntry(
   }
 
   private static String bounded(String text, int limit) {
-    byte[] utf8 = Text.bounded(text, limit).getBytes(StandardCharsets.UTF_8);
+    byte[] utf8 = Printable.cut(text, limit).getBytes(StandardCharsets.UTF_8);
     return new String(utf8, StandardCharsets.UTF_8);
   }
 }

@@ -4,6 +4,7 @@ import com.unboundid.ldap.sdk.LDAPException;
 import com.unboundid.ldap.sdk.LDAPResult;
 import com.unboundid.ldap.sdk.ResultCode;
 import community.cloudy.auth.LdapStep.Kind;
+import community.cloudy.base.Printable;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.SocketTimeoutException;
@@ -44,7 +45,7 @@ record Diagnosis(String reason, String remedy) {
           ResultCode.UNAVAILABLE);
 
   Diagnosis {
-    reason = Text.bounded(Text.cleaned(reason), MAX_REASON);
+    reason = Printable.cut(Printable.plain(reason), MAX_REASON);
   }
 
   /** Returns what the server itself says, which its admin knows. */

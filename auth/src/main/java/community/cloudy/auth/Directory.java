@@ -3,6 +3,7 @@ package community.cloudy.auth;
 import com.unboundid.ldap.sdk.LDAPConnection;
 import com.unboundid.ldap.sdk.LDAPException;
 import community.cloudy.auth.LdapStep.Kind;
+import community.cloudy.base.RefusedException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -32,7 +33,7 @@ public final class Directory implements AutoCloseable {
   /**
    * Makes ready to ask, without connecting.
    *
-   * @throws AuthException {@link AuthException.Code#STORAGE} if the CA file cannot be used
+   * @throws AuthException {@link RefusedException.Code#STORAGE} if the CA file cannot be used
    */
   public static Directory open(LdapConfig config, Roles roles, InstantSource clock) {
     List<LdapServer> servers =

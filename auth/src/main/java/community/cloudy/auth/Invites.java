@@ -1,6 +1,6 @@
 package community.cloudy.auth;
 
-import community.cloudy.auth.AuthException.Code;
+import community.cloudy.base.RefusedException.Code;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -226,7 +226,7 @@ public final class Invites {
       users.passwd(login, password);
     } else {
       throw new AuthException(
-          Code.REFUSED,
+          Code.FORBIDDEN,
           "This invitation is for the account %s. Write that name."
               .formatted(invite.login().get()));
     }

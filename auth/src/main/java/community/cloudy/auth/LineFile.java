@@ -1,7 +1,12 @@
 package community.cloudy.auth;
 
+import community.cloudy.base.RefusedException;
+import community.cloudy.base.SafeFile;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -10,7 +15,6 @@ import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * A private file of one record a line, which a person can read: fields between colons, {@code #}
@@ -58,15 +62,18 @@ final class LineFile {
 
   /** Reads the records; none if there is no file. */
   List<List<String>> read() {
-    Optional<String> text;
+    String text;
     try {
-      text = SafeFile.read(path, MAX_BYTES);
+      ByteBuffer bytes = ByteBuffer.wrap(SafeFile.read(path, MAX_BYTES));
+      text = StandardCharsets.UTF_8.newDecoder().decode(bytes).toString();
+    } catch (NoSuchFileException e) {
+      return List.of();
     } catch (IOException e) {
       throw failed("read", e);
     }
     List<List<String>> records = new ArrayList<>();
     int number = 0;
-    for (String line : text.orElse("").split("\n", -1)) {
+    for (String line : text.split("\n", -1)) {
       number++;
       if (!line.isBlank() && !line.startsWith("#")) {
         records.add(record(line, number));
@@ -85,7 +92,7 @@ final class LineFile {
       text.append('\n');
     }
     try {
-      SafeFile.write(path, text.toString());
+      SafeFile.write(path, text.toString().getBytes(StandardCharsets.UTF_8), "rw-------");
     } catch (IOException e) {
       throw failed("write", e);
     }
@@ -126,7 +133,7 @@ final class LineFile {
   /** Returns the failure to understand what stands there. */
   AuthException damaged(String reason) {
     return new AuthException(
-        AuthException.Code.STORAGE,
+        RefusedException.Code.STORAGE,
         "Could not read %s in %s: %s. Mend or delete that line, or put back a copy of the file."
             .formatted(what, path, reason));
   }
@@ -176,7 +183,7 @@ final class LineFile {
 
   private AuthException failed(String verb, IOException e) {
     return new AuthException(
-        AuthException.Code.STORAGE,
+        RefusedException.Code.STORAGE,
         "Could not %s %s in %s: %s. Check the file's owner and the disk."
             .formatted(verb, what, path, e),
         e);

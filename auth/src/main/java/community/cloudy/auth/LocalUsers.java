@@ -1,6 +1,7 @@
 package community.cloudy.auth;
 
-import community.cloudy.auth.AuthException.Code;
+import community.cloudy.base.Printable;
+import community.cloudy.base.RefusedException.Code;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Instant;
@@ -244,7 +245,7 @@ public final class LocalUsers {
                 new AuthException(
                     Code.NOT_FOUND,
                     "Could not find the user %s: nobody here has that name. List the users."
-                        .formatted(Text.bounded(Text.cleaned(name), 40))));
+                        .formatted(Printable.cut(Printable.plain(name), 40))));
   }
 
   private Entry entry(String name, Role role, String verifier) {
@@ -264,7 +265,7 @@ public final class LocalUsers {
     if (going.user().isActiveAdmin()
         && users.values().stream().filter(entry -> entry.user().isActiveAdmin()).count() == 1) {
       throw new AuthException(
-          Code.REFUSED,
+          Code.FORBIDDEN,
           "Could not %s %s: it is the last admin who can log in. Add another admin first."
               .formatted(verb, going.user().name()));
     }

@@ -77,7 +77,7 @@ public final class Login {
           new Judgement(
               new LoginResult.Unavailable(
                   "too many passwords are being checked", "Try again in some seconds."),
-              e.code().name(),
+              e.reason().name(),
               false);
     }
     settle(judgement, account, from);

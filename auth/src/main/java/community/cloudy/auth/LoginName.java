@@ -1,5 +1,6 @@
 package community.cloudy.auth;
 
+import community.cloudy.base.Printable;
 import java.text.Normalizer;
 import java.util.Locale;
 import java.util.Optional;
@@ -22,7 +23,7 @@ record LoginName(String text) {
             Normalizer.normalize(typed, Normalizer.Form.NFKC).toLowerCase(Locale.ROOT).strip(),
             Normalizer.Form.NFKC);
     boolean good =
-        !folded.isEmpty() && folded.length() <= Person.MAX_LOGIN && Text.printable(folded);
+        !folded.isEmpty() && folded.length() <= Person.MAX_LOGIN && Printable.isPlain(folded);
     return good ? Optional.of(new LoginName(folded)) : Optional.empty();
   }
 }

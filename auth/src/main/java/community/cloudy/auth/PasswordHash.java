@@ -1,6 +1,6 @@
 package community.cloudy.auth;
 
-import community.cloudy.auth.AuthException.Code;
+import community.cloudy.base.RefusedException.Code;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.time.Duration;

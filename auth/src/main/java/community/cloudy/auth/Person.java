@@ -1,5 +1,7 @@
 package community.cloudy.auth;
 
+import community.cloudy.base.Printable;
+
 /**
  * Somebody the node knows.
  *
@@ -28,11 +30,11 @@ public record Person(String login, String display, Role role, Means means) {
 
   /** Checks the login, bounds the display name and takes control characters out of it. */
   public Person {
-    if (login.isEmpty() || login.length() > MAX_LOGIN || !Text.printable(login)) {
+    if (login.isEmpty() || login.length() > MAX_LOGIN || !Printable.isPlain(login)) {
       throw new IllegalArgumentException(
           "a login must be 1 to " + MAX_LOGIN + " printable characters");
     }
-    display = Text.bounded(Text.cleaned(display), MAX_DISPLAY);
+    display = Printable.cut(Printable.plain(display), MAX_DISPLAY);
   }
 
   Person with(Means other) {

@@ -1,5 +1,6 @@
 package community.cloudy.auth;
 
+import community.cloudy.base.Printable;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -207,7 +208,7 @@ public final class Sessions implements AutoCloseable {
     makeRoom(session -> session.person().login().equals(person.login()), limits.perPerson());
     makeRoom(session -> true, limits.total());
     Secret id = Opaque.next("", random);
-    sessions.put(key(id), new Session(person, units, Text.bounded(from, 64), now, now));
+    sessions.put(key(id), new Session(person, units, Printable.cut(from, 64), now, now));
     return new Opened(id, csrf(id));
   }
 
@@ -231,7 +232,7 @@ public final class Sessions implements AutoCloseable {
     if (old == null || !old.person().login().equals(person.login())) {
       return Optional.empty();
     }
-    sessions.put(key(id), new Session(person, units, Text.bounded(from, 64), now, now));
+    sessions.put(key(id), new Session(person, units, Printable.cut(from, 64), now, now));
     return Optional.of(new Opened(id, csrf(id)));
   }
 

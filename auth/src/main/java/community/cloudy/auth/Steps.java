@@ -1,6 +1,7 @@
 package community.cloudy.auth;
 
 import community.cloudy.auth.LdapStep.Kind;
+import community.cloudy.base.Printable;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -36,7 +37,7 @@ final class Steps {
 
   private void end(boolean ok, String detail, String remedy) {
     Duration took = Duration.between(began, clock.instant());
-    done.add(new LdapStep(server, kind, ok, took, Text.cleaned(detail), remedy));
+    done.add(new LdapStep(server, kind, ok, took, Printable.plain(detail), remedy));
   }
 
   /** Returns the step that was begun last. */

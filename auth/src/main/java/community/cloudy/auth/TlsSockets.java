@@ -1,6 +1,6 @@
 package community.cloudy.auth;
 
-import community.cloudy.auth.AuthException.Code;
+import community.cloudy.base.RefusedException.Code;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;

@@ -1,6 +1,6 @@
 package community.cloudy.auth;
 
-import community.cloudy.auth.AuthException.Code;
+import community.cloudy.base.RefusedException.Code;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -234,13 +234,13 @@ public final class Tokens {
     }
     if (!owner.role().includes(role)) {
       throw refused(
-          Code.REFUSED,
+          Code.FORBIDDEN,
           "you are " + owner.role().word() + ", not " + role.word(),
           "Choose a lower role");
     }
     if (owner.means() == Person.Means.TOKEN || owner.means() == Person.Means.LDAP_OFFLINE) {
       throw refused(
-          Code.REFUSED,
+          Code.FORBIDDEN,
           "it takes a password that was checked just now",
           "Log in again, while the directory answers");
     }

@@ -1,5 +1,6 @@
 package community.cloudy.auth;
 
+import community.cloudy.base.RefusedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +25,7 @@ final class Trust {
    * Reads the file.
    *
    * @param patience how long a handshake waits for the peer
-   * @throws AuthException {@link AuthException.Code#STORAGE} if it cannot be used
+   * @throws AuthException {@link RefusedException.Code#STORAGE} if it cannot be used
    */
   Trust(Optional<Path> file, Duration patience) {
     this.file = file;

@@ -3,8 +3,8 @@ package community.cloudy.auth;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import community.cloudy.auth.AuthException.Code;
 import community.cloudy.auth.Invites.Made;
+import community.cloudy.base.RefusedException.Code;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +39,7 @@ final class InvitesTest {
 
   private static void refuses(Code code, Runnable deed) {
     assertThatThrownBy(deed::run)
-        .isInstanceOfSatisfying(AuthException.class, e -> assertThat(e.code()).isEqualTo(code));
+        .isInstanceOfSatisfying(AuthException.class, e -> assertThat(e.reason()).isEqualTo(code));
   }
 
   @Test
@@ -72,7 +72,7 @@ final class InvitesTest {
     users.add("joan", Role.ADMIN, PASSWORD);
     Secret code = invites.create("joan", USUAL).code();
 
-    refuses(Code.REFUSED, () -> invites.accept(code, "maria", PASSWORD));
+    refuses(Code.FORBIDDEN, () -> invites.accept(code, "maria", PASSWORD));
     invites.accept(code, "joan", Secret.of("battery staple"));
 
     LoginName joan = LoginName.parse("joan").orElseThrow();

@@ -3,7 +3,7 @@ package community.cloudy.auth;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import community.cloudy.auth.AuthException.Code;
+import community.cloudy.base.RefusedException.Code;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -58,7 +58,7 @@ final class LineFileTest {
 
     assertThatThrownBy(() -> file().read())
         .isInstanceOfSatisfying(
-            AuthException.class, e -> assertThat(e.code()).isEqualTo(Code.STORAGE))
+            AuthException.class, e -> assertThat(e.reason()).isEqualTo(Code.STORAGE))
         .hasMessageContaining("line 4")
         .hasMessageContaining("the things");
   }

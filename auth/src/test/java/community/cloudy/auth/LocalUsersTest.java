@@ -3,8 +3,8 @@ package community.cloudy.auth;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import community.cloudy.auth.AuthException.Code;
 import community.cloudy.auth.LocalUsers.LocalUser;
+import community.cloudy.base.RefusedException.Code;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -30,7 +30,7 @@ final class LocalUsersTest {
 
   private static void fails(Code code, ThrowingCallable action) {
     assertThatThrownBy(action)
-        .isInstanceOfSatisfying(AuthException.class, e -> assertThat(e.code()).isEqualTo(code))
+        .isInstanceOfSatisfying(AuthException.class, e -> assertThat(e.reason()).isEqualTo(code))
         .hasMessageMatching("(?s)Could not .+: .+\\. .+\\.");
   }
 
@@ -93,12 +93,12 @@ final class LocalUsersTest {
   void keepsTheLastActiveAdmin() {
     LocalUsers users = open();
     users.firstAdmin();
-    fails(Code.REFUSED, () -> users.remove("admin"));
-    fails(Code.REFUSED, () -> users.lock("admin"));
+    fails(Code.FORBIDDEN, () -> users.remove("admin"));
+    fails(Code.FORBIDDEN, () -> users.lock("admin"));
 
     users.add("maria", Role.ADMIN, PASSWORD);
     users.lock("admin");
-    fails(Code.REFUSED, () -> users.remove("maria"));
+    fails(Code.FORBIDDEN, () -> users.remove("maria"));
     users.remove("admin");
     assertThat(users.list()).extracting(LocalUser::name).containsExactly("maria");
   }

@@ -3,7 +3,7 @@ package community.cloudy.auth;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import community.cloudy.auth.AuthException.Code;
+import community.cloudy.base.RefusedException.Code;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
@@ -81,7 +81,7 @@ final class PasswordHashTest {
                 }
               })
           .isInstanceOfSatisfying(
-              AuthException.class, e -> assertThat(e.code()).isEqualTo(Code.BUSY));
+              AuthException.class, e -> assertThat(e.reason()).isEqualTo(Code.BUSY));
     } finally {
       stop.countDown();
       other.join(TimeUnit.SECONDS.toMillis(60));

@@ -3,8 +3,8 @@ package community.cloudy.auth;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import community.cloudy.auth.AuthException.Code;
 import community.cloudy.auth.LdapStep.Kind;
+import community.cloudy.base.RefusedException.Code;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -185,7 +185,7 @@ final class TlsIT {
     for (Path file : List.of(folder.resolve("missing.pem"), empty, Certificates.PROGRAM)) {
       assertThatThrownBy(() -> ask(config(People.trusting(file, false), good.tlsUrl())))
           .isInstanceOfSatisfying(
-              AuthException.class, e -> assertThat(e.code()).isEqualTo(Code.STORAGE))
+              AuthException.class, e -> assertThat(e.reason()).isEqualTo(Code.STORAGE))
           .hasMessageContaining(file.toString());
     }
   }

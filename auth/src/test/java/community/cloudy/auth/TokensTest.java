@@ -3,8 +3,8 @@ package community.cloudy.auth;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import community.cloudy.auth.AuthException.Code;
 import community.cloudy.auth.Tokens.Token;
+import community.cloudy.base.RefusedException.Code;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -35,7 +35,7 @@ final class TokensTest {
 
   private static void fails(Code code, ThrowingCallable action) {
     assertThatThrownBy(action)
-        .isInstanceOfSatisfying(AuthException.class, e -> assertThat(e.code()).isEqualTo(code))
+        .isInstanceOfSatisfying(AuthException.class, e -> assertThat(e.reason()).isEqualTo(code))
         .hasMessageMatching("Could not .+: .+\\. .+\\.");
   }
 
@@ -178,9 +178,9 @@ final class TokensTest {
     Person offline = new Person("maria", "", Role.ADMIN, Person.Means.LDAP_OFFLINE);
     Person token = new Person("maria", "", Role.ADMIN, Person.Means.TOKEN);
 
-    fails(Code.REFUSED, () -> create(tokens, "x", Role.ADMIN));
-    fails(Code.REFUSED, () -> tokens.create(offline, "x", Role.VIEWER, Optional.empty()));
-    fails(Code.REFUSED, () -> tokens.create(token, "x", Role.VIEWER, Optional.empty()));
+    fails(Code.FORBIDDEN, () -> create(tokens, "x", Role.ADMIN));
+    fails(Code.FORBIDDEN, () -> tokens.create(offline, "x", Role.VIEWER, Optional.empty()));
+    fails(Code.FORBIDDEN, () -> tokens.create(token, "x", Role.VIEWER, Optional.empty()));
     fails(Code.INVALID, () -> create(tokens, "", Role.VIEWER));
     fails(Code.INVALID, () -> create(tokens, "a:b", Role.VIEWER));
     fails(

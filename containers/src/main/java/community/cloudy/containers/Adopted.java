@@ -2,6 +2,7 @@ package community.cloudy.containers;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import community.cloudy.base.SafeFile;
 import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.containers.engine.ContainerDetail;
 import community.cloudy.containers.engine.Engine;
@@ -9,7 +10,6 @@ import community.cloudy.containers.engine.EngineException;
 import community.cloudy.containers.policy.Exceptions;
 import community.cloudy.containers.policy.PolicyException;
 import community.cloudy.containers.policy.Refusal;
-import community.cloudy.gossip.discovery.store.SafeFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.agent.json.Json;
 import community.cloudy.agent.timing.Recurring;
-import community.cloudy.gossip.discovery.store.SafeFile;
+import community.cloudy.base.SafeFile;
 import community.cloudy.gossip.serf.DaemonThreads;
 import java.io.IOException;
 import java.net.URI;

@@ -2,6 +2,8 @@ package community.cloudy.agent.backup;
 
 import community.cloudy.agent.config.AgentConfig;
 import community.cloudy.agent.containers.ContainerHost;
+import community.cloudy.base.RefusedException;
+import community.cloudy.base.SafeFile;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.backup.BackupException;
 import community.cloudy.containers.backup.DiskFloor;
@@ -11,7 +13,6 @@ import community.cloudy.containers.backup.SavedStack;
 import community.cloudy.containers.backup.Trials;
 import community.cloudy.containers.policy.PolicyException;
 import community.cloudy.containers.stacks.Stack;
-import community.cloudy.gossip.discovery.store.SafeFile;
 import community.cloudy.services.spi.Archives;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
@@ -167,7 +168,7 @@ public final class HostArchives implements Archives {
     } catch (PolicyException e) {
       throw new ServiceException(Code.INVALID, String.valueOf(e.getMessage()), e);
     } catch (BackupException e) {
-      if (e.code() == BackupException.Code.NO_ROOM) {
+      if (e.reason() == RefusedException.Code.FULL) {
         throw new ServiceException(Code.UNAVAILABLE, String.valueOf(e.getMessage()), e);
       }
       throw new IOException(String.valueOf(e.getMessage()), e);

@@ -3,7 +3,7 @@ package community.cloudy.agent.backup;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.agent.json.Json;
-import community.cloudy.gossip.discovery.store.SafeFile;
+import community.cloudy.base.SafeFile;
 import community.cloudy.gossip.discovery.store.Sha256;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -90,7 +90,7 @@ final class ApiClient {
   /** Reads an answer as it comes. */
   @FunctionalInterface
   private interface Reading<T> {
-    T read(InputStream in, Deadline deadline) throws IOException;
+    T read(InputStream in, Watchdog deadline) throws IOException;
   }
 
   /** Asks for {@code path}. */
@@ -293,7 +293,7 @@ final class ApiClient {
 
   private <T> T exchange(byte[] request, Reading<T> reading) {
     try (SocketChannel channel = SocketChannel.open(address.socket());
-        Deadline deadline = new Deadline(channel)) {
+        Watchdog deadline = new Watchdog(channel)) {
       if (address.tls()) {
         SSLSocket secure = SecureSocket.over(channel.socket(), address, ca);
         secure.getOutputStream().write(request);
@@ -313,7 +313,7 @@ final class ApiClient {
       }
       return reading.read(in, deadline);
     } catch (AsynchronousCloseException e) {
-      throw unreachable("it did not answer in " + Deadline.MILLIS / 1000 + " s");
+      throw unreachable("it did not answer in " + Watchdog.MILLIS / 1000 + " s");
     } catch (UnresolvedAddressException e) {
       throw unreachable("the host is not known");
     } catch (IOException e) {
@@ -322,7 +322,7 @@ final class ApiClient {
   }
 
   private static <T> T refusal(
-      Reading<T> reading, InputStream in, Deadline deadline, IOException unsent)
+      Reading<T> reading, InputStream in, Watchdog deadline, IOException unsent)
       throws IOException {
     try {
       return reading.read(in, deadline);

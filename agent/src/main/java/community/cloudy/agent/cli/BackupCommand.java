@@ -7,7 +7,7 @@ import community.cloudy.agent.backup.NodeBackup;
 import community.cloudy.agent.backup.Saved;
 import community.cloudy.agent.config.AgentConfig;
 import community.cloudy.agent.json.Json;
-import community.cloudy.agent.text.Printable;
+import community.cloudy.base.Printable;
 import community.cloudy.containers.backup.SavedStack;
 import java.io.IOException;
 import java.net.URLEncoder;

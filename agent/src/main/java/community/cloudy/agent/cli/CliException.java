@@ -1,6 +1,6 @@
 package community.cloudy.agent.cli;
 
-import community.cloudy.agent.text.Printable;
+import community.cloudy.base.Printable;
 
 /** A command that ends with a message and an exit code other than 0. */
 final class CliException extends RuntimeException {

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import community.cloudy.agent.config.ConfigException;
 import community.cloudy.agent.config.ConfigFiles;
 import community.cloudy.agent.json.Json;
-import community.cloudy.agent.text.Printable;
+import community.cloudy.base.Printable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;

@@ -2,7 +2,7 @@ package community.cloudy.agent.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import community.cloudy.agent.json.Json;
-import community.cloudy.agent.text.Printable;
+import community.cloudy.base.Printable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;

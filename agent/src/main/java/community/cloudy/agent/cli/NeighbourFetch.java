@@ -5,6 +5,7 @@ import community.cloudy.agent.backup.NodeRestore;
 import community.cloudy.agent.backup.RestorePlan;
 import community.cloudy.agent.config.AgentConfig;
 import community.cloudy.agent.config.ConfigFiles;
+import community.cloudy.base.RefusedException;
 import community.cloudy.containers.backup.BackupException;
 import community.cloudy.containers.backup.DiskFloor;
 import community.cloudy.containers.backup.FetchedBackups;
@@ -277,6 +278,6 @@ final class NeighbourFetch {
     return Stream.iterate(Optional.of(e), Optional::isPresent, it -> it.map(Throwable::getCause))
         .flatMap(Optional::stream)
         .anyMatch(
-            it -> it instanceof BackupException b && b.code() == BackupException.Code.NO_ROOM);
+            it -> it instanceof BackupException b && b.reason() == RefusedException.Code.FULL);
   }
 }

@@ -8,7 +8,7 @@ import community.cloudy.agent.config.AgentConfig;
 import community.cloudy.agent.config.ConfigFiles;
 import community.cloudy.agent.config.HostPort;
 import community.cloudy.agent.json.Json;
-import community.cloudy.agent.text.Printable;
+import community.cloudy.base.Printable;
 import community.cloudy.services.copies.keys.RecoveryKey;
 import community.cloudy.services.copies.keys.Sheet;
 import community.cloudy.services.copies.neighbours.Session;

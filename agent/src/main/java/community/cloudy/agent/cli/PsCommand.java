@@ -1,7 +1,7 @@
 package community.cloudy.agent.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import community.cloudy.agent.text.Printable;
+import community.cloudy.base.Printable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;

@@ -6,7 +6,7 @@ import community.cloudy.agent.backup.Saved;
 import community.cloudy.agent.config.AgentConfig;
 import community.cloudy.agent.config.ConfigFiles;
 import community.cloudy.agent.json.Json;
-import community.cloudy.agent.text.Printable;
+import community.cloudy.base.Printable;
 import community.cloudy.containers.FileTrouble;
 import java.io.IOException;
 import java.nio.file.Files;

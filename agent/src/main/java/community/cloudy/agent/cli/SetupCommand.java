@@ -4,7 +4,7 @@ import community.cloudy.agent.invite.Welcome;
 import community.cloudy.agent.setup.Answers;
 import community.cloudy.agent.setup.FirstConfig;
 import community.cloudy.agent.setup.Surroundings;
-import community.cloudy.agent.text.Printable;
+import community.cloudy.base.Printable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

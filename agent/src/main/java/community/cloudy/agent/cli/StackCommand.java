@@ -3,7 +3,7 @@ package community.cloudy.agent.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.agent.json.Json;
-import community.cloudy.agent.text.Printable;
+import community.cloudy.base.Printable;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;

@@ -1,6 +1,6 @@
 package community.cloudy.agent.cli;
 
-import community.cloudy.agent.text.Printable;
+import community.cloudy.base.Printable;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package community.cloudy.agent.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import community.cloudy.agent.json.Json;
-import community.cloudy.agent.text.Printable;
+import community.cloudy.base.Printable;
 import community.cloudy.services.web.certificates.CommunityRoot;
 import community.cloudy.services.web.certificates.NodeChain;
 import community.cloudy.services.web.certificates.Pem;

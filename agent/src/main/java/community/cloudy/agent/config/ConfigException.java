@@ -1,6 +1,6 @@
 package community.cloudy.agent.config;
 
-import community.cloudy.agent.text.Printable;
+import community.cloudy.base.Printable;
 import community.cloudy.settings.Origin;
 import community.cloudy.settings.Problem;
 import java.util.List;

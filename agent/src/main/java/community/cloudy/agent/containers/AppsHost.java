@@ -3,6 +3,7 @@ package community.cloudy.agent.containers;
 import community.cloudy.agent.config.AppsConfig;
 import community.cloudy.agent.config.ContainersConfig;
 import community.cloudy.agent.timing.Recurring;
+import community.cloudy.base.RefusedException;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.apps.AppException;
 import community.cloudy.containers.apps.AppInstaller;
@@ -224,7 +225,7 @@ public final class AppsHost implements AutoCloseable {
             || stores.get(called).filter(it -> !it.source().equals(origin)).isPresent();
     if (isTaken || !called.equals(Identifiers.of(called, 40))) {
       throw new AppException(
-          AppException.Code.INVALID,
+          RefusedException.Code.INVALID,
           "Could not add the store: "
               + (isTaken
                   ? "there is a catalogue " + called + " already. Name it otherwise"

@@ -1,6 +1,6 @@
 package community.cloudy.agent.identity;
 
-import community.cloudy.gossip.discovery.store.SafeFile;
+import community.cloudy.base.SafeFile;
 import community.cloudy.gossip.discovery.store.Sha256;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

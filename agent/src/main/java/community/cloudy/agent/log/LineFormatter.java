@@ -1,6 +1,6 @@
 package community.cloudy.agent.log;
 
-import community.cloudy.agent.text.Printable;
+import community.cloudy.base.Printable;
 import java.time.temporal.ChronoUnit;
 import java.util.logging.Formatter;
 import java.util.logging.Level;

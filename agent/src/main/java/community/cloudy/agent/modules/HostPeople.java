@@ -1,9 +1,11 @@
 package community.cloudy.agent.modules;
 
 import community.cloudy.auth.AuthException;
+import community.cloudy.auth.Directory;
 import community.cloudy.auth.LdapConfig;
 import community.cloudy.auth.LdapUrl;
 import community.cloudy.auth.LocalUsers;
+import community.cloudy.auth.Login;
 import community.cloudy.auth.LoginResult;
 import community.cloudy.auth.Person;
 import community.cloudy.auth.Secret;
@@ -88,9 +90,9 @@ record HostPeople(community.cloudy.agent.people.People people, Optional<LdapConf
       people.welcome(Secret.of(code), name, Secret.of(password));
       return enter(name, password, from);
     } catch (AuthException e) {
-      return switch (e.code()) {
+      return switch (e.reason()) {
         case NOT_FOUND -> new Unwelcome(Unwelcome.Part.CODE);
-        case EXISTS, REFUSED -> new Unwelcome(Unwelcome.Part.NAME);
+        case EXISTS, FORBIDDEN -> new Unwelcome(Unwelcome.Part.NAME);
         case INVALID ->
             new Unwelcome(LocalUsers.isName(name) ? Unwelcome.Part.PASSWORD : Unwelcome.Part.NAME);
         default -> new Unavailable(String.valueOf(e.getMessage()));

@@ -129,7 +129,7 @@ public record FirstSetup(String node, People people, StateFolder state, FirstCon
 
   /** Returns where the node shows itself to browsers. */
   private String doors(Form form) {
-    OwnCertificate own = new OwnCertificate(state.file("tls"));
+    SelfSignedCertificate own = new SelfSignedCertificate(state.file("tls"));
     String name = form.text("name");
     String all =
         """

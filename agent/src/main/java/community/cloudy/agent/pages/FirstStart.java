@@ -45,7 +45,8 @@ public final class FirstStart implements AutoCloseable {
    */
   public record Ports(int plain, int dashboard) {}
 
-  private FirstStart(Ports ports, OwnCertificate certificate, FirstSetup setup, Runnable again)
+  private FirstStart(
+      Ports ports, SelfSignedCertificate certificate, FirstSetup setup, Runnable again)
       throws IOException {
     this.ports = ports;
     fingerprint = certificate.fingerprint();
@@ -61,7 +62,7 @@ public final class FirstStart implements AutoCloseable {
    */
   public static FirstStart open(Ports ports, FirstSetup setup, Path folder, Runnable again)
       throws IOException {
-    OwnCertificate certificate = OwnCertificate.in(folder, setup.node(), addresses());
+    SelfSignedCertificate certificate = SelfSignedCertificate.in(folder, setup.node(), addresses());
     FirstStart start = new FirstStart(ports, certificate, setup, again);
     start.look();
     var unused =

@@ -1,7 +1,7 @@
 package community.cloudy.agent.people;
 
 import community.cloudy.auth.Secret;
-import community.cloudy.gossip.discovery.store.SafeFile;
+import community.cloudy.base.SafeFile;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

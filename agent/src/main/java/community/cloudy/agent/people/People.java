@@ -12,7 +12,7 @@ import community.cloudy.auth.Secret;
 import community.cloudy.auth.Sessions;
 import community.cloudy.auth.Throttle;
 import community.cloudy.auth.Tokens;
-import community.cloudy.gossip.discovery.store.SafeFile;
+import community.cloudy.base.SafeFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

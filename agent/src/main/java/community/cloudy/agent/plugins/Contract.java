@@ -12,6 +12,7 @@ final class Contract {
   private static final List<String> PACKAGES =
       List.of(
           OURS + "services.spi.",
+          OURS + "base.",
           OURS + "settings.",
           OURS + "gossip.discovery.",
           OURS + "containers.engine.",

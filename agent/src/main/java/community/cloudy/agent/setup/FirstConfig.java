@@ -1,7 +1,7 @@
 package community.cloudy.agent.setup;
 
 import community.cloudy.agent.config.ConfigFiles;
-import community.cloudy.gossip.discovery.store.SafeFile;
+import community.cloudy.base.SafeFile;
 import community.cloudy.settings.TextFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

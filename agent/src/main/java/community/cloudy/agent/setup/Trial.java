@@ -2,7 +2,7 @@ package community.cloudy.agent.setup;
 
 import community.cloudy.agent.config.ConfigException;
 import community.cloudy.agent.config.ConfigFiles;
-import community.cloudy.agent.text.Printable;
+import community.cloudy.base.Printable;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

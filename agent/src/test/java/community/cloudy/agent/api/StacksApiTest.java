@@ -6,6 +6,7 @@ import community.cloudy.agent.api.call.ApiException;
 import community.cloudy.agent.api.call.Problem;
 import community.cloudy.agent.api.call.ProblemCode;
 import community.cloudy.auth.Role;
+import community.cloudy.base.RefusedException;
 import community.cloudy.containers.policy.PolicyException;
 import community.cloudy.containers.policy.Refusal;
 import community.cloudy.containers.stacks.StackException;
@@ -71,7 +72,7 @@ final class StacksApiTest {
 
   @Test
   void whatIsDoneToAStackMeanwhileIsAConflict() {
-    StackException busy = new StackException(StackException.Code.BUSY, "Wait.");
+    StackException busy = new StackException(RefusedException.Code.STACK_BUSY, "Wait.");
 
     assertThat(ApiException.problemOf(busy).code()).isEqualTo(ProblemCode.STACK_BUSY);
   }

@@ -1,49 +1,36 @@
 package community.cloudy.containers.apps;
 
+import community.cloudy.base.RefusedException;
 import community.cloudy.settings.Problems;
 import java.util.List;
 import java.util.stream.Collectors;
 
 /** An app, a form or a catalogue that cannot be used; the message says why and what to do. */
-public final class AppException extends RuntimeException {
+public final class AppException extends RefusedException {
   private static final long serialVersionUID = 1;
 
-  /** What kind of trouble. */
-  public enum Code {
-    /** It is written wrongly. */
-    INVALID,
-    /** There is no such app or catalogue. */
-    NOT_FOUND,
-    /** Its signature, its content or its age does not hold. */
-    UNTRUSTED,
-    /** It could not be reached or read. */
-    UNAVAILABLE
-  }
-
-  private final Code code;
   private final transient List<AppProblem> problems;
 
   /** Creates one that is about no line of a file. */
   public AppException(Code code, String message) {
-    super(message);
-    this.code = code;
+    super(code, message, null);
     this.problems = List.of();
   }
 
   /** Creates one with what led to it. */
   public AppException(Code code, String message, Throwable cause) {
-    super(message, cause);
-    this.code = code;
+    super(code, message, cause);
     this.problems = List.of();
   }
 
   AppException(String action, List<AppProblem> problems) {
     super(
+        Code.INVALID,
         "Could not "
             + action
             + ": "
-            + problems.stream().map(AppProblem::toString).collect(Collectors.joining("\n")));
-    this.code = Code.INVALID;
+            + problems.stream().map(AppProblem::toString).collect(Collectors.joining("\n")),
+        null);
     this.problems = List.copyOf(problems);
   }
 
@@ -60,11 +47,6 @@ public final class AppException extends RuntimeException {
                         problem.origin().column(),
                         problem.message()))
             .toList());
-  }
-
-  /** Returns what kind of trouble. */
-  public Code code() {
-    return code;
   }
 
   /** Returns each thing wrong with a file or a form; empty where it is something else. */

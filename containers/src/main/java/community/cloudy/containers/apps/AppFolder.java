@@ -1,6 +1,7 @@
 package community.cloudy.containers.apps;
 
 import com.google.re2j.Pattern;
+import community.cloudy.base.RefusedException;
 import community.cloudy.gossip.discovery.store.Sha256;
 import community.cloudy.settings.TextFile;
 import java.io.IOException;
@@ -87,7 +88,7 @@ public record AppFolder(Map<String, byte[]> files) {
       }
     } catch (IOException e) {
       throw new AppException(
-          AppException.Code.UNAVAILABLE,
+          RefusedException.Code.UNREACHABLE,
           "Could not read the app in " + folder + ": " + e + ". Check that it is there.",
           e);
     }
@@ -114,7 +115,7 @@ public record AppFolder(Map<String, byte[]> files) {
       return TextFile.text(content);
     } catch (IllegalArgumentException e) {
       throw new AppException(
-          AppException.Code.INVALID, "Could not read " + name + ": " + e.getMessage() + ".", e);
+          RefusedException.Code.INVALID, "Could not read " + name + ": " + e.getMessage() + ".", e);
     }
   }
 
@@ -129,6 +130,6 @@ public record AppFolder(Map<String, byte[]> files) {
   }
 
   private static AppException invalid(String reason) {
-    return new AppException(AppException.Code.INVALID, "Could not read the app: " + reason);
+    return new AppException(RefusedException.Code.INVALID, "Could not read the app: " + reason);
   }
 }

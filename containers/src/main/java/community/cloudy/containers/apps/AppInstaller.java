@@ -1,11 +1,11 @@
 package community.cloudy.containers.apps;
 
+import community.cloudy.base.RefusedException.Code;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.policy.Grant;
 import community.cloudy.containers.stacks.Saving;
 import community.cloudy.containers.stacks.Stack;
 import community.cloudy.containers.stacks.StackException;
-import community.cloudy.containers.stacks.StackException.Code;
 import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.Stacks;
 import community.cloudy.containers.stacks.Wanted;

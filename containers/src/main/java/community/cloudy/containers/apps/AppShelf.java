@@ -1,6 +1,6 @@
 package community.cloudy.containers.apps;
 
-import community.cloudy.containers.apps.AppException.Code;
+import community.cloudy.base.RefusedException.Code;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;

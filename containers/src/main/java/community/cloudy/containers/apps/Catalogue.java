@@ -1,5 +1,6 @@
 package community.cloudy.containers.apps;
 
+import community.cloudy.base.RefusedException;
 import community.cloudy.gossip.serf.wire.Bytes;
 import java.io.IOException;
 import java.security.PublicKey;
@@ -98,13 +99,14 @@ public record Catalogue(String name, long version, Instant expires, Map<AppId, A
       return source.read(path, most);
     } catch (IOException e) {
       throw new AppException(
-          AppException.Code.UNAVAILABLE,
+          RefusedException.Code.UNREACHABLE,
           "Could not read the catalogue: " + path + ": " + e.getMessage() + ".",
           e);
     }
   }
 
   static AppException untrusted(String reason) {
-    return new AppException(AppException.Code.UNTRUSTED, "Could not use the catalogue: " + reason);
+    return new AppException(
+        RefusedException.Code.UNTRUSTED, "Could not use the catalogue: " + reason);
   }
 }

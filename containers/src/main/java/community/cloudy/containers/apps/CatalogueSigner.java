@@ -1,6 +1,7 @@
 package community.cloudy.containers.apps;
 
-import community.cloudy.gossip.discovery.store.SafeFile;
+import community.cloudy.base.RefusedException;
+import community.cloudy.base.SafeFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
@@ -40,7 +41,7 @@ public final class CatalogueSigner {
         AppFolder app = AppFolder.read(path);
         if (!app.app().id().value().equals(id)) {
           throw new AppException(
-              AppException.Code.INVALID,
+              RefusedException.Code.INVALID,
               "Could not sign the catalogue: the app in %s says it is %s. Give both one name."
                   .formatted(id, app.app().id()));
         }
@@ -52,7 +53,7 @@ public final class CatalogueSigner {
       SafeFile.write(folder.resolve(SIGNATURE), signature(index, key), "rw-r--r--");
     } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
       throw new AppException(
-          AppException.Code.INVALID,
+          RefusedException.Code.INVALID,
           "Could not sign the catalogue in " + folder + ": " + e.getMessage(),
           e);
     }

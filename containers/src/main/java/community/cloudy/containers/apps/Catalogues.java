@@ -1,6 +1,7 @@
 package community.cloudy.containers.apps;
 
-import community.cloudy.gossip.discovery.store.SafeFile;
+import community.cloudy.base.RefusedException;
+import community.cloudy.base.SafeFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -82,7 +83,7 @@ public final class Catalogues {
     Installed before = installed.get(catalogue.name());
     if (before == null && installed.size() >= MOST) {
       throw new AppException(
-          AppException.Code.INVALID,
+          RefusedException.Code.INVALID,
           "Could not add the catalogue: there are " + MOST + " already. Remove one first.");
     }
     try {
@@ -92,7 +93,7 @@ public final class Catalogues {
       write(vouched, origin);
     } catch (IOException e) {
       throw new AppException(
-          AppException.Code.UNAVAILABLE, "Could not keep the catalogue: " + e + ".", e);
+          RefusedException.Code.UNREACHABLE, "Could not keep the catalogue: " + e + ".", e);
     }
     Installed now = new Installed(catalogue, origin);
     installed.put(catalogue.name(), now);
@@ -151,7 +152,8 @@ public final class Catalogues {
     load();
     if (installed.remove(name) == null) {
       throw new AppException(
-          AppException.Code.NOT_FOUND, "Could not remove the catalogue: there is no " + name + ".");
+          RefusedException.Code.NOT_FOUND,
+          "Could not remove the catalogue: there is no " + name + ".");
     }
     removeOthers(name, 0);
     LOG.info("catalogue removed name={}", name);

@@ -1,6 +1,7 @@
 package community.cloudy.containers.apps;
 
-import community.cloudy.gossip.discovery.store.SafeFile;
+import community.cloudy.base.RefusedException;
+import community.cloudy.base.SafeFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -58,7 +59,7 @@ public record Installation(
 
   private static AppException openOnly(App app, String reason) {
     return new AppException(
-        AppException.Code.INVALID,
+        RefusedException.Code.INVALID,
         "Could not put %s behind the front door alone: %s. Install it without."
             .formatted(app.id(), reason));
   }

@@ -1,5 +1,6 @@
 package community.cloudy.containers.apps;
 
+import community.cloudy.base.RefusedException;
 import community.cloudy.gossip.serf.HostAddress;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -37,12 +38,12 @@ public record Reach(Set<String> allowed) {
       return addresses[0];
     } catch (UnknownHostException e) {
       throw new AppException(
-          AppException.Code.UNAVAILABLE,
+          RefusedException.Code.UNREACHABLE,
           "Could not read the catalogue: " + name + " has no address. Check the name.",
           e);
     } catch (IOException e) {
       throw new AppException(
-          AppException.Code.UNAVAILABLE, "Could not read the catalogue: " + e + ".", e);
+          RefusedException.Code.UNREACHABLE, "Could not read the catalogue: " + e + ".", e);
     }
   }
 
@@ -58,7 +59,7 @@ public record Reach(Set<String> allowed) {
         address.getAddress().length == 16 && (address.getAddress()[0] & 0xfe) == 0xfc;
     if ((address.isSiteLocalAddress() || isUniqueLocal) && !allowed.contains(host)) {
       throw new AppException(
-          AppException.Code.INVALID,
+          RefusedException.Code.INVALID,
           "Could not ask " + host + ": it is in the community's network, not in the public one.");
     }
     return address;
@@ -71,7 +72,7 @@ public record Reach(Set<String> allowed) {
         || address.isMulticastAddress()
         || isThisNode(address)) {
       throw new AppException(
-          AppException.Code.INVALID,
+          RefusedException.Code.INVALID,
           ("Could not read the catalogue: %s leads to %s, which is this node, its link or its"
                   + " containers. Use the address of another node, or allow this one in the"
                   + " configuration.")

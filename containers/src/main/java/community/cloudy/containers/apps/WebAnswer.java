@@ -1,5 +1,6 @@
 package community.cloudy.containers.apps;
 
+import community.cloudy.base.Deadline;
 import java.io.BufferedInputStream;
 import java.io.Closeable;
 import java.io.IOException;

@@ -1,5 +1,7 @@
 package community.cloudy.containers.apps;
 
+import community.cloudy.base.Deadline;
+import community.cloudy.base.RefusedException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
@@ -22,7 +24,7 @@ public final class WebSource implements CatalogueSource {
   private WebSource(URI base, InetAddress host, InstantSource clock) {
     this.base = base;
     this.host = host;
-    this.deadline = new Deadline(clock, WHOLE);
+    this.deadline = Deadline.after(WHOLE, clock);
   }
 
   /**
@@ -53,7 +55,7 @@ public final class WebSource implements CatalogueSource {
       // Said below, for all reasons.
     }
     throw new AppException(
-        AppException.Code.INVALID,
+        RefusedException.Code.INVALID,
         "Could not read the catalogue: its address must be http://host/path or https://host/path.");
   }
 

@@ -1,5 +1,6 @@
 package community.cloudy.containers.backup;
 
+import community.cloudy.base.RefusedException;
 import community.cloudy.containers.FileTrouble;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.data.Filling;
@@ -58,12 +59,12 @@ final class Archive implements Opened {
       }
     } catch (NoSuchFileException e) {
       throw new BackupException(
-          BackupException.Code.NOT_FOUND, "There is no backup " + path.getFileName() + ".", e);
+          RefusedException.Code.NOT_FOUND, "There is no backup " + path.getFileName() + ".", e);
     } catch (ZipException e) {
       throw damaged(path, "it is cut short or not an archive", e);
     } catch (IOException e) {
       throw new BackupException(
-          BackupException.Code.FAILED,
+          RefusedException.Code.FAILED,
           "Could not read the backup %s: %s".formatted(path.getFileName(), FileTrouble.of(e)),
           e);
     }
@@ -111,7 +112,7 @@ final class Archive implements Opened {
   static void checkRoom(String name, Manifest manifest, long room) {
     if (manifest.size() > room) {
       throw new BackupException(
-          BackupException.Code.NO_ROOM,
+          RefusedException.Code.FULL,
           "Could not restore %s: unpacked it has %d MiB, and there is room for %d. Make room first."
               .formatted(name, manifest.size() >> 20, room >> 20));
     }
@@ -123,7 +124,7 @@ final class Archive implements Opened {
     if (fault.isPresent()) {
       throw fault.get().unfit()
           ? new BackupException(
-              BackupException.Code.UNFIT,
+              RefusedException.Code.UNFIT,
               "Could not use the backup %s: %s. Nothing was changed."
                   .formatted(path.getFileName(), fault.get().reason()))
           : damaged(path, fault.get().reason(), null);
@@ -332,8 +333,8 @@ final class Archive implements Opened {
         "Could not use the backup %s: %s. Nothing was changed; take another copy of it."
             .formatted(path.getFileName(), reason);
     return cause == null
-        ? new BackupException(BackupException.Code.DAMAGED, message)
-        : new BackupException(BackupException.Code.DAMAGED, message, cause);
+        ? new BackupException(RefusedException.Code.DAMAGED, message)
+        : new BackupException(RefusedException.Code.DAMAGED, message, cause);
   }
 
   /** Ends with an error where the content is longer or shorter than it should be. */

@@ -1,5 +1,6 @@
 package community.cloudy.containers.backup;
 
+import community.cloudy.base.RefusedException;
 import community.cloudy.containers.stacks.FolderDisk;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -36,7 +37,7 @@ public final class BackupDisk {
         .ifPresent(
             where -> {
               throw new BackupException(
-                  BackupException.Code.NO_DISK,
+                  RefusedException.Code.UNAVAILABLE,
                   "Could not %s: the disk of the backups, %s, is not there. Connect it."
                       .formatted(action, where));
             });

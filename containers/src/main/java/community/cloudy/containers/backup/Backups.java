@@ -1,5 +1,7 @@
 package community.cloudy.containers.backup;
 
+import community.cloudy.base.RefusedException;
+import community.cloudy.base.SafeFile;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.apps.App;
 import community.cloudy.containers.data.Carrier;
@@ -13,7 +15,6 @@ import community.cloudy.containers.stacks.Saving;
 import community.cloudy.containers.stacks.StackException;
 import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.Stacks;
-import community.cloudy.gossip.discovery.store.SafeFile;
 import community.cloudy.gossip.serf.DaemonThreads;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -178,7 +179,7 @@ public final class Backups {
           stacks.alone(stack, () -> save(stack, Manifest.BEFORE_REMOVAL, files, false, progress));
     } catch (BackupException | StackException | EngineException e) {
       throw new BackupException(
-          BackupException.Code.FAILED,
+          RefusedException.Code.FAILED,
           "Did not remove %s, since it could not be saved before: %s Remove it without a backup?"
               .formatted(stack, e.getMessage()),
           e);
@@ -231,8 +232,8 @@ public final class Backups {
     try {
       saved = stacks.alone(stack, () -> save(stack, BEFORE_UPDATE, files, false, progress));
     } catch (BackupException | StackException | EngineException e) {
-      BackupException.Code code =
-          e instanceof BackupException refused ? refused.code() : BackupException.Code.FAILED;
+      RefusedException.Code code =
+          e instanceof BackupException refused ? refused.reason() : RefusedException.Code.FAILED;
       throw new BackupException(
           code,
           "Did not change %s, since it could not be saved before: %s Change it without a backup?"
@@ -262,7 +263,7 @@ public final class Backups {
       String name, String reason, StackFiles files, boolean goOn, Progress progress) {
     if (!stacks.get(name).managed()) {
       throw new BackupException(
-          BackupException.Code.CONFLICT,
+          RefusedException.Code.CONFLICT,
           "Could not save " + name + ": this node does not keep it. Adopt the stack first.");
     }
     Optional<App> app = App.among(files.content());

@@ -1,5 +1,6 @@
 package community.cloudy.containers.backup;
 
+import community.cloudy.base.RefusedException;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
@@ -50,7 +51,7 @@ public record DiskFloor(long bytes) {
         .ifPresent(
             reason -> {
               throw new BackupException(
-                  BackupException.Code.NO_ROOM,
+                  RefusedException.Code.FULL,
                   "Could not %s: %s. Remove old backups or unused images."
                       .formatted(action, reason));
             });

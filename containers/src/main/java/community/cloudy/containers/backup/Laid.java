@@ -1,10 +1,10 @@
 package community.cloudy.containers.backup;
 
+import community.cloudy.base.SafeFile;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.data.Carrier;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.engine.Engine;
-import community.cloudy.gossip.discovery.store.SafeFile;
 import java.io.ByteArrayInputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package community.cloudy.containers.backup;
 
+import community.cloudy.base.RefusedException;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.data.Tools;
 import community.cloudy.containers.stacks.StackFiles;
@@ -99,7 +100,7 @@ final class Night implements Opened {
       read(progress);
     } catch (IOException e) {
       throw new BackupException(
-          BackupException.Code.DAMAGED,
+          RefusedException.Code.DAMAGED,
           "The backup %s is damaged: %s. Make a new one, and see whether the disk is failing."
               .formatted(SavedStack.idOf(manifest.stack(), manifest.made()), e.getMessage()),
           e);

@@ -1,5 +1,6 @@
 package community.cloudy.containers.backup;
 
+import community.cloudy.base.RefusedException;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.stacks.Stacks;
@@ -31,7 +32,7 @@ record Packing(Path folder, Engine engine, Stacks stacks, InstantSource clock) {
     Path place = folder.resolve(SavedStack.idOf(name, now) + ".zip");
     if (Files.exists(place)) {
       throw new BackupException(
-          BackupException.Code.CONFLICT, "Could not save " + name + ": it was saved just now.");
+          RefusedException.Code.CONFLICT, "Could not save " + name + ": it was saved just now.");
     }
     // Counted before, for that may take a while.
     List<Manifest.LeftOut> leftOut = new ArrayList<>(what.leftOut(engine, stacks));
@@ -71,7 +72,7 @@ record Packing(Path folder, Engine engine, Stacks stacks, InstantSource clock) {
       Files.delete(place);
       boolean unfit = fault.get().unfit();
       throw new BackupException(
-          unfit ? BackupException.Code.UNFIT : BackupException.Code.DAMAGED,
+          unfit ? RefusedException.Code.UNFIT : RefusedException.Code.DAMAGED,
           (unfit
                   ? "Could not save %s: what was saved could not be restored: %s. Take that out of"
                       + " its data. The new archive was removed."

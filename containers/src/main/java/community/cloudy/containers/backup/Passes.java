@@ -2,6 +2,7 @@ package community.cloudy.containers.backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import community.cloudy.base.RefusedException;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.data.Carrier;
 import community.cloudy.containers.data.Place;
@@ -94,7 +95,7 @@ final class Passes implements AutoCloseable {
       String device = script(BEFORE, mark, Night.beside(what.stack()) + "/" + Night.HOLES).strip();
       if (!device.isEmpty()) {
         throw new BackupException(
-            BackupException.Code.UNFIT,
+            RefusedException.Code.UNFIT,
             "Could not save %s: %s is a device, which no backup brings back. Take it out of its data."
                 .formatted(what.stack(), device.substring(Night.home(what.stack()).length() + 1)));
       }

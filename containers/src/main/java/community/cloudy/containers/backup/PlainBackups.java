@@ -1,6 +1,7 @@
 package community.cloudy.containers.backup;
 
-import community.cloudy.gossip.discovery.store.SafeFile;
+import community.cloudy.base.RefusedException;
+import community.cloudy.base.SafeFile;
 import community.cloudy.gossip.discovery.store.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
@@ -42,7 +43,7 @@ public final class PlainBackups {
   public void write(String id, OutputStream out) throws IOException {
     if (!SavedStack.isId(id)) {
       throw new BackupException(
-          BackupException.Code.NOT_FOUND, "There is no such backup. See what there is.");
+          RefusedException.Code.NOT_FOUND, "There is no such backup. See what there is.");
     }
     try (Archive archive = Archive.open(path(id))) {
       write(id, archive.manifest(), archive::read, out);
@@ -174,6 +175,6 @@ public final class PlainBackups {
 
   private static BackupException damaged(String id, String reason) {
     return new BackupException(
-        BackupException.Code.DAMAGED, "Could not use the backup " + id + ": " + reason + ".");
+        RefusedException.Code.DAMAGED, "Could not use the backup " + id + ": " + reason + ".");
   }
 }

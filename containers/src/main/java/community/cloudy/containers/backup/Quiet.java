@@ -1,5 +1,6 @@
 package community.cloudy.containers.backup;
 
+import community.cloudy.base.RefusedException;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.apps.App;
 import community.cloudy.containers.engine.ComposeLabels;
@@ -91,14 +92,14 @@ final class Quiet {
             .orElseThrow(
                 () ->
                     new BackupException(
-                        BackupException.Code.FAILED,
+                        RefusedException.Code.FAILED,
                         "Could not prepare the data of %s: its service %s does not run. Start it."
                             .formatted(stack, hook.service())));
     ExecResult result =
         engine.containers().exec(container.id(), hook.command(), PATIENCE, MAX_OUTPUT);
     if (result.exitCode() != 0) {
       throw new BackupException(
-          BackupException.Code.FAILED,
+          RefusedException.Code.FAILED,
           "Could not prepare the data of %s: %s ended with %d. Read the log of its service %s."
               .formatted(stack, hook.command().get(0), result.exitCode(), hook.service()));
     }

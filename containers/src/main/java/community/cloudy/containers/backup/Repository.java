@@ -1,11 +1,12 @@
 package community.cloudy.containers.backup;
 
+import community.cloudy.base.RefusedException;
+import community.cloudy.base.SafeFile;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.data.Carrier;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.data.Tools;
 import community.cloudy.containers.engine.Engine;
-import community.cloudy.gossip.discovery.store.SafeFile;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -361,7 +362,7 @@ final class Repository {
         Files.deleteIfExists(file);
       }
       throw new BackupException(
-          BackupException.Code.DAMAGED,
+          RefusedException.Code.DAMAGED,
           ("Could not save %s: the disk did not keep %d files of the backup as they were written."
                   + " See whether the disk is failing. The new backup was removed.")
               .formatted(made.stack(), damaged.size()));

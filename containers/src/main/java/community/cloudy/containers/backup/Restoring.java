@@ -1,5 +1,6 @@
 package community.cloudy.containers.backup;
 
+import community.cloudy.base.RefusedException;
 import community.cloudy.containers.FileTrouble;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.apps.FreePorts;
@@ -262,14 +263,14 @@ final class Restoring {
 
   private BackupException failed(IOException e) {
     return new BackupException(
-        BackupException.Code.FAILED,
+        RefusedException.Code.FAILED,
         "Could not bring back %s: %s".formatted(stack, FileTrouble.of(e)),
         e);
   }
 
   private BackupException conflict(String reason) {
     return new BackupException(
-        BackupException.Code.CONFLICT, "Could not restore " + stack + ": " + reason + ".");
+        RefusedException.Code.CONFLICT, "Could not restore " + stack + ": " + reason + ".");
   }
 
   /** Takes back what a crash left half restored, and ends what was restored but not tidied. */

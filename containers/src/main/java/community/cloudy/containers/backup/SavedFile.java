@@ -1,5 +1,6 @@
 package community.cloudy.containers.backup;
 
+import community.cloudy.base.RefusedException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
@@ -20,7 +21,7 @@ record SavedFile(Opened backup, String path) {
             .orElseThrow(
                 () ->
                     new BackupException(
-                        BackupException.Code.INVALID,
+                        RefusedException.Code.INVALID,
                         "Name a file by its path in the stack's data, such as /2026/roof.jpg."));
   }
 
@@ -58,7 +59,7 @@ record SavedFile(Opened backup, String path) {
 
   private BackupException missing() {
     return new BackupException(
-        BackupException.Code.NOT_FOUND,
+        RefusedException.Code.NOT_FOUND,
         "There is no file %s in the backup %s.".formatted(path, id()));
   }
 
@@ -66,7 +67,7 @@ record SavedFile(Opened backup, String path) {
     String volumes =
         found.stream().map(it -> Spot.key(it.place())).sorted().collect(Collectors.joining(", "));
     return new BackupException(
-        BackupException.Code.CONFLICT,
+        RefusedException.Code.CONFLICT,
         "Several volumes have a file %s: %s. Put the volume's name before the path."
             .formatted(path, volumes));
   }

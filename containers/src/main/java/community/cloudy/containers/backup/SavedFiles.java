@@ -2,6 +2,7 @@ package community.cloudy.containers.backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import community.cloudy.base.RefusedException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Instant;
@@ -147,7 +148,7 @@ public final class SavedFiles {
         .orElseThrow(
             () ->
                 new BackupException(
-                    BackupException.Code.INVALID,
+                    RefusedException.Code.INVALID,
                     "Name a folder by its path in the stack's data, such as /2026."));
   }
 
@@ -170,7 +171,7 @@ public final class SavedFiles {
     throw found.isEmpty()
         ? missing(backup, path)
         : new BackupException(
-            BackupException.Code.CONFLICT,
+            RefusedException.Code.CONFLICT,
             "Several volumes have a folder %s: %s. Put the volume's name before the path."
                 .formatted(path, String.join(", ", found)));
   }
@@ -221,7 +222,7 @@ public final class SavedFiles {
       }
       if (files[0] > FolderZip.MOST) {
         throw new BackupException(
-            BackupException.Code.CONFLICT,
+            RefusedException.Code.CONFLICT,
             "The folder %s has more than %d files. Download the folders in it one by one."
                 .formatted(path, FolderZip.MOST));
       }
@@ -232,7 +233,7 @@ public final class SavedFiles {
   private static BackupException missing(Opened backup, String path) {
     String id = SavedStack.idOf(backup.manifest().stack(), backup.manifest().made());
     return new BackupException(
-        BackupException.Code.NOT_FOUND,
+        RefusedException.Code.NOT_FOUND,
         "There is no folder %s in the backup %s.".formatted(path, id));
   }
 

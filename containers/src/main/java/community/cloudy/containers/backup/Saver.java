@@ -1,5 +1,6 @@
 package community.cloudy.containers.backup;
 
+import community.cloudy.base.RefusedException;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.engine.EngineException;
 import community.cloudy.containers.stacks.StackException;
@@ -66,8 +67,10 @@ final class Saver {
 
   /** Somebody is at the stack, the engine is being started anew, or the disk is not connected. */
   private static boolean isForNow(RuntimeException e) {
-    return (e instanceof BackupException failed && failed.code() == BackupException.Code.NO_DISK)
-        || (e instanceof StackException refused && refused.code() == StackException.Code.BUSY)
+    return (e instanceof BackupException failed
+            && failed.reason() == RefusedException.Code.UNAVAILABLE)
+        || (e instanceof StackException refused
+            && refused.reason() == RefusedException.Code.STACK_BUSY)
         || (e instanceof EngineException failed
             && failed.code() == EngineException.Code.UNAVAILABLE);
   }
@@ -98,7 +101,7 @@ final class Saver {
       } catch (BackupException e) {
         // It has grown since the last one.
         wanted = Math.max(wanted, room.getAsLong()) / 2 * 3 + 1;
-        if (e.code() != BackupException.Code.NO_ROOM || !makeRoom(wanted, yielding)) {
+        if (e.reason() != RefusedException.Code.FULL || !makeRoom(wanted, yielding)) {
           throw e;
         }
       }

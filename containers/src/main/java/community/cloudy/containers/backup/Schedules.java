@@ -3,10 +3,11 @@ package community.cloudy.containers.backup;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import community.cloudy.base.RefusedException;
+import community.cloudy.base.SafeFile;
 import community.cloudy.containers.engine.EngineException;
 import community.cloudy.containers.stacks.StackException;
 import community.cloudy.containers.stacks.Stacks;
-import community.cloudy.gossip.discovery.store.SafeFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -426,7 +427,7 @@ public final class Schedules {
 
   private static BackupException failed(String verb, Path file, Exception e) {
     return new BackupException(
-        BackupException.Code.FAILED,
+        RefusedException.Code.FAILED,
         "Could not %s the schedules in %s: %s. Mend or remove the file."
             .formatted(verb, file, e.getMessage()),
         e);

@@ -1,5 +1,6 @@
 package community.cloudy.containers.backup;
 
+import community.cloudy.base.RefusedException;
 import community.cloudy.containers.FileTrouble;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
@@ -196,13 +197,13 @@ final class Shelf {
   Path path(String id) {
     if (!SavedStack.isId(id)) {
       throw new BackupException(
-          BackupException.Code.NOT_FOUND, "There is no such backup. See what there is.");
+          RefusedException.Code.NOT_FOUND, "There is no such backup. See what there is.");
     }
     return folder.resolve(id + ".zip");
   }
 
   static BackupException failed(String action, IOException e) {
     return new BackupException(
-        BackupException.Code.FAILED, "Could not %s: %s".formatted(action, FileTrouble.of(e)), e);
+        RefusedException.Code.FAILED, "Could not %s: %s".formatted(action, FileTrouble.of(e)), e);
   }
 }

@@ -1,5 +1,6 @@
 package community.cloudy.containers.backup;
 
+import community.cloudy.base.RefusedException;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.stacks.Stacks;
@@ -68,7 +69,7 @@ record Storing(Repository repository, Engine engine, Stacks stacks, InstantSourc
         Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
         if (taken.test(SavedStack.idOf(what.stack(), now))) {
           throw new BackupException(
-              BackupException.Code.CONFLICT,
+              RefusedException.Code.CONFLICT,
               "Could not save " + what.stack() + ": it was saved just now.");
         }
         List<Manifest.Data> data = what.stored(passes.sizes());

@@ -2,12 +2,12 @@ package community.cloudy.containers.data;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import community.cloudy.base.SafeFile;
 import community.cloudy.containers.FileTrouble;
 import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.engine.EngineException;
 import community.cloudy.containers.engine.Volume;
-import community.cloudy.gossip.discovery.store.SafeFile;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;

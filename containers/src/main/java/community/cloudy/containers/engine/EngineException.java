@@ -1,7 +1,9 @@
 package community.cloudy.containers.engine;
 
+import community.cloudy.base.RefusedException;
+
 /** A request to the engine that could not be carried out; the message says what to do. */
-public final class EngineException extends RuntimeException {
+public final class EngineException extends RefusedException {
   private static final long serialVersionUID = 1;
 
   private final Code code;
@@ -9,32 +11,38 @@ public final class EngineException extends RuntimeException {
   /** Why it was not. */
   public enum Code {
     /** No engine answers. */
-    UNAVAILABLE,
+    UNAVAILABLE(RefusedException.Code.UNAVAILABLE),
     /** This process may not use the engine's socket. */
-    DENIED,
+    DENIED(RefusedException.Code.UNAVAILABLE),
     /** There is no such container, image, volume, network or path. */
-    NOT_FOUND,
+    NOT_FOUND(RefusedException.Code.NOT_FOUND),
     /** What is there is in the way: a name in use, a state that does not allow it. */
-    CONFLICT,
+    CONFLICT(RefusedException.Code.CONFLICT),
     /** The request is wrong. */
-    INVALID,
+    INVALID(RefusedException.Code.INVALID),
     /** The registry refused, or wants other credentials. */
-    REGISTRY,
+    REGISTRY(RefusedException.Code.UNREACHABLE),
     /** The engine tried and failed. */
-    FAILED,
+    FAILED(RefusedException.Code.FAILED),
     /** The caller's thread was interrupted. */
-    INTERRUPTED
+    INTERRUPTED(RefusedException.Code.UNAVAILABLE);
+
+    private final RefusedException.Code reason;
+
+    Code(RefusedException.Code reason) {
+      this.reason = reason;
+    }
   }
 
   /** Creates one; {@code message} is for people. */
   public EngineException(Code code, String message) {
-    super(message);
+    super(code.reason, message, null);
     this.code = code;
   }
 
   /** Creates one with the failure that caused it. */
   public EngineException(Code code, String message, Throwable cause) {
-    super(message, cause);
+    super(code.reason, message, cause);
     this.code = code;
   }
 

@@ -2,8 +2,8 @@ package community.cloudy.containers.images;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import community.cloudy.base.SafeFile;
 import community.cloudy.containers.engine.Image;
-import community.cloudy.gossip.discovery.store.SafeFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package community.cloudy.containers.stacks;
 
+import community.cloudy.base.RefusedException.Code;
 import community.cloudy.containers.Links;
 import community.cloudy.containers.engine.Container;
-import community.cloudy.containers.stacks.StackException.Code;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,8 +1,8 @@
 package community.cloudy.containers.stacks;
 
+import community.cloudy.base.RefusedException.Code;
 import community.cloudy.containers.policy.Exceptions;
 import community.cloudy.containers.policy.Grant;
-import community.cloudy.containers.stacks.StackException.Code;
 import java.time.InstantSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,5 +1,6 @@
 package community.cloudy.containers.stacks;
 
+import community.cloudy.base.RefusedException.Code;
 import community.cloudy.containers.Links;
 import community.cloudy.containers.Mounted;
 import community.cloudy.containers.Progress;
@@ -8,7 +9,6 @@ import community.cloudy.containers.engine.Container;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.policy.Scope;
 import community.cloudy.containers.policy.Yaml;
-import community.cloudy.containers.stacks.StackException.Code;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,5 +1,6 @@
 package community.cloudy.containers.stacks;
 
+import community.cloudy.base.RefusedException.Code;
 import community.cloudy.containers.Containers;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.data.UnnamedVolumes;
@@ -14,7 +15,6 @@ import community.cloudy.containers.policy.Scope;
 import community.cloudy.containers.policy.Source;
 import community.cloudy.containers.policy.Yaml;
 import community.cloudy.containers.policy.YamlReader;
-import community.cloudy.containers.stacks.StackException.Code;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -187,7 +187,7 @@ final class Deployment {
               .filter(c -> c.state() == ContainerState.EXITED && !ServiceState.endedWell(c))
               .findFirst();
       String last = ended.map(container -> LastWords.of(engine, container)).orElse("");
-      throw new StackException(e.code(), e.getMessage() + last, e);
+      throw new StackException(e.reason(), e.getMessage() + last, e);
     }
   }
 

@@ -1,12 +1,12 @@
 package community.cloudy.containers.stacks;
 
+import community.cloudy.base.RefusedException.Code;
+import community.cloudy.base.SafeFile;
 import community.cloudy.containers.FileTrouble;
 import community.cloudy.containers.Links;
 import community.cloudy.containers.Mounted;
 import community.cloudy.containers.data.HostData;
 import community.cloudy.containers.policy.Yaml;
-import community.cloudy.containers.stacks.StackException.Code;
-import community.cloudy.gossip.discovery.store.SafeFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

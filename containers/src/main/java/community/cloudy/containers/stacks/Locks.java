@@ -1,7 +1,7 @@
 package community.cloudy.containers.stacks;
 
+import community.cloudy.base.RefusedException.Code;
 import community.cloudy.containers.Progress;
-import community.cloudy.containers.stacks.StackException.Code;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -154,7 +154,7 @@ final class Locks {
       for (long left = most.toMillis(); backedUp.contains(name); left = millisUntil(last)) {
         if (left <= 0) {
           throw new StackException(
-              Code.BUSY,
+              Code.STACK_BUSY,
               "The stack %s is still being backed up after %d minutes. Try again later."
                   .formatted(name, most.toMinutes()));
         }
@@ -239,6 +239,6 @@ final class Locks {
 
   private static StackException busy(String name) {
     return new StackException(
-        Code.BUSY, "Something is being done to the stack " + name + ". Wait for its end.");
+        Code.STACK_BUSY, "Something is being done to the stack " + name + ". Wait for its end.");
   }
 }

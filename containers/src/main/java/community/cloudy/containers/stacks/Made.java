@@ -1,11 +1,12 @@
 package community.cloudy.containers.stacks;
 
+import community.cloudy.base.RefusedException;
+import community.cloudy.base.SafeFile;
 import community.cloudy.containers.FileTrouble;
 import community.cloudy.containers.engine.Container;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.policy.Yaml;
 import community.cloudy.containers.policy.YamlWriter;
-import community.cloudy.gossip.discovery.store.SafeFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -60,7 +61,7 @@ final class Made {
       StackFolder.write(file, text(containers).getBytes(StandardCharsets.UTF_8), "rw-------");
     } catch (IOException e) {
       throw new StackException(
-          StackException.Code.STORAGE,
+          RefusedException.Code.STORAGE,
           "Could not write %s: %s".formatted(file, FileTrouble.of(e)),
           e);
     }

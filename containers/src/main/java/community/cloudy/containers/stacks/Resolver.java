@@ -1,5 +1,6 @@
 package community.cloudy.containers.stacks;
 
+import community.cloudy.base.RefusedException.Code;
 import community.cloudy.containers.compose.CommonForm;
 import community.cloudy.containers.compose.EnvFile;
 import community.cloudy.containers.compose.Variable;
@@ -12,7 +13,6 @@ import community.cloudy.containers.policy.Source;
 import community.cloudy.containers.policy.Yaml;
 import community.cloudy.containers.policy.YamlReader;
 import community.cloudy.containers.policy.YamlWriter;
-import community.cloudy.containers.stacks.StackException.Code;
 import community.cloudy.settings.TextFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

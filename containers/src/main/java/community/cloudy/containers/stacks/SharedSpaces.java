@@ -1,12 +1,12 @@
 package community.cloudy.containers.stacks;
 
+import community.cloudy.base.RefusedException.Code;
 import community.cloudy.containers.FileTrouble;
 import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.containers.engine.Container;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.policy.Yaml;
 import community.cloudy.containers.policy.YamlWriter;
-import community.cloudy.containers.stacks.StackException.Code;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

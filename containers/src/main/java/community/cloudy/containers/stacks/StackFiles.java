@@ -1,6 +1,6 @@
 package community.cloudy.containers.stacks;
 
-import community.cloudy.containers.stacks.StackException.Code;
+import community.cloudy.base.RefusedException.Code;
 import community.cloudy.gossip.discovery.store.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;

@@ -1,8 +1,8 @@
 package community.cloudy.containers.stacks;
 
+import community.cloudy.base.RefusedException.Code;
+import community.cloudy.base.SafeFile;
 import community.cloudy.containers.FileTrouble;
-import community.cloudy.containers.stacks.StackException.Code;
-import community.cloudy.gossip.discovery.store.SafeFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SeekableByteChannel;

@@ -1,6 +1,6 @@
 package community.cloudy.containers.stacks;
 
-import community.cloudy.containers.stacks.StackException.Code;
+import community.cloudy.base.RefusedException.Code;
 import java.util.regex.Pattern;
 
 /**

@@ -1,5 +1,6 @@
 package community.cloudy.containers.stacks;
 
+import community.cloudy.base.RefusedException.Code;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.data.StackData;
 import community.cloudy.containers.engine.Container;
@@ -8,7 +9,6 @@ import community.cloudy.containers.policy.Exceptions;
 import community.cloudy.containers.policy.Grant;
 import community.cloudy.containers.policy.Policy;
 import community.cloudy.containers.policy.Refusal;
-import community.cloudy.containers.stacks.StackException.Code;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;

@@ -1,5 +1,6 @@
 package community.cloudy.containers.stacks;
 
+import community.cloudy.base.RefusedException.Code;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.engine.Container;
 import community.cloudy.containers.engine.ContainerHealth;
@@ -7,7 +8,6 @@ import community.cloudy.containers.engine.ContainerState;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.engine.EngineException;
 import community.cloudy.containers.policy.Yaml;
-import community.cloudy.containers.stacks.StackException.Code;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

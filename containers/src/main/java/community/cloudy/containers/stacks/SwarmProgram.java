@@ -1,7 +1,7 @@
 package community.cloudy.containers.stacks;
 
+import community.cloudy.base.RefusedException.Code;
 import community.cloudy.containers.process.Command;
-import community.cloudy.containers.stacks.StackException.Code;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package community.cloudy.containers.stacks;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import community.cloudy.base.RefusedException.Code;
+import community.cloudy.base.SafeFile;
 import community.cloudy.containers.FileTrouble;
-import community.cloudy.containers.stacks.StackException.Code;
-import community.cloudy.gossip.discovery.store.SafeFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,5 +1,6 @@
 package community.cloudy.containers.stores;
 
+import community.cloudy.base.RefusedException;
 import community.cloudy.containers.apps.App;
 import community.cloudy.containers.apps.AppException;
 import community.cloudy.containers.apps.AppFolder;
@@ -315,7 +316,7 @@ final class AppDraft {
   Imported done() {
     if (fields.size() > App.MAX_FIELDS) {
       throw new AppException(
-          AppException.Code.INVALID,
+          RefusedException.Code.INVALID,
           "it asks for " + fields.size() + " values, more than " + App.MAX_FIELDS);
     }
     app.put("fields", fields);

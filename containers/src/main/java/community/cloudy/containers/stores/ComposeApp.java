@@ -1,5 +1,6 @@
 package community.cloudy.containers.stores;
 
+import community.cloudy.base.RefusedException;
 import community.cloudy.containers.apps.App;
 import community.cloudy.containers.apps.AppException;
 import community.cloudy.containers.apps.Language;
@@ -145,7 +146,7 @@ final class ComposeApp {
   }
 
   static AppException invalid(String reason) {
-    return new AppException(AppException.Code.INVALID, reason);
+    return new AppException(RefusedException.Code.INVALID, reason);
   }
 
   private Map<String, Object> service(

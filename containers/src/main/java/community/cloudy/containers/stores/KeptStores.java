@@ -1,15 +1,15 @@
 package community.cloudy.containers.stores;
 
+import community.cloudy.base.RefusedException.Code;
+import community.cloudy.base.SafeFile;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.apps.AppCard;
 import community.cloudy.containers.apps.AppException;
-import community.cloudy.containers.apps.AppException.Code;
 import community.cloudy.containers.apps.AppFolder;
 import community.cloudy.containers.apps.AppId;
 import community.cloudy.containers.apps.AppShelf;
 import community.cloudy.containers.apps.OtherApps;
 import community.cloudy.containers.apps.Reach;
-import community.cloudy.gossip.discovery.store.SafeFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -264,7 +264,7 @@ public final class KeptStores implements OtherApps {
 
   private static AppException unavailable(String action, IOException e) {
     return new AppException(
-        Code.UNAVAILABLE, "Could not " + action + ": " + e.getMessage() + ".", e);
+        Code.UNREACHABLE, "Could not " + action + ": " + e.getMessage() + ".", e);
   }
 
   /**

@@ -2,6 +2,7 @@ package community.cloudy.containers.stores;
 
 import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
+import community.cloudy.base.RefusedException;
 import community.cloudy.containers.apps.App;
 import community.cloudy.containers.apps.AppException;
 import community.cloudy.containers.apps.AppFolder;
@@ -55,7 +56,7 @@ public final class LegacyTemplate {
 
   private static AppException invalid(String reason) {
     return new AppException(
-        AppException.Code.INVALID, "Could not import the template: " + reason + ".");
+        RefusedException.Code.INVALID, "Could not import the template: " + reason + ".");
   }
 
   /** Reads the older form, of which only the name, the image and the ports say something. */

@@ -1,8 +1,8 @@
 package community.cloudy.containers.stores;
 
+import community.cloudy.base.Deadline;
 import community.cloudy.containers.apps.AppException;
 import community.cloudy.containers.apps.AppFolder;
-import community.cloudy.containers.apps.Deadline;
 import community.cloudy.containers.apps.Reach;
 import community.cloudy.containers.apps.WebAnswer;
 import community.cloudy.gossip.serf.DaemonThreads;
@@ -49,7 +49,7 @@ final class Pictures implements AutoCloseable {
    */
   Pictures(Reach reach, InstantSource clock, Consumer<Imported> done) {
     this.reach = reach;
-    this.deadline = new Deadline(clock, WHOLE);
+    this.deadline = Deadline.after(WHOLE, clock);
     this.done = done;
   }
 

@@ -1,5 +1,6 @@
 package community.cloudy.containers.stores;
 
+import community.cloudy.base.RefusedException;
 import community.cloudy.containers.apps.AppException;
 import community.cloudy.containers.apps.AppFolder;
 import community.cloudy.containers.compose.Template;
@@ -155,7 +156,7 @@ final class Storage {
   private String missing(String place) {
     if (place.endsWith(".sh")) {
       throw new AppException(
-          AppException.Code.INVALID,
+          RefusedException.Code.INVALID,
           "it needs the file " + place + ", which a script of its store makes");
     }
     draft.note("the app needs the file " + place + ": it is empty, fill it in before you start");
@@ -172,7 +173,7 @@ final class Storage {
                 .orElseThrow(
                     () ->
                         new AppException(
-                            AppException.Code.INVALID,
+                            RefusedException.Code.INVALID,
                             "it has more files than the %d of an app"
                                 .formatted(AppFolder.MAX_FILES))));
   }

@@ -1,10 +1,11 @@
 package community.cloudy.containers.stores;
 
+import community.cloudy.base.Deadline;
+import community.cloudy.base.RefusedException;
+import community.cloudy.base.SafeFile;
 import community.cloudy.containers.apps.AppException;
-import community.cloudy.containers.apps.Deadline;
 import community.cloudy.containers.apps.Reach;
 import community.cloudy.containers.apps.WebAnswer;
-import community.cloudy.gossip.discovery.store.SafeFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -36,7 +37,7 @@ final class StoreFetch implements AutoCloseable {
   StoreFetch(Path folder, Reach reach, InstantSource clock) {
     this.folder = folder;
     this.reach = reach;
-    this.deadline = new Deadline(clock, WHOLE);
+    this.deadline = Deadline.after(WHOLE, clock);
   }
 
   /**
@@ -64,7 +65,7 @@ final class StoreFetch implements AutoCloseable {
       };
     } catch (IOException | IllegalArgumentException e) {
       throw new AppException(
-          AppException.Code.UNAVAILABLE,
+          RefusedException.Code.UNREACHABLE,
           "Could not get the store at %s: %s.".formatted(origin.address(), e.getMessage()),
           e);
     }

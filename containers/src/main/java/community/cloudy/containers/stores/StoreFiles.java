@@ -1,5 +1,6 @@
 package community.cloudy.containers.stores;
 
+import community.cloudy.base.RefusedException;
 import community.cloudy.containers.apps.AppException;
 import community.cloudy.settings.TextFile;
 import java.io.IOException;
@@ -65,7 +66,9 @@ public record StoreFiles(SortedMap<String, Path> paths) {
           });
     } catch (IOException e) {
       throw new AppException(
-          AppException.Code.UNAVAILABLE, "Could not read the store: " + e.getMessage() + ".", e);
+          RefusedException.Code.UNREACHABLE,
+          "Could not read the store: " + e.getMessage() + ".",
+          e);
     }
     return new StoreFiles(found);
   }
@@ -107,7 +110,9 @@ public record StoreFiles(SortedMap<String, Path> paths) {
       return content.length > most ? Optional.empty() : Optional.of(content);
     } catch (IOException e) {
       throw new AppException(
-          AppException.Code.UNAVAILABLE, "Could not read " + path + ": " + e.getMessage() + ".", e);
+          RefusedException.Code.UNREACHABLE,
+          "Could not read " + path + ": " + e.getMessage() + ".",
+          e);
     }
   }
 
@@ -121,7 +126,7 @@ public record StoreFiles(SortedMap<String, Path> paths) {
       return bytes(path, MAX_FILE).map(TextFile::text);
     } catch (IllegalArgumentException e) {
       throw new AppException(
-          AppException.Code.INVALID, "Could not read " + path + ": " + e.getMessage() + ".", e);
+          RefusedException.Code.INVALID, "Could not read " + path + ": " + e.getMessage() + ".", e);
     }
   }
 }

@@ -1,5 +1,6 @@
 package community.cloudy.containers.stores;
 
+import community.cloudy.base.RefusedException;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.apps.AppException;
 import community.cloudy.containers.apps.AppId;
@@ -45,7 +46,7 @@ public final class StoreReading {
     List<Store.Recipe> recipes = store.recipes(StoreNode.ANY);
     if (recipes.size() != 1) {
       throw new AppException(
-          AppException.Code.INVALID,
+          RefusedException.Code.INVALID,
           "Could not import the app: %s has %d. Add the whole store with: cloudy catalogue add %s"
               .formatted(place, recipes.size(), place));
     }
@@ -58,7 +59,9 @@ public final class StoreReading {
       text = TextFile.read(file, StoreFiles.MAX_FILE);
     } catch (IllegalArgumentException e) {
       throw new AppException(
-          AppException.Code.UNAVAILABLE, "Could not read " + file + ": " + e.getMessage() + ".", e);
+          RefusedException.Code.UNREACHABLE,
+          "Could not read " + file + ": " + e.getMessage() + ".",
+          e);
     }
     if (COMPOSE.matcher(text).find()) {
       String name = String.valueOf(file.toAbsolutePath().resolveSibling("").getFileName());
@@ -78,7 +81,7 @@ public final class StoreReading {
     List<Store.Recipe> recipes = store.recipes(node);
     if (recipes.size() > MAX_APPS) {
       throw new AppException(
-          AppException.Code.INVALID,
+          RefusedException.Code.INVALID,
           "Could not read the store: it has more than " + MAX_APPS + " apps.");
     }
     List<LeftOut> leftOut = new ArrayList<>();

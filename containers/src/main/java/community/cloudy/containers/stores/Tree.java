@@ -3,6 +3,7 @@ package community.cloudy.containers.stores;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import community.cloudy.base.RefusedException;
 import community.cloudy.containers.apps.AppException;
 import community.cloudy.containers.policy.PolicyException;
 import community.cloudy.containers.policy.Refusal;
@@ -39,7 +40,7 @@ record Tree(Map<String, Tree> children, List<Tree> items, Optional<String> text,
     } catch (PolicyException e) {
       Refusal first = e.refusals().get(0);
       throw new AppException(
-          AppException.Code.INVALID,
+          RefusedException.Code.INVALID,
           "Could not read %s: %s%s."
               .formatted(
                   file, first.line() > 0 ? "line " + first.line() + " " : "", first.reason()),
@@ -58,7 +59,7 @@ record Tree(Map<String, Tree> children, List<Tree> items, Optional<String> text,
     } catch (JsonProcessingException e) {
       int line = Optional.ofNullable(e.getLocation()).map(it -> it.getLineNr()).orElse(0);
       throw new AppException(
-          AppException.Code.INVALID,
+          RefusedException.Code.INVALID,
           "Could not read %s: line %d is not JSON: %s."
               .formatted(file, line, e.getOriginalMessage()),
           e);

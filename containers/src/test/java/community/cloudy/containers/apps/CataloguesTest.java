@@ -3,6 +3,7 @@ package community.cloudy.containers.apps;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import community.cloudy.base.RefusedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,7 +67,8 @@ final class CataloguesTest {
     ThrowingCallable install = () -> install(catalogues);
     assertThatThrownBy(install)
         .isInstanceOfSatisfying(
-            AppException.class, e -> assertThat(e.code()).isNotEqualTo(AppException.Code.NOT_FOUND))
+            AppException.class,
+            e -> assertThat(e.reason()).isNotEqualTo(RefusedException.Code.NOT_FOUND))
         .hasMessageContaining(reason);
   }
 
@@ -148,7 +150,7 @@ final class CataloguesTest {
             .as(file.toString())
             .isInstanceOfSatisfying(
                 AppException.class,
-                e -> assertThat(e.code()).isEqualTo(AppException.Code.UNTRUSTED));
+                e -> assertThat(e.reason()).isEqualTo(RefusedException.Code.UNTRUSTED));
         Files.write(file, whole);
       }
     }
@@ -200,7 +202,8 @@ final class CataloguesTest {
     assertThat(kept()).isEmpty();
     assertThatThrownBy(() -> catalogues.remove("guifi"))
         .isInstanceOfSatisfying(
-            AppException.class, e -> assertThat(e.code()).isEqualTo(AppException.Code.NOT_FOUND));
+            AppException.class,
+            e -> assertThat(e.reason()).isEqualTo(RefusedException.Code.NOT_FOUND));
   }
 
   @Test

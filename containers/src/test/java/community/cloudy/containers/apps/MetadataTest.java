@@ -3,6 +3,7 @@ package community.cloudy.containers.apps;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import community.cloudy.base.RefusedException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -61,7 +62,7 @@ final class MetadataTest {
         .isInstanceOfSatisfying(
             AppException.class,
             e -> {
-              assertThat(e.code()).isEqualTo(AppException.Code.INVALID);
+              assertThat(e.reason()).isEqualTo(RefusedException.Code.INVALID);
               assertThat(e.problems())
                   .extracting(p -> p.line() + ":" + p.column())
                   .containsExactly("1:5", "8:9", "9:1");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import community.cloudy.base.RefusedException;
 import community.cloudy.containers.Dockerd;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.data.Carrier;
@@ -123,7 +124,7 @@ final class BackupsIT {
           .as("damage %d", i)
           .isInstanceOfSatisfying(
               BackupException.class,
-              e -> assertThat(e.code()).isEqualTo(BackupException.Code.DAMAGED));
+              e -> assertThat(e.reason()).isEqualTo(RefusedException.Code.DAMAGED));
       assertThat(node.stacks().list()).noneMatch(stack -> stack.name().equals("other"));
       assertThat(node.dockerd().docker("volume", "ls", "-q")).doesNotContain("other");
     }
@@ -247,7 +248,8 @@ final class BackupsIT {
   private static void isBusy(Throwable failure) {
     assertThat(failure)
         .isInstanceOfSatisfying(
-            StackException.class, e -> assertThat(e.code()).isEqualTo(StackException.Code.BUSY));
+            StackException.class,
+            e -> assertThat(e.reason()).isEqualTo(RefusedException.Code.STACK_BUSY));
   }
 
   @Test
@@ -326,7 +328,7 @@ final class BackupsIT {
     assertThatThrownBy(() -> update(full, "never"))
         .isInstanceOfSatisfying(
             BackupException.class,
-            e -> assertThat(e.code()).isEqualTo(BackupException.Code.NO_ROOM))
+            e -> assertThat(e.reason()).isEqualTo(RefusedException.Code.FULL))
         .hasMessageContaining("Did not change small");
 
     assertThat(variables("small")).contains("MARK=").doesNotContain("never");

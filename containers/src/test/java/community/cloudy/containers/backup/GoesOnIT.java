@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import community.cloudy.base.RefusedException;
 import community.cloudy.containers.Dockerd;
 import community.cloudy.containers.Exec;
 import community.cloudy.containers.Progress;
@@ -159,7 +160,8 @@ final class GoesOnIT {
                         },
                         Progress.NONE))
         .isInstanceOfSatisfying(
-            StackException.class, e -> assertThat(e.code()).isEqualTo(StackException.Code.STORAGE));
+            StackException.class,
+            e -> assertThat(e.reason()).isEqualTo(RefusedException.Code.STORAGE));
 
     assertThat(running("small")).isEqualTo(before);
     Files.delete(filling);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import community.cloudy.base.RefusedException;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.stacks.StackFiles;
 import java.io.ByteArrayInputStream;
@@ -337,7 +338,7 @@ final class RepositoryIT {
     assertThatThrownBy(() -> node.backups().create("small", "asked", disk))
         .isInstanceOfSatisfying(
             BackupException.class,
-            e -> assertThat(e.code()).isEqualTo(BackupException.Code.DAMAGED));
+            e -> assertThat(e.reason()).isEqualTo(RefusedException.Code.DAMAGED));
     assertThat(node.backups().list()).isEmpty();
     assertThat(node.stacks().get("small").up()).isTrue();
 
@@ -367,7 +368,7 @@ final class RepositoryIT {
       assertThatThrownBy(() -> small.create("small", "asked", Progress.NONE))
           .isInstanceOfSatisfying(
               BackupException.class,
-              e -> assertThat(e.code()).isEqualTo(BackupException.Code.NO_ROOM));
+              e -> assertThat(e.reason()).isEqualTo(RefusedException.Code.FULL));
 
       assertThat(Files.getFileStore(disk).getUsableSpace()).isGreaterThan(free - (5 << 20));
       try (Stream<Path> files = Files.walk(disk)) {
@@ -409,7 +410,7 @@ final class RepositoryIT {
     assertThatThrownBy(() -> node.backups().check(saved.id(), Progress.NONE))
         .isInstanceOfSatisfying(
             BackupException.class,
-            e -> assertThat(e.code()).isEqualTo(BackupException.Code.DAMAGED));
+            e -> assertThat(e.reason()).isEqualTo(RefusedException.Code.DAMAGED));
     assertThatThrownBy(
             () -> node.backups().restore(saved.id(), Optional.empty(), true, "anna", Progress.NONE))
         .isInstanceOf(BackupException.class);

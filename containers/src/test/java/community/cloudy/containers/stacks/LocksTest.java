@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import community.cloudy.base.RefusedException;
 import community.cloudy.containers.Progress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,7 +34,7 @@ final class LocksTest {
                 .cause()
                 .isInstanceOfSatisfying(
                     StackException.class,
-                    e -> assertThat(e.code()).isEqualTo(StackException.Code.BUSY)));
+                    e -> assertThat(e.reason()).isEqualTo(RefusedException.Code.STACK_BUSY)));
   }
 
   @Test

@@ -1,16 +1,11 @@
 package community.cloudy.agent.api.call;
 
 import community.cloudy.agent.config.ConfigException;
-import community.cloudy.agent.text.Printable;
-import community.cloudy.auth.AuthException;
+import community.cloudy.base.Printable;
+import community.cloudy.base.RefusedException;
 import community.cloudy.containers.apps.AppException;
-import community.cloudy.containers.backup.BackupException;
-import community.cloudy.containers.engine.EngineException;
 import community.cloudy.containers.policy.PolicyException;
-import community.cloudy.containers.stacks.StackException;
-import community.cloudy.gossip.discovery.DiscoveryException;
 import community.cloudy.gossip.serf.SerfException;
-import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.settings.SettingsException;
 import java.util.List;
 import java.util.concurrent.CompletionException;
@@ -53,31 +48,14 @@ public final class ApiException extends RuntimeException {
     if (cause instanceof ApiException refused) {
       return refused.problem();
     }
-    if (cause instanceof AuthException refused) {
-      return problemOf(refused);
-    }
-    if (cause instanceof DiscoveryException refused) {
+    if (cause instanceof RefusedException refused) {
       return problemOf(refused);
     }
     if (cause instanceof SerfException refused) {
       return problemOf(refused);
     }
-    if (cause instanceof EngineException refused) {
-      return problemOf(refused);
-    }
+
     if (cause instanceof PolicyException refused) {
-      return problemOf(refused);
-    }
-    if (cause instanceof StackException refused) {
-      return problemOf(refused);
-    }
-    if (cause instanceof AppException refused) {
-      return problemOf(refused);
-    }
-    if (cause instanceof BackupException refused) {
-      return problemOf(refused);
-    }
-    if (cause instanceof ServiceException refused) {
       return problemOf(refused);
     }
     if (cause instanceof SettingsException refused) {
@@ -89,16 +67,28 @@ public final class ApiException extends RuntimeException {
     return Problem.of(ProblemCode.FAILED, "The node's log says why.");
   }
 
-  private static Problem problemOf(ServiceException failure) {
+  private static Problem problemOf(RefusedException failure) {
     ProblemCode code =
-        switch (failure.code()) {
+        switch (failure.reason()) {
           case INVALID -> ProblemCode.BAD_REQUEST;
           case NOT_FOUND -> ProblemCode.NOT_FOUND;
-          case CONFLICT -> ProblemCode.CONFLICT;
-          case MISSING, UNAVAILABLE -> ProblemCode.UNAVAILABLE;
-          case FAILED -> ProblemCode.FAILED;
+          case EXISTS -> ProblemCode.EXISTS;
+          case CONFLICT, UNTRUSTED, DAMAGED, UNFIT -> ProblemCode.CONFLICT;
+          case FORBIDDEN -> ProblemCode.FORBIDDEN;
+          case FULL -> ProblemCode.FULL;
+          case BUSY -> ProblemCode.BUSY;
+          case STACK_BUSY -> ProblemCode.STACK_BUSY;
+          case UNAVAILABLE -> ProblemCode.UNAVAILABLE;
+          case UNREACHABLE -> ProblemCode.UNREACHABLE;
+          case STORAGE, FAILED -> ProblemCode.FAILED;
         };
-    return Problem.of(code, Printable.of(String.valueOf(failure.getMessage())));
+    List<Problem.Fault> faults =
+        failure instanceof AppException app
+            ? app.problems().stream()
+                .map(p -> Problem.Fault.field(p.place(), Printable.of(p.message())))
+                .toList()
+            : List.of();
+    return new Problem(code, Printable.lines(String.valueOf(failure.getMessage())), faults);
   }
 
   private static Problem problemOf(SettingsException failure) {
@@ -110,47 +100,6 @@ public final class ApiException extends RuntimeException {
         ProblemCode.BAD_REQUEST, Printable.of(String.valueOf(failure.getMessage())), faults);
   }
 
-  private static Problem problemOf(AppException failure) {
-    ProblemCode code =
-        switch (failure.code()) {
-          case INVALID -> ProblemCode.BAD_REQUEST;
-          case NOT_FOUND -> ProblemCode.NOT_FOUND;
-          case UNTRUSTED -> ProblemCode.CONFLICT;
-          case UNAVAILABLE -> ProblemCode.UNREACHABLE;
-        };
-    List<Problem.Fault> faults =
-        failure.problems().stream()
-            .map(p -> Problem.Fault.field(p.place(), Printable.of(p.message())))
-            .toList();
-    return new Problem(code, Printable.of(String.valueOf(failure.getMessage())), faults);
-  }
-
-  private static Problem problemOf(BackupException failure) {
-    ProblemCode code =
-        switch (failure.code()) {
-          case INVALID -> ProblemCode.BAD_REQUEST;
-          case NOT_FOUND -> ProblemCode.NOT_FOUND;
-          case CONFLICT, DAMAGED, UNFIT -> ProblemCode.CONFLICT;
-          case NO_ROOM -> ProblemCode.FULL;
-          case NO_DISK -> ProblemCode.UNAVAILABLE;
-          case FAILED -> ProblemCode.FAILED;
-        };
-    return Problem.of(code, Printable.of(String.valueOf(failure.getMessage())));
-  }
-
-  private static Problem problemOf(EngineException failure) {
-    ProblemCode code =
-        switch (failure.code()) {
-          case INVALID -> ProblemCode.BAD_REQUEST;
-          case NOT_FOUND -> ProblemCode.NOT_FOUND;
-          case CONFLICT -> ProblemCode.CONFLICT;
-          case UNAVAILABLE, DENIED, INTERRUPTED -> ProblemCode.UNAVAILABLE;
-          case REGISTRY -> ProblemCode.UNREACHABLE;
-          case FAILED -> ProblemCode.FAILED;
-        };
-    return Problem.of(code, Printable.of(failure.getMessage()));
-  }
-
   private static Problem problemOf(PolicyException refused) {
     List<Problem.Fault> faults =
         refused.refusals().stream()
@@ -158,46 +107,6 @@ public final class ApiException extends RuntimeException {
             .toList();
     return new Problem(
         ProblemCode.POLICY, Printable.of(String.valueOf(refused.getMessage())), faults);
-  }
-
-  private static Problem problemOf(StackException failure) {
-    ProblemCode code =
-        switch (failure.code()) {
-          case INVALID -> ProblemCode.BAD_REQUEST;
-          case NOT_FOUND -> ProblemCode.NOT_FOUND;
-          case EXISTS -> ProblemCode.EXISTS;
-          case CONFLICT -> ProblemCode.CONFLICT;
-          case BUSY -> ProblemCode.STACK_BUSY;
-          case UNAVAILABLE -> ProblemCode.UNAVAILABLE;
-          case FAILED, STORAGE -> ProblemCode.FAILED;
-        };
-    return Problem.of(code, Printable.lines(String.valueOf(failure.getMessage())));
-  }
-
-  private static Problem problemOf(AuthException failure) {
-    ProblemCode code =
-        switch (failure.code()) {
-          case INVALID -> ProblemCode.BAD_REQUEST;
-          case NOT_FOUND -> ProblemCode.NOT_FOUND;
-          case EXISTS -> ProblemCode.EXISTS;
-          case REFUSED -> ProblemCode.FORBIDDEN;
-          case FULL -> ProblemCode.FULL;
-          case BUSY -> ProblemCode.BUSY;
-          case STORAGE -> ProblemCode.FAILED;
-        };
-    return Problem.of(code, String.valueOf(failure.getMessage()));
-  }
-
-  private static Problem problemOf(DiscoveryException failure) {
-    ProblemCode code =
-        switch (failure.code()) {
-          case INVALID -> ProblemCode.BAD_REQUEST;
-          case UNKNOWN -> ProblemCode.NOT_FOUND;
-          case EXISTS -> ProblemCode.EXISTS;
-          case FULL -> ProblemCode.FULL;
-          case STORAGE -> ProblemCode.FAILED;
-        };
-    return Problem.of(code, String.valueOf(failure.getMessage()));
   }
 
   private static Problem problemOf(SerfException failure) {

@@ -1,6 +1,6 @@
 package community.cloudy.agent.api.containers;
 
-import community.cloudy.agent.text.Printable;
+import community.cloudy.base.Printable;
 import community.cloudy.containers.policy.Refusal;
 import community.cloudy.services.spi.json.Doc;
 import community.cloudy.services.spi.json.Sentence;

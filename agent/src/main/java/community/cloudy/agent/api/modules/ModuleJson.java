@@ -2,7 +2,7 @@ package community.cloudy.agent.api.modules;
 
 import community.cloudy.agent.config.ModulesConfig.ModuleConfig;
 import community.cloudy.agent.modules.ModuleState;
-import community.cloudy.agent.text.Printable;
+import community.cloudy.base.Printable;
 import community.cloudy.gossip.discovery.Health;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.gossip.discovery.ServiceSpec;

@@ -7,7 +7,7 @@ import community.cloudy.agent.api.call.Reply;
 import community.cloudy.agent.api.jobs.Jobs;
 import community.cloudy.agent.config.ModulesConfig;
 import community.cloudy.agent.modules.ModuleHost;
-import community.cloudy.agent.text.Printable;
+import community.cloudy.base.Printable;
 import community.cloudy.services.spi.Resource;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;

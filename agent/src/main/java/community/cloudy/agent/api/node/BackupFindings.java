@@ -1,7 +1,7 @@
 package community.cloudy.agent.api.node;
 
 import community.cloudy.agent.containers.AppsHost;
-import community.cloudy.agent.text.Printable;
+import community.cloudy.base.Printable;
 import community.cloudy.containers.backup.BackupDisk;
 import community.cloudy.containers.backup.SavedStack;
 import community.cloudy.containers.backup.Schedules;

@@ -4,7 +4,7 @@ import community.cloudy.agent.api.call.Node;
 import community.cloudy.agent.api.stacks.StackJson;
 import community.cloudy.agent.community.Services;
 import community.cloudy.agent.containers.ContainerHost;
-import community.cloudy.agent.text.Printable;
+import community.cloudy.base.Printable;
 import community.cloudy.containers.activation.Activation;
 import community.cloudy.containers.stacks.ServiceState;
 import community.cloudy.containers.stacks.Stack;

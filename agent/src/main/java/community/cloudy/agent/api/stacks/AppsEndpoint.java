@@ -9,7 +9,7 @@ import community.cloudy.agent.api.containers.EngineCalls;
 import community.cloudy.agent.api.jobs.Jobs;
 import community.cloudy.agent.api.stacks.AppJson.AppSummary;
 import community.cloudy.agent.containers.AppsHost;
-import community.cloudy.agent.text.Printable;
+import community.cloudy.base.Printable;
 import community.cloudy.containers.apps.App;
 import community.cloudy.containers.apps.AppCard;
 import community.cloudy.containers.apps.AppId;

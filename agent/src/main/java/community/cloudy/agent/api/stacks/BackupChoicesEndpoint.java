@@ -3,7 +3,7 @@ package community.cloudy.agent.api.stacks;
 import community.cloudy.agent.api.call.Call;
 import community.cloudy.agent.api.call.Reply;
 import community.cloudy.agent.api.containers.EngineCalls;
-import community.cloudy.agent.text.Printable;
+import community.cloudy.base.Printable;
 import community.cloudy.containers.backup.Schedules;
 import community.cloudy.services.spi.json.Doc;
 import java.util.List;

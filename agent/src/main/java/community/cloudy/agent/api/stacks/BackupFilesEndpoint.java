@@ -4,7 +4,7 @@ import community.cloudy.agent.api.call.Call;
 import community.cloudy.agent.api.call.Reply;
 import community.cloudy.agent.api.containers.EngineCalls;
 import community.cloudy.agent.api.stream.Download;
-import community.cloudy.agent.text.Printable;
+import community.cloudy.base.Printable;
 import community.cloudy.containers.backup.Backups;
 import community.cloudy.containers.backup.SavedEntry;
 import community.cloudy.containers.backup.SavedFiles;

@@ -1,6 +1,6 @@
 package community.cloudy.agent.api.stacks;
 
-import community.cloudy.agent.text.Printable;
+import community.cloudy.base.Printable;
 import community.cloudy.containers.apps.Catalogue;
 import community.cloudy.containers.apps.Catalogues;
 import community.cloudy.containers.stores.KeptStore;

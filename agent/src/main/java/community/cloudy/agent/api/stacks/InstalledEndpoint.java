@@ -4,7 +4,8 @@ import community.cloudy.agent.api.call.Call;
 import community.cloudy.agent.api.call.Reply;
 import community.cloudy.agent.api.containers.EngineCalls;
 import community.cloudy.agent.containers.ContainerHost;
-import community.cloudy.agent.text.Printable;
+import community.cloudy.base.Printable;
+import community.cloudy.base.RefusedException;
 import community.cloudy.containers.apps.App;
 import community.cloudy.containers.apps.Field;
 import community.cloudy.containers.apps.FieldKind;
@@ -109,7 +110,7 @@ public final class InstalledEndpoint {
     try {
       return Optional.of(json(host, stack, backups, language));
     } catch (StackException e) {
-      if (e.code() == StackException.Code.NOT_FOUND) {
+      if (e.reason() == RefusedException.Code.NOT_FOUND) {
         return Optional.empty();
       }
       throw e;

@@ -1,7 +1,7 @@
 package community.cloudy.agent.api.stacks;
 
 import community.cloudy.agent.api.containers.RefusalJson;
-import community.cloudy.agent.text.Printable;
+import community.cloudy.base.Printable;
 import community.cloudy.containers.compose.Variable;
 import community.cloudy.containers.policy.Decision;
 import community.cloudy.containers.policy.Grant;

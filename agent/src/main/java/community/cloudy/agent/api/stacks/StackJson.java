@@ -1,7 +1,7 @@
 package community.cloudy.agent.api.stacks;
 
 import community.cloudy.agent.api.containers.ContainerJson;
-import community.cloudy.agent.text.Printable;
+import community.cloudy.base.Printable;
 import community.cloudy.containers.apps.App;
 import community.cloudy.containers.apps.AppInstaller;
 import community.cloudy.containers.engine.ComposeLabels;

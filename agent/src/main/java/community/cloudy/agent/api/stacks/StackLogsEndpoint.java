@@ -9,7 +9,7 @@ import community.cloudy.agent.api.containers.EngineCalls;
 import community.cloudy.agent.api.containers.LastLines;
 import community.cloudy.agent.api.containers.MergedStream;
 import community.cloudy.agent.containers.ContainerHost;
-import community.cloudy.agent.text.Printable;
+import community.cloudy.base.Printable;
 import community.cloudy.containers.engine.Container;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.engine.EngineException;

@@ -9,7 +9,7 @@ import community.cloudy.agent.api.containers.EngineCalls;
 import community.cloudy.agent.api.jobs.Jobs;
 import community.cloudy.agent.api.stacks.StackJson.StackApp;
 import community.cloudy.agent.containers.ContainerHost;
-import community.cloudy.agent.text.Printable;
+import community.cloudy.base.Printable;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.backup.Backups;
 import community.cloudy.containers.backup.SavedStack;

@@ -1,7 +1,9 @@
 package community.cloudy.gossip.discovery;
 
+import community.cloudy.base.RefusedException;
+
 /** A request to {@link Discovery} that could not be carried out; the message says what to do. */
-public final class DiscoveryException extends RuntimeException {
+public final class DiscoveryException extends RefusedException {
   private static final long serialVersionUID = 1;
 
   private final Code code;
@@ -9,26 +11,32 @@ public final class DiscoveryException extends RuntimeException {
   /** Why a request was refused. */
   public enum Code {
     /** The caller's arguments are wrong. */
-    INVALID,
+    INVALID(RefusedException.Code.INVALID),
     /** There is no such service or claim. */
-    UNKNOWN,
+    UNKNOWN(RefusedException.Code.NOT_FOUND),
     /** There is one already. */
-    EXISTS,
+    EXISTS(RefusedException.Code.EXISTS),
     /** There is no room for more. */
-    FULL,
+    FULL(RefusedException.Code.FULL),
     /** A file could not be read or written. */
-    STORAGE
+    STORAGE(RefusedException.Code.STORAGE);
+
+    private final RefusedException.Code reason;
+
+    Code(RefusedException.Code reason) {
+      this.reason = reason;
+    }
   }
 
   /** Creates one; {@code message} is for people. */
   public DiscoveryException(Code code, String message) {
-    super(message);
+    super(code.reason, message, null);
     this.code = code;
   }
 
   /** Creates one with the failure that caused it. */
   public DiscoveryException(Code code, String message, Throwable cause) {
-    super(message, cause);
+    super(code.reason, message, cause);
     this.code = code;
   }
 

@@ -1,11 +1,11 @@
 package community.cloudy.gossip.discovery;
 
+import community.cloudy.base.SafeFile;
 import community.cloudy.gossip.discovery.DiscoveryException.Code;
 import community.cloudy.gossip.discovery.catalogue.Dads.Stored;
 import community.cloudy.gossip.discovery.store.AnnouncementFile;
 import community.cloudy.gossip.discovery.store.CatalogueFile;
 import community.cloudy.gossip.discovery.store.PinFile;
-import community.cloudy.gossip.discovery.store.SafeFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -1,5 +1,7 @@
 package community.cloudy.gossip.discovery;
 
+import community.cloudy.base.Printable;
+
 /** The rules for text that the whole community will see. */
 public final class Text {
   private static final int REPLACEMENT = 0xfffd;
@@ -36,15 +38,6 @@ public final class Text {
 
   /** Tells whether it moves a cursor, reorders text or is markup. */
   public static boolean isUnsafe(int point) {
-    return switch (Character.getType(point)) {
-      case Character.CONTROL,
-          Character.FORMAT,
-          Character.SURROGATE,
-          Character.UNASSIGNED,
-          Character.LINE_SEPARATOR,
-          Character.PARAGRAPH_SEPARATOR ->
-          true;
-      default -> point == '<' || point == '>';
-    };
+    return !Printable.isPlain(point) || point == '<' || point == '>';
   }
 }

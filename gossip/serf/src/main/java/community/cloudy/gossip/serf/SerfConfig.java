@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * How a node takes part. Build one with {@link #named}.
@@ -108,241 +109,103 @@ public record SerfConfig(
 
   /** Returns a copy that advertises {@code address}. */
   public SerfConfig withAdvertise(String address) {
-    return new SerfConfig(
-        nodeName,
-        bind,
-        Optional.of(address),
-        profile,
-        tags,
-        keys,
-        label,
-        compression,
-        join,
-        snapshot,
-        keyringFile,
-        verifyIncoming,
-        verifyOutgoing,
-        networks,
-        reconnectTimeout);
+    return changed(copy -> copy.advertise = Optional.of(address));
   }
 
   /** Returns a copy with another timing profile. */
   public SerfConfig withProfile(Profile other) {
-    return new SerfConfig(
-        nodeName,
-        bind,
-        advertise,
-        other,
-        tags,
-        keys,
-        label,
-        compression,
-        join,
-        snapshot,
-        keyringFile,
-        verifyIncoming,
-        verifyOutgoing,
-        networks,
-        reconnectTimeout);
+    return changed(copy -> copy.profile = other);
   }
 
   /** Returns a copy with other tags. */
   public SerfConfig withTags(Map<String, String> other) {
-    return new SerfConfig(
-        nodeName,
-        bind,
-        advertise,
-        profile,
-        other,
-        keys,
-        label,
-        compression,
-        join,
-        snapshot,
-        keyringFile,
-        verifyIncoming,
-        verifyOutgoing,
-        networks,
-        reconnectTimeout);
+    return changed(copy -> copy.tags = other);
   }
 
   /** Returns a copy with other keys. */
   public SerfConfig withKeys(List<Bytes> other) {
-    return new SerfConfig(
-        nodeName,
-        bind,
-        advertise,
-        profile,
-        tags,
-        other,
-        label,
-        compression,
-        join,
-        snapshot,
-        keyringFile,
-        verifyIncoming,
-        verifyOutgoing,
-        networks,
-        reconnectTimeout);
+    return changed(copy -> copy.keys = other);
   }
 
   /** Returns a copy with another label. */
   public SerfConfig withLabel(String other) {
-    return new SerfConfig(
-        nodeName,
-        bind,
-        advertise,
-        profile,
-        tags,
-        keys,
-        other,
-        compression,
-        join,
-        snapshot,
-        keyringFile,
-        verifyIncoming,
-        verifyOutgoing,
-        networks,
-        reconnectTimeout);
+    return changed(copy -> copy.label = other);
   }
 
   /** Returns a copy with compression on or off. */
   public SerfConfig withCompression(boolean on) {
-    return new SerfConfig(
-        nodeName,
-        bind,
-        advertise,
-        profile,
-        tags,
-        keys,
-        label,
-        on,
-        join,
-        snapshot,
-        keyringFile,
-        verifyIncoming,
-        verifyOutgoing,
-        networks,
-        reconnectTimeout);
+    return changed(copy -> copy.compression = on);
   }
 
   /** Returns a copy that joins {@code addresses}. */
   public SerfConfig withJoin(List<String> addresses) {
-    return new SerfConfig(
-        nodeName,
-        bind,
-        advertise,
-        profile,
-        tags,
-        keys,
-        label,
-        compression,
-        addresses,
-        snapshot,
-        keyringFile,
-        verifyIncoming,
-        verifyOutgoing,
-        networks,
-        reconnectTimeout);
+    return changed(copy -> copy.join = addresses);
   }
 
   /** Returns a copy that keeps its snapshot in {@code file}. */
   public SerfConfig withSnapshot(Path file) {
-    return new SerfConfig(
-        nodeName,
-        bind,
-        advertise,
-        profile,
-        tags,
-        keys,
-        label,
-        compression,
-        join,
-        Optional.of(file),
-        keyringFile,
-        verifyIncoming,
-        verifyOutgoing,
-        networks,
-        reconnectTimeout);
+    return changed(copy -> copy.snapshot = Optional.of(file));
   }
 
   /** Returns a copy that keeps changed keys in {@code file}. */
   public SerfConfig withKeyringFile(Path file) {
-    return new SerfConfig(
-        nodeName,
-        bind,
-        advertise,
-        profile,
-        tags,
-        keys,
-        label,
-        compression,
-        join,
-        snapshot,
-        Optional.of(file),
-        verifyIncoming,
-        verifyOutgoing,
-        networks,
-        reconnectTimeout);
+    return changed(copy -> copy.keyringFile = Optional.of(file));
   }
 
   /** Returns a copy for a community that takes its keys into use, or gives them up, in stages. */
   public SerfConfig withVerification(boolean incoming, boolean outgoing) {
-    return new SerfConfig(
-        nodeName,
-        bind,
-        advertise,
-        profile,
-        tags,
-        keys,
-        label,
-        compression,
-        join,
-        snapshot,
-        keyringFile,
-        incoming,
-        outgoing,
-        networks,
-        reconnectTimeout);
+    return changed(
+        copy -> {
+          copy.verifyIncoming = incoming;
+          copy.verifyOutgoing = outgoing;
+        });
   }
 
   /** Returns a copy that hears only nodes of {@code cidrs}. */
   public SerfConfig withNetworks(List<String> cidrs) {
-    return new SerfConfig(
-        nodeName,
-        bind,
-        advertise,
-        profile,
-        tags,
-        keys,
-        label,
-        compression,
-        join,
-        snapshot,
-        keyringFile,
-        verifyIncoming,
-        verifyOutgoing,
-        cidrs,
-        reconnectTimeout);
+    return changed(copy -> copy.networks = cidrs);
   }
 
   /** Returns a copy that forgets failed members after {@code time}. */
   public SerfConfig withReconnectTimeout(Duration time) {
+    return changed(copy -> copy.reconnectTimeout = time);
+  }
+
+  /** What a copy may have otherwise. */
+  private final class Copy {
+    Optional<String> advertise = advertise();
+    Profile profile = profile();
+    Map<String, String> tags = tags();
+    List<Bytes> keys = keys();
+    String label = label();
+    boolean compression = compression();
+    List<String> join = join();
+    Optional<Path> snapshot = snapshot();
+    Optional<Path> keyringFile = keyringFile();
+    boolean verifyIncoming = verifyIncoming();
+    boolean verifyOutgoing = verifyOutgoing();
+    List<String> networks = networks();
+    Duration reconnectTimeout = reconnectTimeout();
+  }
+
+  private SerfConfig changed(Consumer<Copy> change) {
+    Copy copy = new Copy();
+    change.accept(copy);
     return new SerfConfig(
         nodeName,
         bind,
-        advertise,
-        profile,
-        tags,
-        keys,
-        label,
-        compression,
-        join,
-        snapshot,
-        keyringFile,
-        verifyIncoming,
-        verifyOutgoing,
-        networks,
-        time);
+        copy.advertise,
+        copy.profile,
+        copy.tags,
+        copy.keys,
+        copy.label,
+        copy.compression,
+        copy.join,
+        copy.snapshot,
+        copy.keyringFile,
+        copy.verifyIncoming,
+        copy.verifyOutgoing,
+        copy.networks,
+        copy.reconnectTimeout);
   }
 }

@@ -2,7 +2,7 @@ package community.cloudy.services.bind;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import community.cloudy.gossip.discovery.store.SafeFile;
+import community.cloudy.base.SafeFile;
 import community.cloudy.services.bind.guifi.Documents;
 import community.cloudy.services.bind.named.ConfigFiles;
 import community.cloudy.services.bind.named.ConfigFiles.Numbered;

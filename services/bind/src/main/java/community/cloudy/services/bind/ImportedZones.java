@@ -1,6 +1,6 @@
 package community.cloudy.services.bind;
 
-import community.cloudy.gossip.discovery.store.SafeFile;
+import community.cloudy.base.SafeFile;
 import community.cloudy.services.bind.master.Content;
 import community.cloudy.services.bind.master.ImportedZone;
 import community.cloudy.services.bind.master.MasterFile;

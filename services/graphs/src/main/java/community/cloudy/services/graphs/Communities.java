@@ -1,6 +1,6 @@
 package community.cloudy.services.graphs;
 
-import community.cloudy.gossip.discovery.store.SafeFile;
+import community.cloudy.base.SafeFile;
 import community.cloudy.services.graphs.settings.CredentialSettings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,8 @@
 package community.cloudy.services.peerstreamer;
 
-import community.cloudy.gossip.discovery.store.SafeFile;
+import community.cloudy.base.SafeFile;
 import community.cloudy.gossip.serf.DaemonThreads;
+import community.cloudy.services.peerstreamer.Run.State;
 import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.ServiceException;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import community.cloudy.gossip.discovery.store.SafeFile;
+import community.cloudy.base.SafeFile;
 import community.cloudy.services.peerstreamer.Channel.Kind;
 import community.cloudy.services.peerstreamer.Channel.Origin;
 import community.cloudy.services.peerstreamer.Channel.Peer;

@@ -1,7 +1,7 @@
 package community.cloudy.services.peerstreamer;
 
+import community.cloudy.base.SafeFile;
 import community.cloudy.gossip.discovery.Health;
-import community.cloudy.gossip.discovery.store.SafeFile;
 import community.cloudy.services.peerstreamer.Channel.Kind;
 import community.cloudy.services.peerstreamer.Channel.Origin;
 import community.cloudy.services.peerstreamer.Channel.Peer;

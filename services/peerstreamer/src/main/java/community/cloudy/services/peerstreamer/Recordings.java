@@ -1,6 +1,6 @@
 package community.cloudy.services.peerstreamer;
 
-import community.cloudy.gossip.discovery.store.SafeFile;
+import community.cloudy.base.SafeFile;
 import community.cloudy.services.peerstreamer.segments.Playlist;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;

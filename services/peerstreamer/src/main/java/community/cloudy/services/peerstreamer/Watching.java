@@ -1,8 +1,8 @@
 package community.cloudy.services.peerstreamer;
 
+import community.cloudy.base.SafeFile;
 import community.cloudy.gossip.discovery.NodeKey;
 import community.cloudy.gossip.discovery.Service;
-import community.cloudy.gossip.discovery.store.SafeFile;
 import community.cloudy.services.peerstreamer.Channel.Origin;
 import community.cloudy.services.peerstreamer.segments.Door;
 import community.cloudy.services.peerstreamer.segments.Neighbour;

@@ -1,7 +1,9 @@
 package community.cloudy.services.spi;
 
+import community.cloudy.base.RefusedException;
+
 /** Something that a module could not do, with the reason and a remedy, fit for people. */
-public final class ServiceException extends RuntimeException {
+public final class ServiceException extends RefusedException {
   private static final long serialVersionUID = 1;
 
   private final Code code;
@@ -9,17 +11,23 @@ public final class ServiceException extends RuntimeException {
   /** Why. */
   public enum Code {
     /** What was asked for makes no sense or is not allowed. */
-    INVALID,
+    INVALID(RefusedException.Code.INVALID),
     /** There is no such thing. */
-    NOT_FOUND,
+    NOT_FOUND(RefusedException.Code.NOT_FOUND),
     /** It does not go with what is there. */
-    CONFLICT,
+    CONFLICT(RefusedException.Code.CONFLICT),
     /** A program, file or image that is needed is not on this node. */
-    MISSING,
+    MISSING(RefusedException.Code.UNAVAILABLE),
     /** Somebody else does not answer now; it may later. */
-    UNAVAILABLE,
+    UNAVAILABLE(RefusedException.Code.UNAVAILABLE),
     /** It was tried and did not work. */
-    FAILED
+    FAILED(RefusedException.Code.FAILED);
+
+    private final RefusedException.Code reason;
+
+    Code(RefusedException.Code reason) {
+      this.reason = reason;
+    }
   }
 
   /**
@@ -28,13 +36,13 @@ public final class ServiceException extends RuntimeException {
    * @param message "Could not do this: reason. Remedy."; no secrets in it
    */
   public ServiceException(Code code, String message) {
-    super(message);
+    super(code.reason, message, null);
     this.code = code;
   }
 
   /** Makes one that another failure led to. */
   public ServiceException(Code code, String message, Throwable cause) {
-    super(message, cause);
+    super(code.reason, message, cause);
     this.code = code;
   }
 

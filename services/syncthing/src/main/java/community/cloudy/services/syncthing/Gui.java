@@ -1,7 +1,7 @@
 package community.cloudy.services.syncthing;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import community.cloudy.gossip.discovery.store.SafeFile;
+import community.cloudy.base.SafeFile;
 import community.cloudy.services.spi.People.Directory;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;

@@ -1,7 +1,7 @@
 package community.cloudy.services.syncthing;
 
+import community.cloudy.base.SafeFile;
 import community.cloudy.containers.process.Command;
-import community.cloudy.gossip.discovery.store.SafeFile;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
 import community.cloudy.services.spi.render.Rights;

@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import community.cloudy.base.SafeFile;
 import community.cloudy.gossip.discovery.Service.Trust;
-import community.cloudy.gossip.discovery.store.SafeFile;
 import community.cloudy.services.spi.TestCatalogue;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,5 +1,6 @@
 package community.cloudy.gossip.discovery.health;
 
+import community.cloudy.base.Deadline;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;

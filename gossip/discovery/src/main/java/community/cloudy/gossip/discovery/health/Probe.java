@@ -1,5 +1,6 @@
 package community.cloudy.gossip.discovery.health;
 
+import community.cloudy.base.Deadline;
 import community.cloudy.gossip.discovery.Health;
 import community.cloudy.gossip.discovery.Health.State;
 import java.io.EOFException;

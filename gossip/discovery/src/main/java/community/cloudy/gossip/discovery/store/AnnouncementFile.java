@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
+import community.cloudy.base.SafeFile;
 import community.cloudy.gossip.discovery.ServiceSpec;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

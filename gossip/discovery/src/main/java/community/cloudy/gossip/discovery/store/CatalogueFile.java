@@ -1,5 +1,6 @@
 package community.cloudy.gossip.discovery.store;
 
+import community.cloudy.base.SafeFile;
 import community.cloudy.gossip.discovery.catalogue.Dads.Stored;
 import community.cloudy.gossip.serf.wire.Bytes;
 import java.io.ByteArrayInputStream;

@@ -1,5 +1,6 @@
 package community.cloudy.gossip.discovery.store;
 
+import community.cloudy.base.SafeFile;
 import community.cloudy.gossip.discovery.NodeKey;
 import community.cloudy.gossip.serf.wire.Bytes;
 import java.io.IOException;

@@ -3,6 +3,7 @@ package community.cloudy.gossip.discovery.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import community.cloudy.base.SafeFile;
 import community.cloudy.gossip.discovery.NodeKey;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.gossip.discovery.ServiceSpec;

@@ -122,7 +122,7 @@ final class SnapshotState {
 
   private boolean applyAlive(String value) {
     int space = value.lastIndexOf(' ');
-    Optional<Endpoint> endpoint = HostPort.parse(value.substring(space + 1));
+    Optional<Endpoint> endpoint = GoEndpoint.parse(value.substring(space + 1));
     return space > 0
         && endpoint.isPresent()
         && add(latin1(value.substring(0, space)), endpoint.get());
@@ -154,7 +154,7 @@ final class SnapshotState {
   static void writeMember(ByteArrayOutputStream out, Bytes name, Optional<Endpoint> endpoint) {
     out.writeBytes(ascii(endpoint.isPresent() ? "alive: " : "not-alive: "));
     out.writeBytes(name.array());
-    out.writeBytes(ascii(endpoint.map(e -> " " + HostPort.format(e)).orElse("") + "\n"));
+    out.writeBytes(ascii(endpoint.map(e -> " " + GoEndpoint.format(e)).orElse("") + "\n"));
   }
 
   static void writeClocks(ByteArrayOutputStream out, Clocks clocks) {

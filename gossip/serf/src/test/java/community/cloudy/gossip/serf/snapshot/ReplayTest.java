@@ -35,7 +35,7 @@ class ReplayTest {
 
   private static List<String> members(Replay replay) {
     return replay.state().alive().entrySet().stream()
-        .map(e -> e.getKey() + " " + HostPort.format(e.getValue()))
+        .map(e -> e.getKey() + " " + GoEndpoint.format(e.getValue()))
         .toList();
   }
 

@@ -1,6 +1,6 @@
 package community.cloudy.services.bind.guifi;
 
-import community.cloudy.gossip.discovery.store.SafeFile;
+import community.cloudy.base.SafeFile;
 import community.cloudy.services.bind.settings.GuifiSettings;
 import community.cloudy.services.bind.zone.LeftOut;
 import community.cloudy.services.bind.zone.Taken;

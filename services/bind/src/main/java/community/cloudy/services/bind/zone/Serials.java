@@ -2,7 +2,7 @@ package community.cloudy.services.bind.zone;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import community.cloudy.gossip.discovery.store.SafeFile;
+import community.cloudy.base.SafeFile;
 import community.cloudy.gossip.discovery.store.Sha256;
 import community.cloudy.services.bind.settings.View;
 import java.io.IOException;

@@ -197,7 +197,7 @@ final class Bringing {
       errand.session().allow(thing.isNode() ? Long.MAX_VALUE : allowed);
       copy(thing, arrival);
       return 0;
-    } catch (RefusedException e) {
+    } catch (NoMoreException e) {
       if (!e.isFull()) {
         throw e;
       }

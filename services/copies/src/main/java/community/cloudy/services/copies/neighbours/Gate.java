@@ -38,7 +38,7 @@ final class Gate implements AutoCloseable {
 
   private final Remote remote;
   private final String path;
-  private final Consumer<RefusedException> refused;
+  private final Consumer<NoMoreException> refused;
   private final Listener listener;
   private final AtomicLong sent = new AtomicLong();
   private final AtomicLong received = new AtomicLong();
@@ -53,7 +53,7 @@ final class Gate implements AutoCloseable {
    *
    * @param refused hears what the neighbour says when it will not take more
    */
-  Gate(Remote remote, RandomGenerator random, Consumer<RefusedException> refused)
+  Gate(Remote remote, RandomGenerator random, Consumer<NoMoreException> refused)
       throws IOException {
     this.remote = remote;
     this.refused = refused;
@@ -173,7 +173,7 @@ final class Gate implements AutoCloseable {
 
   private void refuse(Exchange exchange, String by, int status, String reason) throws IOException {
     if (by.equals(Integer.toString(run.get()))) {
-      refused.accept(new RefusedException(reason, status == FULL));
+      refused.accept(new NoMoreException(reason, status == FULL));
     }
     exchange.answer(status, reason);
   }

@@ -1,6 +1,6 @@
 package community.cloudy.services.copies.neighbours;
 
-import community.cloudy.gossip.discovery.store.SafeFile;
+import community.cloudy.base.SafeFile;
 import community.cloudy.services.copies.keys.RecoveryKey;
 import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.ServiceException;

@@ -1,9 +1,9 @@
 package community.cloudy.services.copies.neighbours;
 
+import community.cloudy.base.SafeFile;
 import community.cloudy.containers.backup.ResticBackups;
 import community.cloudy.containers.backup.ResticBackups.Place;
 import community.cloudy.containers.process.Command;
-import community.cloudy.gossip.discovery.store.SafeFile;
 import community.cloudy.gossip.serf.DaemonThreads;
 import community.cloudy.services.copies.settings.OwnSettings;
 import community.cloudy.services.spi.ServiceException;

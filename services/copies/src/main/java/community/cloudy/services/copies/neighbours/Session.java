@@ -1,9 +1,9 @@
 package community.cloudy.services.copies.neighbours;
 
+import community.cloudy.base.SafeFile;
 import community.cloudy.containers.backup.ResticBackups;
 import community.cloudy.containers.backup.ResticBackups.Lent;
 import community.cloudy.containers.backup.ResticKey;
-import community.cloudy.gossip.discovery.store.SafeFile;
 import community.cloudy.services.copies.http.Caller.Answer;
 import community.cloudy.services.copies.http.Wire;
 import community.cloudy.services.copies.keys.RecoveryKey;
@@ -42,7 +42,7 @@ public final class Session implements AutoCloseable {
   private final String password;
   private boolean cut;
   private boolean unlocked;
-  private volatile Optional<RefusedException> refusal = Optional.empty();
+  private volatile Optional<NoMoreException> refusal = Optional.empty();
 
   /** Reads a copy. */
   @FunctionalInterface
@@ -100,7 +100,7 @@ public final class Session implements AutoCloseable {
     return new Session(key, place.node(), store::at, settings, folder, random, Optional.of(store));
   }
 
-  private void refused(RefusedException reason) {
+  private void refused(NoMoreException reason) {
     refusal = Optional.of(reason);
     // It would try again for a quarter of an hour.
     restic.end();

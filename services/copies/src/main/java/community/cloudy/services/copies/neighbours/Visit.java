@@ -147,7 +147,7 @@ final class Visit {
       try {
         Duration took = tryOut(copy.get());
         trial = new Trial(node, made, errand.now(), took.toMillis(), "", true);
-      } catch (ResticException | RefusedException | ServiceException e) {
+      } catch (ResticException | NoMoreException | ServiceException e) {
         // Of a copy that did not come whole nobody knows whether it starts.
         trial = new Trial(node, made, errand.now(), 0, String.valueOf(e.getMessage()), false);
       } catch (IOException e) {

@@ -1,7 +1,7 @@
 package community.cloudy.services.copies.store;
 
+import community.cloudy.base.SafeFile;
 import community.cloudy.containers.backup.DiskFloor;
-import community.cloudy.gossip.discovery.store.SafeFile;
 import community.cloudy.services.copies.http.Exchange;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

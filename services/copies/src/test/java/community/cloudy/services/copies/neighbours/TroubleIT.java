@@ -247,7 +247,7 @@ final class TroubleIT extends AtticAndCellar {
 
       store.close();
 
-      assertThatThrownBy(visit::snapshots).isInstanceOf(RefusedException.class);
+      assertThatThrownBy(visit::snapshots).isInstanceOf(NoMoreException.class);
     }
   }
 }

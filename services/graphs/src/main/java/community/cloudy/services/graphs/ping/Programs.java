@@ -1,7 +1,7 @@
 package community.cloudy.services.graphs.ping;
 
+import community.cloudy.base.SafeFile;
 import community.cloudy.containers.process.Command;
-import community.cloudy.gossip.discovery.store.SafeFile;
 import community.cloudy.services.graphs.settings.PingSettings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package community.cloudy.services.graphs.snmp;
 
-import community.cloudy.gossip.discovery.store.SafeFile;
+import community.cloudy.base.SafeFile;
 import community.cloudy.services.graphs.settings.CredentialSettings;
 import community.cloudy.services.graphs.snmp.Question.Manner;
 import java.io.Closeable;

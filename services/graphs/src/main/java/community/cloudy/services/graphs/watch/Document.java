@@ -1,6 +1,6 @@
 package community.cloudy.services.graphs.watch;
 
-import community.cloudy.gossip.discovery.store.SafeFile;
+import community.cloudy.base.SafeFile;
 import community.cloudy.services.spi.web.Download;
 import community.cloudy.services.spi.web.Source;
 import java.io.IOException;

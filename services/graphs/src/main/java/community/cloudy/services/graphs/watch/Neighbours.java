@@ -2,9 +2,9 @@ package community.cloudy.services.graphs.watch;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import community.cloudy.base.SafeFile;
 import community.cloudy.gossip.discovery.Service;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
-import community.cloudy.gossip.discovery.store.SafeFile;
 import community.cloudy.services.graphs.model.Device;
 import community.cloudy.services.graphs.settings.Address;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package community.cloudy.services.graphs.watch;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import community.cloudy.gossip.discovery.store.SafeFile;
+import community.cloudy.base.SafeFile;
 import community.cloudy.services.graphs.model.Device;
 import community.cloudy.services.graphs.model.Port;
 import java.io.IOException;

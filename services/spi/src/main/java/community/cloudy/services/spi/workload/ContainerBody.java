@@ -1,5 +1,6 @@
 package community.cloudy.services.spi.workload;
 
+import community.cloudy.base.SafeFile;
 import community.cloudy.containers.Containers;
 import community.cloudy.containers.engine.ContainerDetail;
 import community.cloudy.containers.engine.ContainerRequest;
@@ -10,7 +11,6 @@ import community.cloudy.containers.engine.EngineStream;
 import community.cloudy.containers.engine.LogOptions;
 import community.cloudy.containers.policy.Exceptions;
 import community.cloudy.containers.policy.PolicyException;
-import community.cloudy.gossip.discovery.store.SafeFile;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package community.cloudy.services.spi.workload;
 
-import community.cloudy.gossip.discovery.store.SafeFile;
+import community.cloudy.base.SafeFile;
 import community.cloudy.gossip.discovery.store.Sha256;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;

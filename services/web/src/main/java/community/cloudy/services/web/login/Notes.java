@@ -1,6 +1,6 @@
 package community.cloudy.services.web.login;
 
-import community.cloudy.gossip.discovery.store.SafeFile;
+import community.cloudy.base.SafeFile;
 import community.cloudy.services.spi.render.Rights;
 import community.cloudy.services.web.caddy.Note;
 import java.io.IOException;

@@ -1,6 +1,7 @@
 package community.cloudy.services.web.settings;
 
 import community.cloudy.services.spi.People.Visitor;
+import community.cloudy.services.spi.settings.PersonName;
 import community.cloudy.services.spi.settings.Setting;
 import java.util.List;
 

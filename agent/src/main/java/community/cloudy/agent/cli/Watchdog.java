@@ -6,7 +6,7 @@ import java.util.Timer;
 import java.util.TimerTask;
 
 /** Closes a channel on which one waits for too long: sockets in the file system know no timeout. */
-final class Deadline implements AutoCloseable {
+final class Watchdog implements AutoCloseable {
   static final long MILLIS = 60_000;
 
   private final Timer timer = new Timer("api-timeout", true);
@@ -14,7 +14,7 @@ final class Deadline implements AutoCloseable {
   private TimerTask task;
 
   /** Begins to wait. */
-  Deadline(Channel channel) {
+  Watchdog(Channel channel) {
     this.channel = channel;
     task = scheduled(MILLIS);
   }

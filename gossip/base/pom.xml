@@ -9,9 +9,9 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>cloudy-settings</artifactId>
-  <name>Cloudy: settings</name>
-  <description>How what people write is read: files, YAML, single values.</description>
+  <artifactId>cloudy-base</artifactId>
+  <name>Cloudy: base</name>
+  <description>What lies below everybody: files, text, YAML, heads of HTTP, refusals.</description>
 
   <dependencies>
     <dependency>

@@ -10,12 +10,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** An endpoint as Go writes it: {@code 10.1.2.3:7946}, {@code [2001:db8::1]:7946}. */
-final class HostPort {
+final class GoEndpoint {
   private static final int LONGEST = 60;
   private static final Pattern FOUR = Pattern.compile("(\\d+)\\.(\\d+)\\.(\\d+)\\.(\\d+):(\\d+)");
   private static final Pattern SIX = Pattern.compile("\\[([0-9a-fA-F.]*:[0-9a-fA-F:.]+)]:(\\d+)");
 
-  private HostPort() {}
+  private GoEndpoint() {}
 
   /** Formats as Go does: IPv4-mapped as IPv4, the longest run of zero groups as {@code ::}. */
   static String format(Endpoint endpoint) {

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class HostPortTest {
+class GoEndpointTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -30,7 +30,7 @@ class HostPortTest {
         "[1:2:3:4:5:6::]:9"
       })
   void writesWhatItReadsAsGoDoes(String text) {
-    assertThat(HostPort.parse(text).map(HostPort::format)).contains(text);
+    assertThat(GoEndpoint.parse(text).map(GoEndpoint::format)).contains(text);
   }
 
   @ParameterizedTest
@@ -39,13 +39,14 @@ class HostPortTest {
     "[2001:DB8:0:0:0:0:0:1]:7946, [2001:db8::1]:7946"
   })
   void readsOtherForms(String text, String canonical) {
-    assertThat(HostPort.parse(text).map(HostPort::format)).contains(canonical);
+    assertThat(GoEndpoint.parse(text).map(GoEndpoint::format)).contains(canonical);
   }
 
   @Test
   void writesMappedAddressesAsIpv4() {
     byte[] mapped = {0, 0, 0, 0, 0, 0, 0, 0, 0, 0, -1, -1, 10, 1, 2, 3};
-    assertThat(HostPort.format(new Endpoint(Bytes.wrap(mapped), 7946))).isEqualTo("10.1.2.3:7946");
+    assertThat(GoEndpoint.format(new Endpoint(Bytes.wrap(mapped), 7946)))
+        .isEqualTo("10.1.2.3:7946");
   }
 
   @ParameterizedTest
@@ -70,7 +71,7 @@ class HostPortTest {
         "[2001:db8:aaaa:bbbb:cccc:dddd:eeee:ffff:1111:2222:3333]:7946"
       })
   void refusesWhatIsNoLiteral(String text) {
-    assertThat(HostPort.parse(text)).isEmpty();
+    assertThat(GoEndpoint.parse(text)).isEmpty();
   }
 
   @Test
@@ -82,7 +83,7 @@ class HostPortTest {
         raw[j + 1] = (byte) (random.nextBoolean() ? 0 : random.nextInt(256));
       }
       raw[0] = 1;
-      String text = HostPort.format(new Endpoint(Bytes.wrap(raw), 9));
+      String text = GoEndpoint.format(new Endpoint(Bytes.wrap(raw), 9));
       String host = text.substring(1, text.indexOf(']'));
       assertThat(InetAddress.getAllByName(host)[0].getAddress()).isEqualTo(raw);
       assertThat(host).doesNotContain(":::");

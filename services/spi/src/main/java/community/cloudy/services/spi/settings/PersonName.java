@@ -1,4 +1,4 @@
-package community.cloudy.services.web.settings;
+package community.cloudy.services.spi.settings;
 
 import java.text.Normalizer;
 import java.util.Locale;

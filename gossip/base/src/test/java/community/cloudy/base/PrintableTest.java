@@ -1,4 +1,5 @@
-package community.cloudy.agent.text;
+package community.cloudy.base;
+
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,7 +1,7 @@
 package community.cloudy.agent.pages;
 
 import community.cloudy.agent.identity.Identity;
-import community.cloudy.gossip.discovery.store.SafeFile;
+import community.cloudy.base.SafeFile;
 import community.cloudy.gossip.discovery.store.Sha256;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -25,7 +25,7 @@ import javax.net.ssl.SSLContext;
  *
  * @param folder where it lies, for the agent's user alone
  */
-record OwnCertificate(Path folder) {
+record SelfSignedCertificate(Path folder) {
   private static final String ALIAS = "node";
 
   /** The store lies beside the bare key, so that this keeps no secret. */
@@ -37,9 +37,9 @@ record OwnCertificate(Path folder) {
   private static final String DAYS = "10950";
 
   /** Returns the one in {@code folder}, which is made for these names where there is none. */
-  static OwnCertificate in(Path folder, String node, Collection<InetAddress> addresses)
+  static SelfSignedCertificate in(Path folder, String node, Collection<InetAddress> addresses)
       throws IOException {
-    OwnCertificate own = new OwnCertificate(folder);
+    SelfSignedCertificate own = new SelfSignedCertificate(folder);
     if (!Files.exists(own.key())) {
       SafeFile.createFolder(folder);
       Files.deleteIfExists(own.store());

@@ -3,12 +3,12 @@ package community.cloudy.services.copies.neighbours;
 import java.io.IOException;
 
 /** A neighbour takes nothing more; the message says why. */
-final class RefusedException extends IOException {
+final class NoMoreException extends IOException {
   private static final long serialVersionUID = 1;
 
   private final boolean full;
 
-  RefusedException(String reason, boolean full) {
+  NoMoreException(String reason, boolean full) {
     super(reason);
     this.full = full;
   }
