@@ -25,7 +25,8 @@ services:
     volumes: ['data:/data']
 volumes: {{data: {{}}}}
 """
-SUMS = """select (select sum(abalance) from pgbench_accounts) = sum(delta)
+# The image lacks the library with which PostgreSQL would compile a query of that size.
+SUMS = """set jit = off; select (select sum(abalance) from pgbench_accounts) = sum(delta)
   and (select sum(bbalance) from pgbench_branches) = sum(delta), count(*) from pgbench_history"""
 
 
@@ -79,7 +80,7 @@ def written(engine: Any) -> Iterator[None]:
 
 def sums(engine: Any, stack: str) -> str:
     try:
-        right, count = run(engine, stack, "psql", "-Atc", SUMS).strip().split("|")
+        right, count = run(engine, stack, "psql", "-qAtc", SUMS).strip().split("|")
     except subprocess.CalledProcessError as failed:
         sys.exit(f"Could not ask the restored database: {failed.stderr}")
     return f"the sums of {count} bookings are {'right' if right == 't' else 'WRONG'}"
