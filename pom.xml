@@ -23,14 +23,7 @@
     <module>containers</module>
     <module>services/spi</module>
     <module>services/example</module>
-    <module>services/bind</module>
-    <module>services/images</module>
-    <module>services/squid</module>
-    <module>services/copies</module>
-    <module>services/syncthing</module>
-    <module>services/graphs</module>
-    <module>services/peerstreamer</module>
-    <module>services/web</module>
+    <module>services</module>
     <module>agent</module>
     <module>packaging/deb</module>
   </modules>
@@ -127,53 +120,6 @@
         <version>${project.version}</version>
         <type>test-jar</type>
         <scope>test</scope>
-      </dependency>
-      <dependency>
-        <groupId>community.cloudy</groupId>
-        <artifactId>cloudy-services-bind</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>community.cloudy</groupId>
-        <artifactId>cloudy-services-copies</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>community.cloudy</groupId>
-        <artifactId>cloudy-services-images</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>community.cloudy</groupId>
-        <artifactId>cloudy-services-squid</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>community.cloudy</groupId>
-        <artifactId>cloudy-services-syncthing</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>community.cloudy</groupId>
-        <artifactId>cloudy-services-graphs</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>community.cloudy</groupId>
-        <artifactId>cloudy-services-peerstreamer</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>community.cloudy</groupId>
-        <artifactId>cloudy-services-peerstreamer</artifactId>
-        <version>${project.version}</version>
-        <type>test-jar</type>
-        <scope>test</scope>
-      </dependency>
-      <dependency>
-        <groupId>community.cloudy</groupId>
-        <artifactId>cloudy-services-web</artifactId>
-        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>community.cloudy</groupId>

@@ -41,41 +41,15 @@
     </dependency>
     <dependency>
       <groupId>community.cloudy</groupId>
-      <artifactId>cloudy-services-bind</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>community.cloudy</groupId>
-      <artifactId>cloudy-services-copies</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>community.cloudy</groupId>
-      <artifactId>cloudy-services-images</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>community.cloudy</groupId>
       <artifactId>cloudy-services-spi</artifactId>
     </dependency>
+    <!-- Not there while the agent is compiled: it knows no module by name. -->
     <dependency>
       <groupId>community.cloudy</groupId>
-      <artifactId>cloudy-services-syncthing</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>community.cloudy</groupId>
-      <artifactId>cloudy-services-graphs</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>community.cloudy</groupId>
-      <artifactId>cloudy-services-peerstreamer</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>community.cloudy</groupId>
-      <artifactId>cloudy-services-squid</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>community.cloudy</groupId>
-      <artifactId>cloudy-services-web</artifactId>
+      <artifactId>cloudy-services</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
@@ -121,12 +95,6 @@
     <dependency>
       <groupId>community.cloudy</groupId>
       <artifactId>cloudy-containers</artifactId>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>community.cloudy</groupId>
-      <artifactId>cloudy-services-peerstreamer</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

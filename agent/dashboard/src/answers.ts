@@ -600,6 +600,8 @@ export interface Module {
 
 export interface Modules {
   modules: Module[];
+  /** The folder of plug-ins, whose commands `cloudy` finds there. */
+  plugins?: string;
   refused_plugins: RefusedPlugin[];
 }
 

@@ -12,7 +12,6 @@ import community.cloudy.agent.config.AgentConfig;
 import community.cloudy.agent.config.ApiConfig;
 import community.cloudy.agent.config.ConfigFiles;
 import community.cloudy.agent.config.DropIns;
-import community.cloudy.agent.config.HostPort;
 import community.cloudy.agent.containers.ContainerHost;
 import community.cloudy.agent.containers.EngineEvents;
 import community.cloudy.agent.events.EventLog;
@@ -23,7 +22,6 @@ import community.cloudy.agent.identity.StateFolder;
 import community.cloudy.agent.invite.Invitations;
 import community.cloudy.agent.modules.ModuleEvents;
 import community.cloudy.agent.modules.ModuleHost;
-import community.cloudy.agent.modules.ModuleState;
 import community.cloudy.agent.pages.FirstSetup;
 import community.cloudy.agent.pages.FirstStart;
 import community.cloudy.agent.pages.PublicPage;
@@ -35,6 +33,7 @@ import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.gossip.serf.MemberStatus;
 import community.cloudy.gossip.serf.Networks;
 import community.cloudy.gossip.serf.wire.Bytes;
+import community.cloudy.settings.HostPort;
 import java.io.IOException;
 import java.security.KeyPair;
 import java.security.SecureRandom;
@@ -210,11 +209,7 @@ final class Agent implements AutoCloseable {
             listen -> {
               PublicPage page =
                   PublicPage.open(
-                      config.publicPage(),
-                      listen,
-                      community,
-                      clock.running(),
-                      port -> port == HTTP && isEnabled(modules, "web"));
+                      config.publicPage(), listen, community, clock.running(), modules::takesPort);
               modules.publicPageAt(page::behind);
               parts.add(page);
             });
@@ -235,11 +230,6 @@ final class Agent implements AutoCloseable {
         !config.gossip().keys().isEmpty(),
         identity.fingerprint());
     return new Agent(config, parts, stop, again, community, people, modules, api);
-  }
-
-  /** The front door has a page of its own. */
-  private static boolean isEnabled(ModuleHost modules, String id) {
-    return modules.state(id).phase() != ModuleState.Phase.DISABLED;
   }
 
   /** Lets the owner set the node up in a browser, if its pages can be shown. */

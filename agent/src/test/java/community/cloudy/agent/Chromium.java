@@ -4,7 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import community.cloudy.agent.json.Json;
+import community.cloudy.services.spi.json.Json;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpServer;
-import community.cloudy.agent.json.Json;
+import community.cloudy.services.spi.json.Json;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

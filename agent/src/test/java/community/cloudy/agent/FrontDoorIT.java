@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import community.cloudy.agent.json.Json;
 import community.cloudy.base.SafeFile;
 import community.cloudy.services.spi.Ports;
+import community.cloudy.services.spi.json.Json;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import community.cloudy.agent.json.Json;
 import community.cloudy.services.spi.Ports;
+import community.cloudy.services.spi.json.Json;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import community.cloudy.services.peerstreamer.StreamerDouble;
 import community.cloudy.services.spi.Ports;
+import community.cloudy.services.spi.StreamerDouble;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package community.cloudy.agent.alerts;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import community.cloudy.agent.json.Json;
+import community.cloudy.services.spi.json.Json;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.stream.Collectors;

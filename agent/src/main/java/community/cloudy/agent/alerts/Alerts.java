@@ -2,10 +2,10 @@ package community.cloudy.agent.alerts;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import community.cloudy.agent.json.Json;
 import community.cloudy.agent.timing.Recurring;
 import community.cloudy.base.SafeFile;
 import community.cloudy.gossip.serf.DaemonThreads;
+import community.cloudy.services.spi.json.Json;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package community.cloudy.agent.alerts;
 
 import community.cloudy.agent.config.AlertsConfig;
-import community.cloudy.agent.json.Json;
 import community.cloudy.auth.Secret;
+import community.cloudy.services.spi.json.Json;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.Writer;

@@ -2,7 +2,7 @@ package community.cloudy.agent.api;
 
 import community.cloudy.agent.api.call.Problem;
 import community.cloudy.agent.api.call.Reply;
-import community.cloudy.agent.json.Json;
+import community.cloudy.services.spi.json.Json;
 import community.cloudy.services.spi.json.RecordJson;
 import java.util.Optional;
 import org.eclipse.jetty.http.HttpStatus;

@@ -2,9 +2,9 @@ package community.cloudy.agent.backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import community.cloudy.agent.json.Json;
 import community.cloudy.base.SafeFile;
 import community.cloudy.gossip.discovery.store.Sha256;
+import community.cloudy.services.spi.json.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,7 +1,8 @@
 package community.cloudy.agent.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import community.cloudy.agent.json.Json;
+import community.cloudy.services.spi.cli.Table;
+import community.cloudy.services.spi.json.Json;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
@@ -29,7 +30,7 @@ final class AlertsCommand implements Runnable {
   int test() {
     JsonNode answer = cloudy.client().post("/v1/alerts/test", Json.object());
     boolean all = true;
-    Table table = new Table("TO", "SENT", "REASON", "ANSWER");
+    Table table = cloudy.table(answer, "TO", "SENT", "REASON", "ANSWER");
     for (JsonNode one : answer.path("alerts")) {
       boolean sent = one.path("sent").asBoolean();
       all &= sent;
@@ -39,11 +40,7 @@ final class AlertsCommand implements Runnable {
           one.path("reason").asText(),
           one.path("answer").asText());
     }
-    if (cloudy.wantsJson()) {
-      cloudy.printJson(answer);
-    } else {
-      table.print(cloudy.out());
-    }
+    table.print();
     return all ? 0 : Cloudy.FAILED;
   }
 }

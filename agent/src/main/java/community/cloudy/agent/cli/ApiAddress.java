@@ -1,6 +1,7 @@
 package community.cloudy.agent.cli;
 
-import community.cloudy.agent.config.HostPort;
+import community.cloudy.services.spi.cli.CliException;
+import community.cloudy.settings.HostPort;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.UnixDomainSocketAddress;

@@ -1,7 +1,9 @@
 package community.cloudy.agent.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import community.cloudy.agent.json.Json;
+import community.cloudy.services.spi.cli.Api;
+import community.cloudy.services.spi.cli.CliException;
+import community.cloudy.services.spi.json.Json;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,7 +25,7 @@ import javax.net.ssl.SSLSocket;
  * Calls an agent's API, one connection a call. The JDK's client does not speak over unix sockets.
  * Every method throws {@link CliException} if there is no answer, or it is a refusal.
  */
-final class ApiClient {
+final class ApiClient implements Api {
   private static final int MAX_ANSWER = 32 << 20;
   private static final int BUFFER = 16 * 1024;
   private static final long PATIENCE = 3_600_000;
@@ -93,13 +95,13 @@ final class ApiClient {
     T read(InputStream in, Watchdog deadline) throws IOException;
   }
 
-  /** Asks for {@code path}. */
-  JsonNode get(String path) {
+  @Override
+  public JsonNode get(String path) {
     return call(request("GET", path, JSON, new byte[0]));
   }
 
-  /** Asks for {@code path}, which is a text that is not JSON. */
-  String text(String path) {
+  @Override
+  public String text(String path) {
     return exchange(
         request("GET", path, "Accept: */*\r\n", new byte[0]),
         (in, deadline) -> {
@@ -154,23 +156,23 @@ final class ApiClient {
     }
   }
 
-  /** Sends {@code body} to {@code path}. */
-  JsonNode post(String path, JsonNode body) {
+  @Override
+  public JsonNode post(String path, JsonNode body) {
     return call(request("POST", path, JSON, Json.write(body)));
   }
 
-  /** Makes {@code path} hold {@code body}. */
-  JsonNode put(String path, JsonNode body) {
+  @Override
+  public JsonNode put(String path, JsonNode body) {
     return call(request("PUT", path, JSON, Json.write(body)));
   }
 
-  /** Deletes what is at {@code path}, as {@code body} says. */
-  JsonNode delete(String path, JsonNode body) {
+  @Override
+  public JsonNode delete(String path, JsonNode body) {
     return call(request("DELETE", path, JSON, Json.write(body)));
   }
 
-  /** Deletes what is at {@code path}. */
-  JsonNode delete(String path) {
+  @Override
+  public JsonNode delete(String path) {
     return call(request("DELETE", path, JSON, new byte[0]));
   }
 
@@ -218,12 +220,8 @@ final class ApiClient {
     }
   }
 
-  /**
-   * Hands on what is at {@code path}, and again whenever it has changed, until it is {@code over}.
-   *
-   * @return the last
-   */
-  JsonNode watchUntil(String path, Predicate<JsonNode> over, Consumer<JsonNode> changed) {
+  @Override
+  public JsonNode watchUntil(String path, Predicate<JsonNode> over, Consumer<JsonNode> changed) {
     JsonNode[] last = {Json.object()};
     String etag = "";
     do {

@@ -2,7 +2,10 @@ package community.cloudy.agent.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import community.cloudy.agent.json.Json;
+import community.cloudy.services.spi.cli.FollowedJob;
+import community.cloudy.services.spi.cli.RequestPath;
+import community.cloudy.services.spi.cli.Table;
+import community.cloudy.services.spi.json.Json;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -58,11 +61,8 @@ final class AppCommand implements Runnable {
     category.ifPresent(name -> path.with("category", List.of(name)));
     catalogue.ifPresent(name -> path.with("catalogue", List.of(name)));
     JsonNode answer = cloudy.client().get(path.toString());
-    if (cloudy.wantsJson()) {
-      cloudy.printJson(answer);
-      return;
-    }
-    Table table = new Table("ID", "CATALOGUE", "VERSION", "MEMORY", "DISK", "TITLE", "WHAT");
+    Table table =
+        cloudy.table(answer, "ID", "CATALOGUE", "VERSION", "MEMORY", "DISK", "TITLE", "WHAT");
     for (JsonNode app : answer.path("apps")) {
       table.add(
           app.path("id").asText(),
@@ -75,7 +75,7 @@ final class AppCommand implements Runnable {
               ? app.path("tagline").asText()
               : "not for this machine's architecture");
     }
-    table.print(cloudy.out());
+    table.print();
   }
 
   private static ObjectNode allowing(ObjectNode body, @Nullable List<String> exceptions) {
@@ -96,12 +96,8 @@ final class AppCommand implements Runnable {
     RequestPath path = new RequestPath(PATH).at(id).with("lang", List.of(language()));
     catalogue.ifPresent(name -> path.with("catalogue", List.of(name)));
     JsonNode app = cloudy.client().get(path.toString());
-    if (cloudy.wantsJson()) {
-      cloudy.printJson(app);
-      return;
-    }
-    cloudy.out().println(app.path("title").asText() + ": " + app.path("description").asText());
-    Table table = new Table("FIELD", "TYPE", "DEFAULT", "WHAT");
+    cloudy.say(app.path("title").asText() + ": " + app.path("description").asText());
+    Table table = cloudy.table(app, "FIELD", "TYPE", "DEFAULT", "WHAT");
     for (JsonNode field : app.path("fields")) {
       String given = field.path("default").asText();
       String made = field.path("type").asText().equals("secret") ? "(made at random)" : given;
@@ -111,28 +107,23 @@ final class AppCommand implements Runnable {
           field.path("required").asBoolean() && !made.startsWith("(") ? "(needed)" : made,
           field.path("label").asText());
     }
-    table.print(cloudy.out());
+    table.print();
     if (!app.path("asks").isEmpty()) {
-      cloudy.out().println("An admin must allow it, which lets the stack");
+      cloudy.say("An admin must allow it, which lets the stack");
       app.path("asks")
           .forEach(
               ask ->
-                  cloudy
-                      .out()
-                      .println(
-                          "  %s (--allow %s)"
-                              .formatted(
-                                  ask.path("allows").asText(), ask.path("exception").asText())));
+                  cloudy.say(
+                      "  %s (--allow %s)"
+                          .formatted(ask.path("allows").asText(), ask.path("exception").asText())));
     }
     if (app.has("node_login")) {
-      cloudy
-          .out()
-          .println(
-              app.path("node_login").asBoolean()
-                  ? "People log in with their account of this node."
-                  : "People need accounts of its own: this node's front door has no certificate.");
+      cloudy.say(
+          app.path("node_login").asBoolean()
+              ? "People log in with their account of this node."
+              : "People need accounts of its own: this node's front door has no certificate.");
     }
-    app.path("notes").forEach(note -> cloudy.out().println("Note: " + note.asText()));
+    app.path("notes").forEach(note -> cloudy.say("Note: " + note.asText()));
   }
 
   @Command(

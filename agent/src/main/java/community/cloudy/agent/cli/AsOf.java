@@ -1,5 +1,6 @@
 package community.cloudy.agent.cli;
 
+import community.cloudy.services.spi.cli.CliException;
 import java.time.DateTimeException;
 import java.time.DayOfWeek;
 import java.time.Instant;

@@ -1,6 +1,8 @@
 package community.cloudy.agent.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import community.cloudy.services.spi.cli.RequestPath;
+import community.cloudy.services.spi.cli.Table;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -43,11 +45,8 @@ final class AuditCommand implements Runnable {
             .with("limit", list(limit))
             .toString();
     JsonNode answer = cloudy.client().get(path);
-    if (cloudy.wantsJson()) {
-      cloudy.printJson(answer);
-      return;
-    }
-    Table table = new Table("TIME", "WHO", "HOW", "FROM", "ACTION", "OBJECT", "OUTCOME", "DETAIL");
+    Table table =
+        cloudy.table(answer, "TIME", "WHO", "HOW", "FROM", "ACTION", "OBJECT", "OUTCOME", "DETAIL");
     for (JsonNode entry : answer.path("entries")) {
       table.add(
           entry.path("time").asText().replaceFirst("\\.[0-9]+Z$", "Z"),
@@ -59,7 +58,7 @@ final class AuditCommand implements Runnable {
           entry.path("outcome").asText(),
           entry.path("detail").asText());
     }
-    table.print(cloudy.out());
+    table.print();
   }
 
   private static List<String> list(Optional<String> value) {

@@ -6,9 +6,14 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.agent.backup.NodeBackup;
 import community.cloudy.agent.backup.Saved;
 import community.cloudy.agent.config.AgentConfig;
-import community.cloudy.agent.json.Json;
 import community.cloudy.base.Printable;
 import community.cloudy.containers.backup.SavedStack;
+import community.cloudy.services.spi.cli.CliException;
+import community.cloudy.services.spi.cli.FollowedJob;
+import community.cloudy.services.spi.cli.RequestPath;
+import community.cloudy.services.spi.cli.Table;
+import community.cloudy.services.spi.json.Json;
+import community.cloudy.services.spi.settings.Size;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -90,12 +95,8 @@ final class BackupCommand implements Runnable {
         wanted.add(saved);
       }
     }
-    if (cloudy.wantsJson()) {
-      answer.set("backups", wanted);
-      cloudy.printJson(answer);
-      return;
-    }
-    Table table = new Table("ID", "STACK", "MADE", "SIZE", "FORM", "WHY");
+    Table table =
+        cloudy.table(answer.set("backups", wanted), "ID", "STACK", "MADE", "SIZE", "FORM", "WHY");
     for (JsonNode saved : wanted) {
       table.add(
           saved.path("id").asText(),
@@ -105,8 +106,8 @@ final class BackupCommand implements Runnable {
           saved.path("form").asText(),
           saved.path("reason").asText());
     }
-    table.print(cloudy.out());
-    if (stack.isPresent()) {
+    table.print();
+    if (stack.isPresent() && !cloudy.wantsJson()) {
       tellReplaced(wanted);
     }
   }
@@ -128,11 +129,7 @@ final class BackupCommand implements Runnable {
   @Command(name = "show", description = "Shows what a backup holds.")
   void show(@Parameters(paramLabel = "ID") String id) {
     JsonNode saved = cloudy.client().get(path(id));
-    if (cloudy.wantsJson()) {
-      cloudy.printJson(saved);
-      return;
-    }
-    Table table = new Table("WHAT", "SIZE", "SHA-256");
+    Table table = cloudy.table(saved, "WHAT", "SIZE", "SHA-256");
     for (JsonNode file : saved.path("files")) {
       table.add(file.path("name").asText(), file.path("size").asText(), "");
     }
@@ -148,7 +145,7 @@ final class BackupCommand implements Runnable {
           image.path("size").asText(),
           image.path("sha256").asText());
     }
-    table.print(cloudy.out());
+    table.print();
     tellLeftOut(saved);
   }
 
@@ -319,11 +316,8 @@ final class BackupCommand implements Runnable {
   @Command(name = "schedules", description = "Lists the scheduled backups.")
   void schedules() {
     JsonNode answer = cloudy.client().get(SCHEDULES);
-    if (cloudy.wantsJson()) {
-      cloudy.printJson(answer);
-      return;
-    }
-    Table table = new Table("STACK", "DAY", "AT", "KEPT (DAYS/WEEKS/MONTHS)", "LAST", "PROBLEM");
+    Table table =
+        cloudy.table(answer, "STACK", "DAY", "AT", "KEPT (DAYS/WEEKS/MONTHS)", "LAST", "PROBLEM");
     for (JsonNode schedule : answer.path("schedules")) {
       table.add(
           schedule.path("stack").asText(),
@@ -337,7 +331,7 @@ final class BackupCommand implements Runnable {
           schedule.path("last").asText(),
           schedule.path("problem").asText());
     }
-    table.print(cloudy.out());
+    table.print();
   }
 
   @Command(

@@ -1,6 +1,9 @@
 package community.cloudy.agent.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import community.cloudy.services.spi.cli.RequestPath;
+import community.cloudy.services.spi.cli.Table;
+import community.cloudy.services.spi.settings.Size;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -38,11 +41,7 @@ record BackupFiles(Cloudy cloudy) {
   }
 
   private void print(JsonNode page, boolean whole) {
-    if (cloudy.wantsJson()) {
-      cloudy.printJson(page);
-      return;
-    }
-    Table table = new Table("MODIFIED", "SIZE", "NAME");
+    Table table = cloudy.table(page, "MODIFIED", "SIZE", "NAME");
     for (JsonNode file : page.path("files")) {
       boolean folder = file.path("kind").asText().equals("folder");
       long size = file.path("size").asLong();
@@ -51,25 +50,21 @@ record BackupFiles(Cloudy cloudy) {
           file.path("kind").asText().equals("file") && size >= 0 ? Size.text(size) : "",
           file.path(whole ? "path" : "name").asText() + (folder ? "/" : ""));
     }
-    table.print(cloudy.out());
+    table.print();
   }
 
   /** Shows how else a file was. */
   void versions(SavedPath wanted, Optional<String> asOf) {
     String id = wanted.backup(cloudy.client(), asOf);
     JsonNode answer = cloudy.client().get(at(id, "versions", wanted).toString());
-    if (cloudy.wantsJson()) {
-      cloudy.printJson(answer);
-      return;
-    }
-    Table table = new Table("MODIFIED", "SIZE", "LAST IN THE BACKUP");
+    Table table = cloudy.table(answer, "MODIFIED", "SIZE", "LAST IN THE BACKUP");
     for (JsonNode version : answer.path("versions")) {
       table.add(
           time(version.path("modified")),
           Size.text(version.path("size").asLong()),
           version.path("id").asText());
     }
-    table.print(cloudy.out());
+    table.print();
   }
 
   private static RequestPath at(String id, String what, SavedPath wanted) {

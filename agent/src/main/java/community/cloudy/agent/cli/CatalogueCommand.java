@@ -2,13 +2,17 @@ package community.cloudy.agent.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import community.cloudy.agent.json.Json;
 import community.cloudy.containers.apps.App;
 import community.cloudy.containers.apps.AppException;
 import community.cloudy.containers.apps.AppFolder;
 import community.cloudy.containers.apps.CatalogueSigner;
 import community.cloudy.containers.stores.Imported;
 import community.cloudy.containers.stores.StoreReading;
+import community.cloudy.services.spi.cli.CliException;
+import community.cloudy.services.spi.cli.FollowedJob;
+import community.cloudy.services.spi.cli.RequestPath;
+import community.cloudy.services.spi.cli.Table;
+import community.cloudy.services.spi.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,11 +51,7 @@ final class CatalogueCommand implements Runnable {
   @Command(name = "ls", aliases = "list", description = "Lists the catalogues of this node.")
   void list() {
     JsonNode answer = cloudy.client().get(PATH);
-    if (cloudy.wantsJson()) {
-      cloudy.printJson(answer);
-      return;
-    }
-    Table table = new Table("NAME", "VERSION", "EXPIRES", "APPS", "SOURCE");
+    Table table = cloudy.table(answer, "NAME", "VERSION", "EXPIRES", "APPS", "SOURCE");
     for (JsonNode one : answer.path("catalogues")) {
       table.add(
           one.path("name").asText(),
@@ -62,26 +62,20 @@ final class CatalogueCommand implements Runnable {
           one.path("apps").asText(),
           one.path("source").asText());
     }
-    table.print(cloudy.out());
+    table.print();
   }
 
   @Command(name = "show", description = "Shows a catalogue, and what of a store was left out.")
   void show(@Parameters(paramLabel = "NAME") String name) {
     JsonNode one = cloudy.client().get(new RequestPath(PATH).at(name).toString());
-    if (cloudy.wantsJson()) {
-      cloudy.printJson(one);
-      return;
-    }
-    cloudy
-        .out()
-        .println(
-            "%s: %s apps, from %s"
-                .formatted(name, one.path("apps").asText(), one.path("source").asText()));
+    cloudy.say(
+        "%s: %s apps, from %s"
+            .formatted(name, one.path("apps").asText(), one.path("source").asText()));
     if (!one.path("problems").isEmpty()) {
-      Table table = new Table("LEFT OUT", "WHY");
+      Table table = cloudy.table(one, "LEFT OUT", "WHY");
       one.path("problems")
           .forEach(it -> table.add(it.path("app").asText(), it.path("reason").asText()));
-      table.print(cloudy.out());
+      table.print();
     }
   }
 

@@ -1,10 +1,9 @@
 package community.cloudy.agent.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import community.cloudy.agent.config.ConfigException;
 import community.cloudy.agent.config.ConfigFiles;
-import community.cloudy.agent.json.Json;
-import community.cloudy.base.Printable;
+import community.cloudy.services.spi.cli.CliException;
+import community.cloudy.services.spi.cli.Terminal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -33,10 +32,7 @@ import picocli.CommandLine.Spec;
       "2:wrong use",
       "3:the agent cannot be reached"
     })
-public final class Cloudy implements Runnable {
-  static final int FAILED = 1;
-  static final int WRONG_USE = 2;
-  static final int UNREACHABLE = 3;
+public final class Cloudy extends Terminal implements Runnable {
 
   private static final String DEFAULT_API = "unix:/run/cloudy/cloudy.sock";
 
@@ -143,8 +139,7 @@ public final class Cloudy implements Runnable {
       return WRONG_USE;
     }
     String[] words = Synonyms.resolved(args);
-    String name = words.length == 0 ? "" : words[0];
-    return Commands.of(new Cloudy(version, environment, in), agent, name)
+    return Commands.of(new Cloudy(version, environment, in), agent, words)
         .setOut(out)
         .setErr(err)
         .setExecutionExceptionHandler((failure, line, result) -> failed(failure, err))
@@ -161,7 +156,7 @@ public final class Cloudy implements Runnable {
 
   /** Returns all commands, for manuals and shells that complete them; none is run. */
   public static CommandLine commands(AgentRunner agent) {
-    return Commands.of(new Cloudy("", Map.of(), InputStream.nullInputStream()), agent, "");
+    return Commands.of(new Cloudy("", Map.of(), InputStream.nullInputStream()), agent);
   }
 
   private static int failed(Exception failure, PrintWriter err) {
@@ -183,7 +178,8 @@ public final class Cloudy implements Runnable {
     throw new ParameterException(spec.commandLine(), "Which command?");
   }
 
-  ApiClient client() {
+  @Override
+  public ApiClient client() {
     String named = api.isEmpty() ? variable("CLOUDY_API") : api;
     ApiAddress address = ApiAddress.parse(named.isEmpty() ? DEFAULT_API : named);
     return new ApiClient(
@@ -224,41 +220,23 @@ public final class Cloudy implements Runnable {
     return new Credentials(environment);
   }
 
-  PrintWriter out() {
+  @Override
+  public PrintWriter out() {
     return spec.commandLine().getOut();
   }
 
-  PrintWriter err() {
+  @Override
+  public PrintWriter err() {
     return spec.commandLine().getErr();
   }
 
-  InputStream in() {
+  @Override
+  public InputStream in() {
     return in;
   }
 
-  /** Prints {@code sentence} for people, or {@code answer} where JSON is wanted. */
-  void print(JsonNode answer, String sentence) {
-    if (wantsJson()) {
-      printJson(answer);
-    } else {
-      out().println(Printable.of(sentence));
-    }
-  }
-
-  /** Prints one of many: {@code sentence} for people, or {@code answer} as JSON on a line. */
-  void printLine(JsonNode answer, String sentence) {
-    out()
-        .println(
-            wantsJson()
-                ? new String(Json.write(answer), StandardCharsets.UTF_8)
-                : Printable.of(sentence));
-  }
-
-  void printJson(JsonNode answer) {
-    out().println(new String(Json.pretty(answer), StandardCharsets.UTF_8));
-  }
-
-  boolean wantsJson() {
+  @Override
+  public boolean wantsJson() {
     return format == Format.JSON;
   }
 

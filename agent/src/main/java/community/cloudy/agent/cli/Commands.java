@@ -1,54 +1,104 @@
 package community.cloudy.agent.cli;
 
+import community.cloudy.agent.plugins.Plugins;
+import community.cloudy.services.spi.cli.CliException;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ParameterException;
 
 /** What {@code cloudy} can be told. */
 final class Commands {
   private Commands() {}
 
   /**
-   * Returns the command of that name, or all if there is none: to learn what each takes costs half
-   * a second on a small box.
+   * Returns the commands that {@code words} need: to learn what each takes costs half a second on a
+   * small box.
    */
-  static CommandLine of(Cloudy cloudy, AgentRunner agent, String name) {
-    List<Object> all = all(cloudy, agent);
-    List<Object> named =
-        all.stream()
-            .filter(it -> !(it instanceof HelpCommand || it instanceof CompletionCommand))
-            .filter(it -> name(it).equals(name))
-            .toList();
+  static CommandLine of(Cloudy cloudy, AgentRunner agent, String... words) {
+    String name = words.length == 0 ? "" : words[0];
+    List<Object> own = all(cloudy, agent);
+    List<Object> named = named(own, name);
+    CommandLine line = line(cloudy, named);
+    if (!named.isEmpty() && isWhole(line, words)) {
+      return line;
+    }
+    List<Object> all = new ArrayList<>(own);
+    all.addAll(ofModules(Optional.empty(), cloudy));
+    int at = Synonyms.command(words);
+    if (at < words.length && all.stream().noneMatch(one -> name(one).equals(words[at]))) {
+      all = new ArrayList<>(own);
+      all.addAll(ofModules(plugins(cloudy, words), cloudy));
+    }
+    return line(cloudy, named(all, name).isEmpty() ? all : named(all, name));
+  }
+
+  /** Tells whether no module could add what was asked for. */
+  private static boolean isWhole(CommandLine line, String... words) {
+    Set<String> below =
+        Objects.requireNonNull(line.getSubcommands().get(words[0])).getSubcommands().keySet();
+    return below.isEmpty() || (words.length > 1 && below.contains(words[1]));
+  }
+
+  private static List<Object> named(List<Object> commands, String name) {
+    return commands.stream()
+        .filter(it -> !(it instanceof HelpCommand || it instanceof CompletionCommand))
+        .filter(it -> name(it).equals(name))
+        .toList();
+  }
+
+  private static List<Object> ofModules(Optional<Path> plugins, Cloudy cloudy) {
+    return Plugins.load(plugins).modules().values().stream()
+        .flatMap(module -> module.commands(cloudy).stream())
+        .toList();
+  }
+
+  /** Asks the agent of this machine where its plug-ins are; one elsewhere has other files. */
+  private static Optional<Path> plugins(Cloudy cloudy, String... words) {
+    try {
+      new CommandLine(cloudy)
+          .setUnmatchedArgumentsAllowed(true)
+          .setCaseInsensitiveEnumValuesAllowed(true)
+          .parseArgs(words);
+      ApiClient client = cloudy.client();
+      return client.address().isSocket()
+          ? Optional.ofNullable(client.get("/v1/modules").path("plugins").textValue()).map(Path::of)
+          : Optional.empty();
+    } catch (CliException | ParameterException e) {
+      // What was typed is refused as a command that there is not.
+      return Optional.empty();
+    }
+  }
+
+  private static CommandLine line(Cloudy cloudy, List<Object> commands) {
     CommandLine line = new CommandLine(cloudy);
     line.getCommandSpec().version("cloudy " + cloudy.version());
-    (named.isEmpty() ? all : named).forEach(one -> line.addSubcommand(whole(one, cloudy)));
+    for (Object command : commands) {
+      CommandLine one = command instanceof CommandLine made ? made : new CommandLine(command);
+      // Their own options come first: what follows is for the program they run.
+      one.setStopAtPositional(command instanceof RunCommand || command instanceof ExecCommand);
+      CommandLine there = line.getSubcommands().get(one.getCommandName());
+      if (there == null) {
+        line.addSubcommand(one);
+      } else {
+        one.getSubcommands().values().stream()
+            .distinct()
+            .filter(below -> !there.getSubcommands().containsKey(below.getCommandName()))
+            .forEach(there::addSubcommand);
+      }
+    }
     return line.setCaseInsensitiveEnumValuesAllowed(true);
   }
 
   private static String name(Object command) {
-    return Optional.ofNullable(command.getClass().getAnnotation(Command.class))
-        .map(Command::name)
-        .orElseThrow();
-  }
-
-  private static Object whole(Object command, Cloudy cloudy) {
-    if (command instanceof WebCommand) {
-      return new CommandLine(command)
-          .addSubcommand(new WebAllowCommand(cloudy))
-          .addSubcommand(new WebClientCommand(cloudy))
-          .addSubcommand(new WebRootCommand(cloudy));
-    } else if (command instanceof GraphsCommand) {
-      return new CommandLine(command)
-          .addSubcommand(new GraphsAddCommand(cloudy))
-          .addSubcommand(new GraphsNeighboursCommand(cloudy))
-          .addSubcommand(new GraphsUsersCommand(cloudy))
-          .addSubcommand(new GraphsOutagesCommand(cloudy));
-    } else if (command instanceof RunCommand || command instanceof ExecCommand) {
-      // Their own options come first: what follows is for the program they run.
-      return new CommandLine(command).setStopAtPositional(true);
-    }
-    return command;
+    return command instanceof CommandLine made
+        ? made.getCommandName()
+        : Objects.requireNonNull(command.getClass().getAnnotation(Command.class)).name();
   }
 
   private static List<Object> all(Cloudy cloudy, AgentRunner agent) {
@@ -56,8 +106,6 @@ final class Commands {
         new AgentCommand(agent),
         new SetupCommand(cloudy),
         new MigrateCommand(cloudy),
-        new SquidAuthCommand(cloudy),
-        new ProxyCommand(cloudy),
         new MembersCommand(cloudy),
         new ServicesCommand(cloudy),
         new AnnounceCommand(cloudy),
@@ -85,16 +133,10 @@ final class Commands {
         new AuditCommand(cloudy),
         new ReloadCommand(cloudy),
         new ModuleCommand(cloudy),
-        new SyncCommand(cloudy),
-        new VideoCommand(cloudy),
-        new GraphsCommand(cloudy),
-        new DnsCommand(cloudy),
-        new WebCommand(cloudy),
         new StackCommand(cloudy),
         new AppCommand(cloudy),
         new CatalogueCommand(cloudy),
         new BackupCommand(cloudy),
-        new CopiesCommand(cloudy),
         new RestoreCommand(cloudy),
         new RunCommand(cloudy),
         new PsCommand(cloudy),

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import community.cloudy.agent.config.ConfigException;
 import community.cloudy.agent.config.ConfigFiles;
 import community.cloudy.base.Printable;
+import community.cloudy.services.spi.cli.Table;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -51,11 +52,7 @@ final class ConfigCommand implements Runnable {
       @Option(names = "--all", description = "Also what is not written, and so as it is usually.")
           boolean all) {
     JsonNode answer = cloudy.client().get("/v1/config");
-    if (cloudy.wantsJson()) {
-      cloudy.printJson(answer);
-      return;
-    }
-    Table table = new Table("KEY", "VALUE", "FROM", "IN USE");
+    Table table = cloudy.table(answer, "KEY", "VALUE", "FROM", "IN USE");
     for (JsonNode value : answer.path("values")) {
       String source = value.path("source").asText();
       if (all || !source.equals("default") || !value.path("in_use").asBoolean()) {
@@ -66,6 +63,6 @@ final class ConfigCommand implements Runnable {
             value.path("in_use").asBoolean() ? "yes" : "not yet");
       }
     }
-    table.print(cloudy.out());
+    table.print();
   }
 }

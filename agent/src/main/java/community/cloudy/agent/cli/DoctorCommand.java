@@ -1,7 +1,9 @@
 package community.cloudy.agent.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import community.cloudy.agent.json.Json;
+import community.cloudy.services.spi.cli.CliException;
+import community.cloudy.services.spi.cli.Table;
+import community.cloudy.services.spi.json.Json;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -41,7 +43,7 @@ final class DoctorCommand implements Callable<Integer> {
     bundle.ifPresent(this::write);
     JsonNode answer = answer();
     boolean failing = false;
-    Table table = new Table("CHECK", "STATE", "EVIDENCE", "REMEDY");
+    Table table = cloudy.table(answer, "CHECK", "STATE", "EVIDENCE", "REMEDY");
     for (JsonNode check : answer.path("checks")) {
       failing |= check.path("state").asText().equals("failing");
       table.add(
@@ -50,11 +52,7 @@ final class DoctorCommand implements Callable<Integer> {
           check.path("evidence").asText(),
           check.path("remedy").asText());
     }
-    if (cloudy.wantsJson()) {
-      cloudy.printJson(answer);
-    } else {
-      table.print(cloudy.out());
-    }
+    table.print();
     return failing ? Cloudy.FAILED : 0;
   }
 

@@ -2,8 +2,10 @@ package community.cloudy.agent.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import community.cloudy.agent.json.Json;
 import community.cloudy.base.Printable;
+import community.cloudy.services.spi.cli.CliException;
+import community.cloudy.services.spi.cli.RequestPath;
+import community.cloudy.services.spi.json.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,5 +1,6 @@
 package community.cloudy.agent.cli;
 
+import community.cloudy.services.spi.cli.CliException;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine;

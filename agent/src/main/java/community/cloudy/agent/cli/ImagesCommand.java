@@ -1,8 +1,10 @@
 package community.cloudy.agent.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import community.cloudy.agent.json.Json;
-import community.cloudy.base.Printable;
+import community.cloudy.services.spi.cli.FollowedJob;
+import community.cloudy.services.spi.cli.Table;
+import community.cloudy.services.spi.json.Json;
+import community.cloudy.services.spi.settings.Size;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -24,11 +26,7 @@ final class ImagesCommand implements Runnable {
   @Override
   public void run() {
     JsonNode answer = cloudy.client().get(PATH);
-    if (cloudy.wantsJson()) {
-      cloudy.printJson(answer);
-      return;
-    }
-    Table table = new Table("IMAGE", "ID", "SIZE", "CREATED");
+    Table table = cloudy.table(answer, "IMAGE", "ID", "SIZE", "CREATED");
     for (JsonNode image : answer.path("images")) {
       String id = image.path("id").asText().replaceFirst("^sha256:", "");
       table.add(
@@ -37,7 +35,7 @@ final class ImagesCommand implements Runnable {
           Size.text(image.path("size").asLong()),
           image.path("created").asText());
     }
-    table.print(cloudy.out());
+    table.print();
   }
 
   @Command(
@@ -73,38 +71,5 @@ final class ImagesCommand implements Runnable {
         job,
         "Removed %d images, %s."
             .formatted(result.path("images").size(), Size.text(result.path("bytes").asLong())));
-  }
-
-  @Command(
-      name = "shared",
-      description = "Shows what came from neighbours and went to them, by month.")
-  void shared() {
-    JsonNode answer = cloudy.client().get("/v1/modules/images/shared");
-    if (cloudy.wantsJson()) {
-      cloudy.printJson(answer);
-      return;
-    }
-    Table table = new Table("MONTH", "NODE", "GIVEN", "TAKEN", "FROM REGISTRIES");
-    for (JsonNode month : answer.path("months")) {
-      String name = month.path("month").asText();
-      table.add(name, "all", size(month, "given"), size(month, "taken"), size(month, "fetched"));
-      for (JsonNode node : month.path("nodes")) {
-        table.add(name, node.path("node").asText(), size(node, "given"), size(node, "taken"), "");
-      }
-    }
-    table.print(cloudy.out());
-    for (JsonNode left : answer.path("left")) {
-      cloudy
-          .out()
-          .println(
-              "%s is not asked any more: %s."
-                  .formatted(
-                      Printable.of(left.path("node").asText()),
-                      Printable.of(left.path("reason").asText())));
-    }
-  }
-
-  private static String size(JsonNode of, String field) {
-    return Size.text(of.path(field).asLong());
   }
 }

@@ -2,8 +2,10 @@ package community.cloudy.agent.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import community.cloudy.agent.json.Json;
 import community.cloudy.base.Printable;
+import community.cloudy.services.spi.cli.RequestPath;
+import community.cloudy.services.spi.cli.Table;
+import community.cloudy.services.spi.json.Json;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -50,16 +52,12 @@ final class InviteCommand implements Runnable {
   @Command(name = "list", aliases = "ls", description = "Lists the open invitations.")
   void list() {
     JsonNode answer = cloudy.client().get(PATH);
-    if (cloudy.wantsJson()) {
-      cloudy.printJson(answer);
-      return;
-    }
-    Table table = new Table("ID", "EXPIRES", "GUEST");
+    Table table = cloudy.table(answer, "ID", "EXPIRES", "GUEST");
     for (JsonNode one : answer.path("invitations")) {
       table.add(
           one.path("id").asText(), one.path("expires").asText(), one.path("guest").asText("-"));
     }
-    table.print(cloudy.out());
+    table.print();
   }
 
   @Command(name = "withdraw", aliases = "rm", description = "Withdraws an invitation.")

@@ -3,6 +3,7 @@ package community.cloudy.agent.cli;
 import community.cloudy.agent.invite.Guest;
 import community.cloudy.agent.invite.InviteCode;
 import community.cloudy.agent.invite.Welcome;
+import community.cloudy.services.spi.cli.CliException;
 import community.cloudy.settings.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;

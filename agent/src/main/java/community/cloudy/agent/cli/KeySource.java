@@ -1,5 +1,6 @@
 package community.cloudy.agent.cli;
 
+import community.cloudy.services.spi.cli.CliException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -2,8 +2,10 @@ package community.cloudy.agent.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import community.cloudy.agent.json.Json;
 import community.cloudy.base.Printable;
+import community.cloudy.services.spi.cli.CliException;
+import community.cloudy.services.spi.cli.Table;
+import community.cloudy.services.spi.json.Json;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -47,11 +49,7 @@ final class KeysCommand implements Runnable {
       description = "Lists the keys and how many nodes have them.")
   void list() {
     JsonNode answer = cloudy.client().get(PATH);
-    if (cloudy.wantsJson()) {
-      cloudy.printJson(answer);
-    } else {
-      print(answer);
-    }
+    print(answer);
     if (!answer.path("complete").asBoolean()) {
       throw new CliException(
           Cloudy.FAILED,
@@ -65,14 +63,14 @@ final class KeysCommand implements Runnable {
 
   private void print(JsonNode answer) {
     String nodes = answer.path("nodes").asText();
-    Table table = new Table("KEY", "NODES", "PRIMARY");
+    Table table = cloudy.table(answer, "KEY", "NODES", "PRIMARY");
     for (JsonNode key : answer.path("keys")) {
       table.add(
           key.path("key").asText(),
           key.path("nodes").asText() + "/" + nodes,
           key.path("primary").asText() + "/" + nodes);
     }
-    table.print(cloudy.out());
+    table.print();
     answer
         .path("messages")
         .properties()

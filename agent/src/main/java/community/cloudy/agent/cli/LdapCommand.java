@@ -2,7 +2,9 @@ package community.cloudy.agent.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import community.cloudy.agent.json.Json;
+import community.cloudy.services.spi.cli.PasswordSource;
+import community.cloudy.services.spi.cli.Table;
+import community.cloudy.services.spi.json.Json;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -45,16 +47,12 @@ final class LdapCommand implements Runnable {
       body.put("password", password.read(cloudy));
     }
     JsonNode answer = cloudy.client().post("/v1/ldap/test", body);
-    if (cloudy.wantsJson()) {
-      cloudy.printJson(answer);
-    } else {
-      print(answer);
-    }
+    print(answer);
     return answer.path("ok").asBoolean() ? 0 : Cloudy.FAILED;
   }
 
   private void print(JsonNode answer) {
-    Table table = new Table("SERVER", "STEP", "OK", "TIME", "DETAIL", "REMEDY");
+    Table table = cloudy.table(answer, "SERVER", "STEP", "OK", "TIME", "DETAIL", "REMEDY");
     for (JsonNode step : answer.path("steps")) {
       table.add(
           step.path("server").asText(),
@@ -64,6 +62,6 @@ final class LdapCommand implements Runnable {
           step.path("detail").asText(),
           step.path("remedy").asText());
     }
-    table.print(cloudy.out());
+    table.print();
   }
 }

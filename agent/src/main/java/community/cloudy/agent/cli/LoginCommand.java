@@ -1,7 +1,9 @@
 package community.cloudy.agent.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import community.cloudy.agent.json.Json;
+import community.cloudy.services.spi.cli.CliException;
+import community.cloudy.services.spi.cli.PasswordSource;
+import community.cloudy.services.spi.json.Json;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import picocli.CommandLine.Command;

@@ -1,6 +1,7 @@
 package community.cloudy.agent.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import community.cloudy.services.spi.cli.RequestPath;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;

@@ -1,6 +1,8 @@
 package community.cloudy.agent.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import community.cloudy.services.spi.cli.RequestPath;
+import community.cloudy.services.spi.cli.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -46,10 +48,6 @@ final class MembersCommand implements Runnable {
   @Override
   public void run() {
     JsonNode answer = cloudy.client().get(path());
-    if (cloudy.wantsJson()) {
-      cloudy.printJson(answer);
-      return;
-    }
     List<String> titles = new ArrayList<>(List.of("NAME", "ADDRESS", "STATUS", "TAGS"));
     if (near.isPresent()) {
       titles.add(1, "RTT");
@@ -59,9 +57,9 @@ final class MembersCommand implements Runnable {
     if (reason) {
       titles.add("NOTE");
     }
-    Table table = new Table(titles.toArray(String[]::new));
+    Table table = cloudy.table(answer, titles.toArray(String[]::new));
     answer.path("members").forEach(member -> table.add(cells(member, reason)));
-    table.print(cloudy.out());
+    table.print();
   }
 
   private String path() {

@@ -2,10 +2,12 @@ package community.cloudy.agent.cli;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import community.cloudy.agent.json.Json;
 import community.cloudy.agent.migrate.Findings;
 import community.cloudy.agent.migrate.Migration;
 import community.cloudy.agent.migrate.NewFile;
+import community.cloudy.services.spi.cli.CliException;
+import community.cloudy.services.spi.cli.Table;
+import community.cloudy.services.spi.json.Json;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -58,7 +60,7 @@ final class MigrateCommand implements Runnable {
       cloudy.out().print(findings.yaml());
       cloudy.out().flush();
     }
-    Table table = new Table("FILE", "KEY", "CARRIED", "WHAT");
+    Table table = cloudy.table(json(findings), "FILE", "KEY", "CARRIED", "WHAT");
     for (Findings.Note note : findings.notes()) {
       table.add(note.file(), note.key(), note.carried() ? "yes" : "no", note.what());
     }

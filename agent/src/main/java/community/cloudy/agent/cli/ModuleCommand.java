@@ -3,7 +3,10 @@ package community.cloudy.agent.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import community.cloudy.agent.json.Json;
+import community.cloudy.services.spi.cli.CliException;
+import community.cloudy.services.spi.cli.RequestPath;
+import community.cloudy.services.spi.cli.Table;
+import community.cloudy.services.spi.json.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -33,11 +36,7 @@ final class ModuleCommand implements Runnable {
   @Command(name = "list", aliases = "ls", description = "Lists the modules.")
   void list() {
     JsonNode answer = cloudy.client().get("/v1/modules");
-    if (cloudy.wantsJson()) {
-      cloudy.printJson(answer);
-      return;
-    }
-    Table table = new Table("MODULE", "PHASE", "HEALTH", "EVIDENCE");
+    Table table = cloudy.table(answer, "MODULE", "PHASE", "HEALTH", "EVIDENCE");
     for (JsonNode module : answer.path("modules")) {
       table.add(
           module.path("id").asText(),
@@ -45,7 +44,7 @@ final class ModuleCommand implements Runnable {
           module.path("health").asText(),
           module.path("evidence").asText());
     }
-    table.print(cloudy.out());
+    table.print();
     answer
         .path("refused_plugins")
         .forEach(
@@ -188,18 +187,14 @@ final class ModuleCommand implements Runnable {
       description = "Lists the versions of the files a module writes. For admins.")
   void versions(@Parameters(paramLabel = "MODULE", description = MODULE) String module) {
     JsonNode answer = cloudy.client().get(path(module).at("versions").toString());
-    if (cloudy.wantsJson()) {
-      cloudy.printJson(answer);
-      return;
-    }
-    Table table = new Table("VERSION", "MADE", "");
+    Table table = cloudy.table(answer, "VERSION", "MADE", "");
     for (JsonNode version : answer.path("versions")) {
       table.add(
           version.path("number").asText(),
           version.path("made").asText(),
           version.path("in_use").asBoolean() ? "in use" : "");
     }
-    table.print(cloudy.out());
+    table.print();
   }
 
   @Command(name = "diff", description = "Compares two versions of a module's files. For admins.")

@@ -2,6 +2,8 @@ package community.cloudy.agent.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import community.cloudy.base.Printable;
+import community.cloudy.services.spi.cli.CliException;
+import community.cloudy.services.spi.cli.RequestPath;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

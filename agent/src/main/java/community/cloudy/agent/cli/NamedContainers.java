@@ -1,6 +1,7 @@
 package community.cloudy.agent.cli;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import community.cloudy.services.spi.cli.RequestPath;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

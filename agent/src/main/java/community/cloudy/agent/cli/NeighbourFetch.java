@@ -11,8 +11,9 @@ import community.cloudy.containers.backup.DiskFloor;
 import community.cloudy.containers.backup.FetchedBackups;
 import community.cloudy.containers.backup.PlainBackups;
 import community.cloudy.containers.backup.SavedStack;
-import community.cloudy.services.copies.neighbours.Session;
-import community.cloudy.services.copies.neighbours.Snapshot;
+import community.cloudy.services.spi.cli.CliException;
+import community.cloudy.services.spi.restore.Copies;
+import community.cloudy.services.spi.restore.Copy;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -38,7 +39,7 @@ final class NeighbourFetch {
   /** The folder of a node's keys, in its state. */
   static final String IDENTITY = "identity";
 
-  private final Session session;
+  private final Copies session;
   private final Path work;
   private final Path config;
   private final Path data;
@@ -56,7 +57,7 @@ final class NeighbourFetch {
     void look(String node, NewBox box);
   }
 
-  NeighbourFetch(Session session, Path work, Path config, Path data, Teller teller) {
+  NeighbourFetch(Copies session, Path work, Path config, Path data, Teller teller) {
     this.session = session;
     this.work = work;
     this.config = config;
@@ -72,13 +73,13 @@ final class NeighbourFetch {
    * @return what is here now
    */
   RestorePlan fetch(RestorePlan begun, Instant until, Check check) throws IOException {
-    List<Snapshot> copies = session.snapshots();
+    List<Copy> copies = List.copyOf(session.snapshots());
     RestorePlan plan = begun;
     AgentConfig wanted;
     if (plan.placed()) {
       wanted = new ConfigFiles(Optional.of(config), List.of()).load();
     } else {
-      Snapshot node = plan.node().isEmpty() ? node(copies, until) : same(copies, plan);
+      Copy node = plan.node().isEmpty() ? node(copies, until) : same(copies, plan);
       NodeRestore restore = read(node, plan);
       try {
         Path main = restore.newConfig().resolve(config.getFileName());
@@ -123,22 +124,22 @@ final class NeighbourFetch {
         .map(old -> "Backups that this box had made are in " + old + ".");
   }
 
-  private static Map<String, Snapshot> newest(List<Snapshot> copies, Instant until) {
-    Map<String, Snapshot> newest = new TreeMap<>();
+  private static Map<String, Copy> newest(List<Copy> copies, Instant until) {
+    Map<String, Copy> newest = new TreeMap<>();
     copies.stream()
         .filter(copy -> !copy.made().isAfter(until))
         .forEach(copy -> newest.put(copy.what(), copy));
     return newest;
   }
 
-  private static Snapshot node(List<Snapshot> copies, Instant until) throws IOException {
-    Snapshot node = newest(copies, until).get(Snapshot.NODE);
+  private static Copy node(List<Copy> copies, Instant until) throws IOException {
+    Copy node = newest(copies, until).get(Copy.NODE);
     if (node != null) {
       return node;
     }
     String there =
         copies.stream()
-            .filter(Snapshot::isNode)
+            .filter(Copy::isNode)
             .map(copy -> copy.made().toString())
             .collect(Collectors.joining("\n"));
     if (there.isEmpty()) {
@@ -149,11 +150,11 @@ final class NeighbourFetch {
   }
 
   /** Finds the copy that an earlier run chose; another neighbour has it by another name. */
-  private static Snapshot same(List<Snapshot> copies, RestorePlan plan) throws IOException {
-    return same(copies, Snapshot.NODE, plan.copy(), plan.made());
+  private static Copy same(List<Copy> copies, RestorePlan plan) throws IOException {
+    return same(copies, Copy.NODE, plan.copy(), plan.made());
   }
 
-  private static Snapshot same(List<Snapshot> copies, String what, String id, Instant made)
+  private static Copy same(List<Copy> copies, String what, String id, Instant made)
       throws IOException {
     return copies.stream()
         .filter(copy -> copy.id().equals(id))
@@ -163,7 +164,7 @@ final class NeighbourFetch {
   }
 
   /** Reads the copy of the node, which may be here since an earlier run. */
-  private NodeRestore read(Snapshot node, RestorePlan plan) throws IOException {
+  private NodeRestore read(Copy node, RestorePlan plan) throws IOException {
     Path file = work.resolve(NODE);
     NodeRestore restore = new NodeRestore(file, config, data);
     if (node.id().equals(plan.copy()) && Files.exists(file)) {
@@ -192,10 +193,10 @@ final class NeighbourFetch {
 
   /** A stack that the node did not know any more was removed; one that is newer it did not yet. */
   private static RestorePlan planned(
-      RestorePlan plan, Snapshot node, Map<String, Snapshot> newest, Path state) {
+      RestorePlan plan, Copy node, Map<String, Copy> newest, Path state) {
     Path known = state.resolve("stacks").resolve(".state");
     List<RestorePlan.Part> stacks = new ArrayList<>();
-    for (Snapshot copy : newest.values()) {
+    for (Copy copy : newest.values()) {
       if (!copy.isNode()
           && (copy.made().isAfter(node.made()) || Files.exists(known.resolve(copy.name())))) {
         stacks.add(
@@ -206,7 +207,7 @@ final class NeighbourFetch {
         plan.owner(), node.node(), node.id(), node.made(), plan.asOf(), false, stacks);
   }
 
-  private NewBox box(AgentConfig wanted, Path folder, List<Snapshot> copies, RestorePlan plan) {
+  private NewBox box(AgentConfig wanted, Path folder, List<Copy> copies, RestorePlan plan) {
     NewBox box = new NewBox(wanted).room(folder, size(copies, plan));
     if (!plan.stacks().isEmpty()) {
       box.engine();
@@ -215,7 +216,7 @@ final class NeighbourFetch {
   }
 
   /** Returns how many bytes of stacks are to come, as far as it can be known. */
-  private long size(List<Snapshot> copies, RestorePlan plan) {
+  private long size(List<Copy> copies, RestorePlan plan) {
     long size = 0;
     for (RestorePlan.Part part : plan.stacks()) {
       try {
@@ -227,25 +228,25 @@ final class NeighbourFetch {
     return size;
   }
 
-  private long size(Snapshot copy) throws IOException {
+  private long size(Copy copy) throws IOException {
     return copy.backup().isPresent()
         ? session.unpacked(copy)
         : session.read(copy, PlainBackups::size);
   }
 
-  private static Snapshot copy(RestorePlan.Part part, List<Snapshot> copies) throws IOException {
-    return same(copies, Snapshot.ofStack(part.name()), part.copy(), part.made());
+  private static Copy copy(RestorePlan.Part part, List<Copy> copies) throws IOException {
+    return same(copies, Copy.STACKS + part.name(), part.copy(), part.made());
   }
 
   /** Fetches the backup of a stack; one that is damaged there keeps no other from coming. */
   private RestorePlan.Part fetched(
-      RestorePlan.Part part, List<Snapshot> copies, Path folder, FetchedBackups backups)
+      RestorePlan.Part part, List<Copy> copies, Path folder, FetchedBackups backups)
       throws IOException {
     long begin = System.nanoTime();
     String what = "backup of " + part.name();
     teller.begin(part.name());
     try {
-      Snapshot copy = copy(part, copies);
+      Copy copy = copy(part, copies);
       SavedStack saved =
           copy.backup().isPresent()
               ? backups.take(copy.backup().get(), data, session.coming(copy))
@@ -263,7 +264,7 @@ final class NeighbourFetch {
     }
   }
 
-  private SavedStack archive(Snapshot copy, Path folder) throws IOException {
+  private SavedStack archive(Copy copy, Path folder) throws IOException {
     SavedStack saved = session.read(copy, new PlainBackups(folder, DiskFloor.USUAL)::read);
     if (Files.exists(data)) {
       UserPrincipal owner = Files.getOwner(data);

@@ -6,19 +6,19 @@ import community.cloudy.agent.backup.RestorePlan;
 import community.cloudy.agent.backup.Saved;
 import community.cloudy.agent.config.AgentConfig;
 import community.cloudy.agent.config.ConfigFiles;
-import community.cloudy.agent.config.HostPort;
-import community.cloudy.agent.json.Json;
+import community.cloudy.agent.plugins.Plugins;
 import community.cloudy.base.Printable;
-import community.cloudy.services.copies.keys.RecoveryKey;
-import community.cloudy.services.copies.keys.Sheet;
-import community.cloudy.services.copies.neighbours.Session;
-import community.cloudy.services.copies.settings.OwnSettings;
-import community.cloudy.settings.TextFile;
+import community.cloudy.services.spi.cli.CliException;
+import community.cloudy.services.spi.cli.FollowedJob;
+import community.cloudy.services.spi.cli.Questions;
+import community.cloudy.services.spi.cli.RequestPath;
+import community.cloudy.services.spi.cli.Table;
+import community.cloudy.services.spi.json.Json;
+import community.cloudy.services.spi.restore.Copies;
+import community.cloudy.services.spi.restore.Recovery;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -31,21 +31,16 @@ import java.util.Optional;
  * with their data. What became of each is told. Whatever ends it, the next run goes on from there.
  */
 final class NeighbourRestore {
-  private static final int USUAL_PORT = 7047;
-  private static final int MOST_SHEET = 64 * 1024;
+
   private static final Duration ENGINE_STARTS = Duration.ofMinutes(2);
   private static final Duration PATIENCE = Duration.ofMinutes(30);
   private static final String AGAIN = "Run the same command again: it goes on from here.";
-  private static final OwnSettings PLAIN =
-      new OwnSettings(
-          List.of(), Optional.empty(), Optional.empty(), false, Path.of("/usr/bin/restic"));
-
   private final Cloudy cloudy;
   private final String neighbour;
   private final Path config;
   private final Path data;
   private final AgentService service;
-  private final Table outcome = new Table("WHAT", "AS OF", "RESULT", "TOOK");
+  private final Table outcome;
   private boolean failed;
 
   NeighbourRestore(Cloudy cloudy, String neighbour, Path config, Path data) {
@@ -54,6 +49,7 @@ final class NeighbourRestore {
     this.config = config;
     this.data = data;
     service = new AgentService(cloudy);
+    outcome = cloudy.table(Json.object(), "WHAT", "AS OF", "RESULT", "TOOK");
   }
 
   /**
@@ -70,21 +66,22 @@ final class NeighbourRestore {
     Instant until =
         asOf.map(date -> AsOf.read(date, Instant.now(), ZoneId.systemDefault()))
             .orElse(Instant.MAX);
-    Optional<Sheet> sheet = sheetFile.map(NeighbourRestore::sheet);
-    RecoveryKey key = sheet.map(it -> key(it.key())).orElseGet(() -> typedKey(questions));
-    Sheet.Place place =
-        questions.text(
-            "--at",
-            at.or(() -> sheet.flatMap(it -> it.place(neighbour)).map(Sheet.Place::toString)),
-            "Address of %s, as on the sheet".formatted(neighbour),
-            "",
-            this::place);
+    Recovery.Found found =
+        Plugins.load(Optional.empty()).modules().values().stream()
+            .flatMap(module -> module.recovery().stream())
+            .findFirst()
+            .orElseThrow(
+                () ->
+                    new CliException(
+                        Cloudy.FAILED,
+                        "This Cloudy was built without the module that makes copies."))
+            .ask(neighbour, sheetFile, at, questions);
     if (!isOff && !questions.agree("--yes", "Is the old box off, and will it stay off?", false)) {
       throw new CliException(
           Cloudy.FAILED, "Two boxes must never run as one node. Nothing was changed.");
     }
     Question question = () -> isOff || questions.agree("--yes", "Go on all the same?", false);
-    restore(key, place, new Wish(asOf.orElse(""), until), question);
+    restore(found, new Wish(asOf.orElse(""), until), question);
   }
 
   /** What is asked where this box lacks something. */
@@ -95,75 +92,10 @@ final class NeighbourRestore {
   /** Which copies: those of a date, as it was typed, or before. */
   private record Wish(String asOf, Instant until) {}
 
-  private static Sheet sheet(Path file) {
-    try {
-      return Sheet.read(TextFile.read(file, MOST_SHEET));
-    } catch (IllegalArgumentException e) {
-      throw new CliException(
-          Cloudy.WRONG_USE, "Could not use the sheet %s: %s.".formatted(file, e.getMessage()));
-    }
-  }
-
-  private static RecoveryKey key(String text) {
-    try {
-      return RecoveryKey.read(text);
-    } catch (IllegalArgumentException e) {
-      throw wrongKey(e);
-    }
-  }
-
-  private static CliException wrongKey(IllegalArgumentException e) {
-    return new CliException(
-        Cloudy.WRONG_USE, "That is not the key on the sheet: " + e.getMessage() + ".");
-  }
-
-  private static RecoveryKey typedKey(Questions questions) {
-    String first =
-        questions.text(
-            "--sheet",
-            Optional.empty(),
-            "Key on the recovery sheet, or one of its parts",
-            "",
-            NeighbourRestore::checked);
-    return RecoveryKey.isPart(first)
-        ? questions.text(
-            "--sheet", Optional.empty(), "Another part", "", other -> joined(first, other))
-        : key(first);
-  }
-
-  private static String checked(String text) {
-    try {
-      boolean unused = RecoveryKey.isPart(text);
-      return text;
-    } catch (IllegalArgumentException e) {
-      throw wrongKey(e);
-    }
-  }
-
-  private static RecoveryKey joined(String one, String other) {
-    try {
-      return RecoveryKey.join(one, other);
-    } catch (IllegalArgumentException e) {
-      throw wrongKey(e);
-    }
-  }
-
-  private Sheet.Place place(String text) {
-    if (Sheet.Place.isOwn(text)) {
-      return Sheet.Place.own(neighbour, text);
-    }
-    try {
-      HostPort at = HostPort.parse(text, USUAL_PORT);
-      return new Sheet.Place(neighbour, at.host(), at.port());
-    } catch (IllegalArgumentException e) {
-      throw new CliException(Cloudy.WRONG_USE, "An address " + e.getMessage() + ".");
-    }
-  }
-
-  private void restore(RecoveryKey key, Sheet.Place place, Wish wish, Question question) {
+  private void restore(Recovery.Found found, Wish wish, Question question) {
     long begin = System.nanoTime();
     try (Fetched work = Fetched.beside(data)) {
-      RestorePlan plan = fetched(key, place, wish, question, work.folder());
+      RestorePlan plan = fetched(found, wish, question, work.folder());
       if (plan.placed()) {
         outcome.add("the node " + plan.node(), plan.made().toString(), "is back", "");
       } else {
@@ -191,19 +123,6 @@ final class NeighbourRestore {
     }
   }
 
-  private static Session open(RecoveryKey key, Sheet.Place at, Path work) throws IOException {
-    if (at.isOwn()) {
-      return Session.own(key, at, PLAIN, work, new SecureRandom());
-    }
-    return new Session(
-        key,
-        at.node(),
-        () -> new InetSocketAddress(at.host(), at.port()),
-        PLAIN,
-        work,
-        new SecureRandom());
-  }
-
   private void said(String sentence) {
     cloudy.err().println(Printable.of(sentence));
   }
@@ -213,12 +132,11 @@ final class NeighbourRestore {
   }
 
   /** Has all here that comes: from an earlier run, or from the neighbour. */
-  private RestorePlan fetched(
-      RecoveryKey key, Sheet.Place place, Wish wish, Question question, Path work)
+  private RestorePlan fetched(Recovery.Found found, Wish wish, Question question, Path work)
       throws IOException {
     Optional<RestorePlan> before =
         RestorePlan.read(work)
-            .filter(plan -> plan.isOf(key.toString()))
+            .filter(plan -> plan.isOf(found.key()))
             .filter(plan -> wish.asOf().isEmpty() || wish.asOf().equals(plan.asOf()));
     before.ifPresent(
         plan ->
@@ -228,17 +146,10 @@ final class NeighbourRestore {
     if (before.filter(RestorePlan::isHere).isPresent()) {
       return before.get();
     }
-    if (!Files.isExecutable(PLAIN.program())) {
-      throw new CliException(
-          Cloudy.FAILED, "There is no restic here. Install it: apt install restic");
-    }
-    try (Session session = open(key, place, work)) {
-      if (!session.exists()) {
-        throw new IOException("it has no copies that this key opens");
-      }
+    try (Copies session = found.open(work)) {
       return new NeighbourFetch(session, work, config, data, new Told())
           .fetch(
-              before.orElseGet(() -> RestorePlan.begin(key.toString(), wish.asOf())),
+              before.orElseGet(() -> RestorePlan.begin(found.key(), wish.asOf())),
               wish.until(),
               (node, box) -> check(node, box, question));
     }

@@ -2,8 +2,10 @@ package community.cloudy.agent.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import community.cloudy.agent.config.AgentConfig;
-import community.cloudy.agent.config.HostPort;
 import community.cloudy.containers.backup.DiskFloor;
+import community.cloudy.services.spi.cli.CliException;
+import community.cloudy.services.spi.settings.Size;
+import community.cloudy.settings.HostPort;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;

@@ -1,6 +1,6 @@
 package community.cloudy.agent.cli;
 
-import community.cloudy.agent.json.Json;
+import community.cloudy.services.spi.json.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

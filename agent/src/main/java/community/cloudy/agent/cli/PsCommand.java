@@ -2,6 +2,8 @@ package community.cloudy.agent.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import community.cloudy.base.Printable;
+import community.cloudy.services.spi.cli.RequestPath;
+import community.cloudy.services.spi.cli.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
@@ -34,11 +36,7 @@ final class PsCommand implements Runnable {
   public void run() {
     RequestPath path = new RequestPath("/v1/containers").with("label", labels);
     JsonNode answer = cloudy.client().get(path.toString());
-    if (cloudy.wantsJson()) {
-      cloudy.printJson(answer);
-      return;
-    }
-    Table table = new Table("NAME", "IMAGE", "STATE", "STATUS", "PORTS", "NOTE");
+    Table table = cloudy.table(answer, "NAME", "IMAGE", "STATE", "STATUS", "PORTS", "NOTE");
     for (JsonNode container : answer.path("containers")) {
       table.add(
           container.path("name").asText(),
@@ -48,7 +46,7 @@ final class PsCommand implements Runnable {
           ports(container),
           container.path("managed").asBoolean() ? "" : "made by others");
     }
-    table.print(cloudy.out());
+    table.print();
     for (JsonNode container : answer.path("containers")) {
       if (container.has("not_announced")) {
         cloudy

@@ -1,7 +1,8 @@
 package community.cloudy.agent.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import community.cloudy.agent.json.Json;
+import community.cloudy.services.spi.cli.CliException;
+import community.cloudy.services.spi.json.Json;
 import picocli.CommandLine.Command;
 
 /** Has the agent read its configuration again. */

@@ -1,7 +1,7 @@
 package community.cloudy.agent.cli;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import community.cloudy.agent.json.Json;
+import community.cloudy.services.spi.json.Json;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

@@ -1,6 +1,7 @@
 package community.cloudy.agent.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import community.cloudy.services.spi.cli.CliException;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Optional;

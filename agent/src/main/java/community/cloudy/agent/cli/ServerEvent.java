@@ -1,7 +1,7 @@
 package community.cloudy.agent.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import community.cloudy.agent.json.Json;
+import community.cloudy.services.spi.json.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 

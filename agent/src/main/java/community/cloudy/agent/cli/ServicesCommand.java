@@ -1,6 +1,8 @@
 package community.cloudy.agent.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import community.cloudy.services.spi.cli.RequestPath;
+import community.cloudy.services.spi.cli.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -69,11 +71,7 @@ final class ServicesCommand implements Runnable {
   }
 
   private void show(JsonNode answer) {
-    if (cloudy.wantsJson()) {
-      cloudy.printJson(answer);
-      return;
-    }
-    Table table = new Table("NAME", "TYPE", "NODE", "HEALTH", "RTT", "TRUST", "WHERE");
+    Table table = cloudy.table(answer, "NAME", "TYPE", "NODE", "HEALTH", "RTT", "TRUST", "WHERE");
     for (JsonNode service : answer.path("services")) {
       table.add(
           service.path("name").asText(),
@@ -84,7 +82,7 @@ final class ServicesCommand implements Runnable {
           service.path("trust").asText(),
           where(service));
     }
-    table.print(cloudy.out());
+    table.print();
   }
 
   /**

@@ -5,6 +5,8 @@ import community.cloudy.agent.setup.Answers;
 import community.cloudy.agent.setup.FirstConfig;
 import community.cloudy.agent.setup.Surroundings;
 import community.cloudy.base.Printable;
+import community.cloudy.services.spi.cli.CliException;
+import community.cloudy.services.spi.cli.Questions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,6 +2,7 @@ package community.cloudy.agent.cli;
 
 import community.cloudy.agent.setup.Answers;
 import community.cloudy.agent.setup.Surroundings;
+import community.cloudy.services.spi.cli.CliException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

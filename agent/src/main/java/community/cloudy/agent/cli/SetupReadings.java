@@ -2,6 +2,7 @@ package community.cloudy.agent.cli;
 
 import community.cloudy.agent.setup.Surroundings;
 import community.cloudy.agent.setup.Trial;
+import community.cloudy.services.spi.cli.CliException;
 import community.cloudy.settings.Hosts;
 import community.cloudy.settings.Identifiers;
 import java.nio.file.Path;

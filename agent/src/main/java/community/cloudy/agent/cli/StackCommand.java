@@ -2,8 +2,13 @@ package community.cloudy.agent.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import community.cloudy.agent.json.Json;
 import community.cloudy.base.Printable;
+import community.cloudy.services.spi.cli.CliException;
+import community.cloudy.services.spi.cli.FollowedJob;
+import community.cloudy.services.spi.cli.RequestPath;
+import community.cloudy.services.spi.cli.Table;
+import community.cloudy.services.spi.json.Json;
+import community.cloudy.services.spi.settings.Size;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -49,11 +54,8 @@ final class StackCommand implements Runnable {
       description = "Lists the stacks, those that others made too.")
   void list() {
     JsonNode answer = cloudy.client().get(PATH);
-    if (cloudy.wantsJson()) {
-      cloudy.printJson(answer);
-      return;
-    }
-    Table table = new Table("NAME", "STATE", "DESIRED", "VERSION", "APP", "FOLDER", "NOTE");
+    Table table =
+        cloudy.table(answer, "NAME", "STATE", "DESIRED", "VERSION", "APP", "FOLDER", "NOTE");
     for (JsonNode stack : answer.path("stacks")) {
       table.add(
           stack.path("name").asText(),
@@ -64,7 +66,7 @@ final class StackCommand implements Runnable {
           stack.path("folder").asText(),
           note(stack));
     }
-    table.print(cloudy.out());
+    table.print();
   }
 
   private static String app(JsonNode app) {
@@ -84,12 +86,9 @@ final class StackCommand implements Runnable {
   @Command(name = "show", description = "Shows the services of a stack.")
   void show(@Parameters(paramLabel = "NAME") String name) {
     JsonNode stack = cloudy.client().get(path(name));
-    if (cloudy.wantsJson()) {
-      cloudy.printJson(stack);
-      return;
-    }
     boolean swarm = stack.path("swarm").asBoolean();
-    Table table = new Table("SERVICE", "STATE", "CONTAINER", swarm ? "NODE" : "IMAGE", "STATUS");
+    Table table =
+        cloudy.table(stack, "SERVICE", "STATE", "CONTAINER", swarm ? "NODE" : "IMAGE", "STATUS");
     for (JsonNode service : stack.path("services")) {
       int shown = swarm ? Math.max(1, service.path("containers").size()) : 1;
       for (int i = 0; i < shown; i++) {
@@ -102,7 +101,7 @@ final class StackCommand implements Runnable {
             container.path("status").asText());
       }
     }
-    table.print(cloudy.out());
+    table.print();
     if (!note(stack).isEmpty()) {
       cloudy.err().println(Printable.of(note(stack)));
     }
@@ -275,18 +274,14 @@ final class StackCommand implements Runnable {
   @Command(name = "data", description = "Shows where a stack's data are, and what backups hold.")
   void data(@Parameters(paramLabel = "NAME") String name) {
     JsonNode answer = cloudy.client().get(path(name) + "/data");
-    if (cloudy.wantsJson()) {
-      cloudy.printJson(answer);
-      return;
-    }
-    Table table = new Table("PLACE", "SIZE", "BACKUPS");
+    Table table = cloudy.table(answer, "PLACE", "SIZE", "BACKUPS");
     for (JsonNode place : answer.path("data")) {
       table.add(
           place.path("place").asText(),
           Size.counted(place.path("size").asLong()),
           place.path("saved").asBoolean() ? "hold it" : "leave it out");
     }
-    table.print(cloudy.out());
+    table.print();
   }
 
   @Command(name = "logs", description = "Shows a stack's logs.")
@@ -329,19 +324,10 @@ final class StackCommand implements Runnable {
   @Command(name = "versions", description = "Lists the versions of a stack.")
   void versions(@Parameters(paramLabel = "NAME") String name) {
     JsonNode answer = cloudy.client().get(path(name) + "/versions");
-    if (cloudy.wantsJson()) {
-      cloudy.printJson(answer);
-      return;
-    }
-    Table table = new Table("VERSION", "AT", "BY", "OUTCOME");
-    for (JsonNode version : answer.path("versions")) {
-      table.add(
-          version.path("version").asText(),
-          version.path("at").asText(),
-          version.path("by").asText(),
-          version.path("outcome").asText());
-    }
-    table.print(cloudy.out());
+    cloudy
+        .table(answer, "VERSION", "AT", "BY", "OUTCOME")
+        .addEach("versions", "version", "at", "by", "outcome")
+        .print();
   }
 
   @Command(name = "adopt", description = "Takes over a stack that was made without Cloudy.")
@@ -376,17 +362,9 @@ final class StackCommand implements Runnable {
   }
 
   private void printExceptions(JsonNode answer) {
-    if (cloudy.wantsJson()) {
-      cloudy.printJson(answer);
-      return;
-    }
-    Table table = new Table("EXCEPTION", "BY", "AT");
-    for (JsonNode granted : answer.path("exceptions")) {
-      table.add(
-          granted.path("exception").asText(),
-          granted.path("by").asText(),
-          granted.path("at").asText());
-    }
-    table.print(cloudy.out());
+    cloudy
+        .table(answer, "EXCEPTION", "BY", "AT")
+        .addEach("exceptions", "exception", "by", "at")
+        .print();
   }
 }

@@ -3,6 +3,7 @@ package community.cloudy.agent.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.base.Printable;
+import community.cloudy.services.spi.cli.Questions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,8 @@
 package community.cloudy.agent.cli;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import community.cloudy.agent.json.Json;
+import community.cloudy.services.spi.cli.CliException;
+import community.cloudy.services.spi.json.Json;
 import community.cloudy.settings.TextFile;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

@@ -1,5 +1,7 @@
 package community.cloudy.agent.cli;
 
+import community.cloudy.services.spi.cli.CliException;
+import community.cloudy.services.spi.settings.Size;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -2,8 +2,9 @@ package community.cloudy.agent.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import community.cloudy.agent.json.Json;
-import community.cloudy.base.Printable;
+import community.cloudy.services.spi.cli.CliException;
+import community.cloudy.services.spi.cli.Table;
+import community.cloudy.services.spi.json.Json;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,11 +33,7 @@ final class StatusCommand implements Runnable {
     all.set("modules", client.get("/v1/modules"));
     all.set("stacks", stacks(client));
     all.set("doctor", client.get("/v1/doctor"));
-    if (cloudy.wantsJson()) {
-      cloudy.printJson(all);
-      return;
-    }
-    Table table = new Table("NODE", agent.path("name").asText());
+    Table table = cloudy.table(all, "NODE", agent.path("name").asText());
     table.add("version", agent.path("version").asText() + ", up " + time(agent));
     table.add(
         "community",
@@ -52,8 +49,8 @@ final class StatusCommand implements Runnable {
       }
     }
     table.add("problems", wrong.isEmpty() ? "none" : wrong.size() + ", see cloudy doctor");
-    table.print(cloudy.out());
-    wrong.forEach(line -> cloudy.out().println(Printable.of("  " + line)));
+    table.print();
+    wrong.forEach(line -> cloudy.say("  " + line));
   }
 
   /** A node without an engine has no stacks, and is well all the same. */

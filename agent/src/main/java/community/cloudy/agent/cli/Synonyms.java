@@ -54,7 +54,8 @@ final class Synonyms {
         .map(near -> "There is no command %s. Try cloudy %s.".formatted(args[at], near));
   }
 
-  private static int command(String[] args) {
+  /** Returns where the command stands, after options that all have. */
+  static int command(String[] args) {
     int at = 0;
     while (at < args.length && args[at].startsWith("-")) {
       at += WITH_VALUE.contains(args[at]) ? 2 : 1;

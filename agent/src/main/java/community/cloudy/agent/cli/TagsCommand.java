@@ -2,7 +2,8 @@ package community.cloudy.agent.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import community.cloudy.agent.json.Json;
+import community.cloudy.services.spi.cli.Table;
+import community.cloudy.services.spi.json.Json;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,16 +42,12 @@ final class TagsCommand implements Runnable {
         set.isEmpty() && remove.isEmpty()
             ? cloudy.client().get(PATH)
             : cloudy.client().put(PATH, body());
-    if (cloudy.wantsJson()) {
-      cloudy.printJson(answer);
-      return;
-    }
-    Table table = new Table("TAG", "VALUE");
+    Table table = cloudy.table(answer, "TAG", "VALUE");
     answer
         .path("tags")
         .properties()
         .forEach(tag -> table.add(tag.getKey(), tag.getValue().asText()));
-    table.print(cloudy.out());
+    table.print();
   }
 
   private ObjectNode body() {

@@ -2,7 +2,9 @@ package community.cloudy.agent.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import community.cloudy.agent.json.Json;
+import community.cloudy.services.spi.cli.RequestPath;
+import community.cloudy.services.spi.cli.Table;
+import community.cloudy.services.spi.json.Json;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -38,11 +40,7 @@ final class TokenCommand implements Runnable {
       description = "Lists your tokens; all of them if you are an admin.")
   void list() {
     JsonNode answer = cloudy.client().get(PATH);
-    if (cloudy.wantsJson()) {
-      cloudy.printJson(answer);
-      return;
-    }
-    Table table = new Table("OWNER", "NAME", "ROLE", "EXPIRES", "USED");
+    Table table = cloudy.table(answer, "OWNER", "NAME", "ROLE", "EXPIRES", "USED");
     for (JsonNode token : answer.path("tokens")) {
       table.add(
           token.path("owner").asText(),
@@ -51,7 +49,7 @@ final class TokenCommand implements Runnable {
           token.path("expires").asText() + (token.path("expired").asBoolean() ? " (over)" : ""),
           token.path("used").asText("never"));
     }
-    table.print(cloudy.out());
+    table.print();
   }
 
   @Command(name = "create", description = "Makes a token and prints it, this once.")

@@ -1,7 +1,8 @@
 package community.cloudy.agent.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import community.cloudy.agent.json.Json;
+import community.cloudy.services.spi.cli.Table;
+import community.cloudy.services.spi.json.Json;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -25,11 +26,7 @@ final class TrustCommand implements Runnable {
   @Override
   public void run() {
     JsonNode answer = cloudy.client().get(PATH);
-    if (cloudy.wantsJson()) {
-      cloudy.printJson(answer);
-      return;
-    }
-    Table table = new Table("NODE", "TRUSTED", "KEY", "CLAIMED BY");
+    Table table = cloudy.table(answer, "NODE", "TRUSTED", "KEY", "CLAIMED BY");
     for (JsonNode node : answer.path("nodes")) {
       table.add(
           node.path("node").asText(),
@@ -37,7 +34,7 @@ final class TrustCommand implements Runnable {
           node.path("key_fingerprint").asText(),
           node.path("claimed_fingerprint").asText());
     }
-    table.print(cloudy.out());
+    table.print();
   }
 
   /** Gives a name to the key that claims it. */

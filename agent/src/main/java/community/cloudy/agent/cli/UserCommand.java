@@ -2,7 +2,10 @@ package community.cloudy.agent.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import community.cloudy.agent.json.Json;
+import community.cloudy.services.spi.cli.PasswordSource;
+import community.cloudy.services.spi.cli.RequestPath;
+import community.cloudy.services.spi.cli.Table;
+import community.cloudy.services.spi.json.Json;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -38,11 +41,7 @@ final class UserCommand implements Runnable {
   @Command(name = "list", aliases = "ls", description = "Lists the users.")
   void list() {
     JsonNode answer = cloudy.client().get(PATH);
-    if (cloudy.wantsJson()) {
-      cloudy.printJson(answer);
-      return;
-    }
-    Table table = new Table("NAME", "ROLE", "STATE", "CREATED");
+    Table table = cloudy.table(answer, "NAME", "ROLE", "STATE", "CREATED");
     for (JsonNode user : answer.path("users")) {
       table.add(
           user.path("name").asText(),
@@ -50,7 +49,7 @@ final class UserCommand implements Runnable {
           user.path("locked").asBoolean() ? "locked" : "active",
           user.path("created").asText());
     }
-    table.print(cloudy.out());
+    table.print();
   }
 
   @Command(name = "add", description = "Adds a user.")

@@ -1,7 +1,10 @@
 package community.cloudy.agent.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import community.cloudy.agent.json.Json;
+import community.cloudy.services.spi.cli.RequestPath;
+import community.cloudy.services.spi.cli.Table;
+import community.cloudy.services.spi.json.Json;
+import community.cloudy.services.spi.settings.Size;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -31,11 +34,7 @@ final class VolumesCommand implements Runnable {
       return;
     }
     JsonNode usage = size ? cloudy.client().get("/v1/engine/usage") : Json.object();
-    if (cloudy.wantsJson()) {
-      cloudy.printJson(usage);
-      return;
-    }
-    Table table = new Table("NAME", "DRIVER", "SIZE");
+    Table table = cloudy.table(usage, "NAME", "DRIVER", "SIZE");
     for (JsonNode volume : answer.path("volumes")) {
       String name = volume.path("name").asText();
       JsonNode bytes = usage.path("volumes").path(name);
@@ -44,7 +43,7 @@ final class VolumesCommand implements Runnable {
           volume.path("driver").asText(),
           bytes.isMissingNode() ? "-" : Size.text(bytes.asLong()));
     }
-    table.print(cloudy.out());
+    table.print();
   }
 
   @Command(

@@ -1,5 +1,6 @@
 package community.cloudy.agent.cli;
 
+import community.cloudy.services.spi.cli.RequestPath;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

@@ -3,9 +3,9 @@ package community.cloudy.agent.community;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.agent.events.EventLog;
 import community.cloudy.agent.events.EventType;
-import community.cloudy.agent.json.Json;
 import community.cloudy.gossip.serf.SerfEvent;
 import community.cloudy.gossip.serf.SerfListener;
+import community.cloudy.services.spi.json.Json;
 
 /**
  * Tells the agent what happens in the community: in the event log and, where it is about members,

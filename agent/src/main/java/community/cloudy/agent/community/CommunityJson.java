@@ -1,12 +1,12 @@
 package community.cloudy.agent.community;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import community.cloudy.agent.json.Json;
 import community.cloudy.gossip.serf.Member;
 import community.cloudy.gossip.serf.MemberStatus;
 import community.cloudy.gossip.serf.wire.Bytes;
 import community.cloudy.services.spi.json.Doc;
 import community.cloudy.services.spi.json.Flat;
+import community.cloudy.services.spi.json.Json;
 import community.cloudy.services.spi.json.RecordJson;
 import java.util.Base64;
 import java.util.Map;

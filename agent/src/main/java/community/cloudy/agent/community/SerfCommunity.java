@@ -1,7 +1,6 @@
 package community.cloudy.agent.community;
 
 import community.cloudy.agent.config.GossipConfig;
-import community.cloudy.agent.config.HostPort;
 import community.cloudy.agent.events.EventLog;
 import community.cloudy.auth.Secret;
 import community.cloudy.gossip.discovery.Discovery;
@@ -17,6 +16,7 @@ import community.cloudy.gossip.serf.SerfException;
 import community.cloudy.gossip.serf.rpc.RpcServer;
 import community.cloudy.gossip.serf.transport.Endpoint;
 import community.cloudy.gossip.serf.wire.Bytes;
+import community.cloudy.settings.HostPort;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

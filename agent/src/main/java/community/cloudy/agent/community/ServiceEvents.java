@@ -3,10 +3,10 @@ package community.cloudy.agent.community;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.agent.events.EventLog;
 import community.cloudy.agent.events.EventType;
-import community.cloudy.agent.json.Json;
 import community.cloudy.gossip.discovery.Announcement;
 import community.cloudy.gossip.discovery.DiscoveryEvent;
 import community.cloudy.gossip.discovery.DiscoveryListener;
+import community.cloudy.services.spi.json.Json;
 import java.util.Locale;
 
 /** Logs what discovery learns, and says that the list of services has changed. */

@@ -1,5 +1,6 @@
 package community.cloudy.agent.config;
 
+import community.cloudy.settings.HostPort;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

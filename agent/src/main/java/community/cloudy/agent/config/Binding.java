@@ -2,6 +2,7 @@ package community.cloudy.agent.config;
 
 import community.cloudy.auth.Secret;
 import community.cloudy.gossip.serf.Profile;
+import community.cloudy.settings.HostPort;
 import community.cloudy.settings.Hosts;
 import community.cloudy.settings.Network;
 import community.cloudy.settings.Problems;

@@ -2,6 +2,7 @@ package community.cloudy.agent.config;
 
 import community.cloudy.auth.Secret;
 import community.cloudy.gossip.serf.Profile;
+import community.cloudy.settings.HostPort;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -1,5 +1,6 @@
 package community.cloudy.agent.config;
 
+import community.cloudy.settings.HostPort;
 import community.cloudy.settings.Hosts;
 import community.cloudy.settings.Origin;
 import community.cloudy.settings.Problem;

@@ -1,5 +1,6 @@
 package community.cloudy.agent.config;
 
+import community.cloudy.settings.HostPort;
 import java.util.Optional;
 
 /**

@@ -3,10 +3,10 @@ package community.cloudy.agent.containers;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.agent.events.EventLog;
 import community.cloudy.agent.events.EventType;
-import community.cloudy.agent.json.Json;
 import community.cloudy.containers.engine.EngineEvent;
 import community.cloudy.containers.engine.EngineListener;
 import community.cloudy.containers.engine.EngineStatus;
+import community.cloudy.services.spi.json.Json;
 import java.util.Set;
 
 /**

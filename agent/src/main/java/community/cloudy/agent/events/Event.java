@@ -1,8 +1,8 @@
 package community.cloudy.agent.events;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import community.cloudy.agent.json.Json;
 import community.cloudy.services.spi.json.Doc;
+import community.cloudy.services.spi.json.Json;
 import java.time.Instant;
 
 /**

@@ -1,7 +1,7 @@
 package community.cloudy.agent.events;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import community.cloudy.agent.json.Json;
+import community.cloudy.services.spi.json.Json;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package community.cloudy.agent.invite;
 
-import community.cloudy.agent.config.HostPort;
 import community.cloudy.gossip.serf.DaemonThreads;
+import community.cloudy.settings.HostPort;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.BindException;

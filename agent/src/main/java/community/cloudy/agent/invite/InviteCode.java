@@ -1,7 +1,7 @@
 package community.cloudy.agent.invite;
 
-import community.cloudy.agent.config.HostPort;
 import community.cloudy.auth.Secret;
+import community.cloudy.settings.HostPort;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;

@@ -2,8 +2,8 @@ package community.cloudy.agent.invite;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import community.cloudy.agent.json.Json;
 import community.cloudy.auth.Secret;
+import community.cloudy.services.spi.json.Json;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package community.cloudy.agent.migrate;
 
-import community.cloudy.agent.config.HostPort;
+import community.cloudy.settings.HostPort;
 import community.cloudy.settings.Values;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package community.cloudy.agent.modules;
 
 import community.cloudy.agent.events.EventLog;
 import community.cloudy.agent.events.EventType;
-import community.cloudy.agent.json.Json;
+import community.cloudy.services.spi.json.Json;
 import java.util.Locale;
 
 /** Tells those who follow the node's events how modules come to be, and when to look again. */

@@ -7,6 +7,7 @@ import community.cloudy.agent.config.ModulesConfig.ModuleConfig;
 import community.cloudy.agent.containers.ContainerHost;
 import community.cloudy.agent.modules.HostContext.Shared;
 import community.cloudy.agent.people.People;
+import community.cloudy.agent.plugins.Plugins;
 import community.cloudy.auth.LdapConfig;
 import community.cloudy.base.SafeFile;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
@@ -325,9 +326,16 @@ public final class ModuleHost implements AutoCloseable {
     return config.plugins().modules().values();
   }
 
-  /** Returns why jars of the plug-in folder were not taken, by file name. */
-  public Map<String, String> refusedPlugins() {
-    return config.plugins().refused();
+  /** Returns the modules there are, and why jars of the plug-in folder were not taken. */
+  public Plugins plugins() {
+    return config.plugins();
+  }
+
+  /** Tells whether a module that is on serves that port to everybody. */
+  public boolean takesPort(int port) {
+    return all().stream()
+        .filter(module -> module.takesPort(port))
+        .anyMatch(module -> state(module.descriptor().id()).phase() != ModuleState.Phase.DISABLED);
   }
 
   /** Returns why services of modules are not announced, by id. */

@@ -2,12 +2,12 @@ package community.cloudy.agent.pages;
 
 import com.sun.net.httpserver.HttpExchange;
 import community.cloudy.agent.community.Community;
-import community.cloudy.agent.config.HostPort;
 import community.cloudy.agent.config.PublicPageConfig;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.gossip.serf.DaemonThreads;
 import community.cloudy.services.spi.web.Html;
 import community.cloudy.services.spi.web.HttpDoor;
+import community.cloudy.settings.HostPort;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -20,6 +20,7 @@ final class Contract {
           "com.fasterxml.jackson.core.",
           "com.fasterxml.jackson.databind.",
           "org.slf4j.",
+          "picocli.",
           "org.jspecify.");
 
   /** Those of packages that are not a module's business as a whole. */

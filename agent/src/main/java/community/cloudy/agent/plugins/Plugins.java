@@ -25,10 +25,13 @@ import java.util.stream.Stream;
  * The modules there are.
  *
  * @param modules by id
+ * @param folder where those of third parties lie
  * @param refused why a file of the plug-in folder was not taken, by its name
  */
 public record Plugins(
-    SortedMap<String, ServiceModule<?, ?>> modules, SortedMap<String, String> refused) {
+    SortedMap<String, ServiceModule<?, ?>> modules,
+    Optional<Path> folder,
+    SortedMap<String, String> refused) {
   private static final int MOST = 64;
   private static final Map<Optional<Path>, Plugins> LOADED = new ConcurrentHashMap<>();
 
@@ -40,7 +43,7 @@ public record Plugins(
 
   /** Returns no modules at all. */
   public static Plugins none() {
-    return new Plugins(new TreeMap<>(), new TreeMap<>());
+    return new Plugins(new TreeMap<>(), Optional.empty(), new TreeMap<>());
   }
 
   /**
@@ -66,7 +69,7 @@ public record Plugins(
         refused.put(jar.getFileName().toString(), String.valueOf(e.getMessage()));
       }
     }
-    return new Plugins(modules, refused);
+    return new Plugins(modules, folder, refused);
   }
 
   private static List<Path> jars(Path folder) {

@@ -1,7 +1,7 @@
 package community.cloudy.agent.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import community.cloudy.agent.json.Json;
+import community.cloudy.services.spi.json.Json;
 import community.cloudy.services.spi.json.Phrasebook;
 import community.cloudy.services.spi.json.Said;
 import java.io.IOException;

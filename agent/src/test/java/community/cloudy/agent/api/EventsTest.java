@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import community.cloudy.agent.events.EventType;
-import community.cloudy.agent.json.Json;
 import community.cloudy.auth.Role;
+import community.cloudy.services.spi.json.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package community.cloudy.agent.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import community.cloudy.agent.json.Json;
+import community.cloudy.services.spi.json.Json;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -7,7 +7,7 @@ import community.cloudy.agent.api.call.ApiException;
 import community.cloudy.agent.api.call.Blocking;
 import community.cloudy.agent.api.call.Reply;
 import community.cloudy.agent.api.stream.Recent;
-import community.cloudy.agent.json.Json;
+import community.cloudy.services.spi.json.Json;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

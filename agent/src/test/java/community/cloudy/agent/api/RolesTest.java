@@ -3,8 +3,8 @@ package community.cloudy.agent.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import community.cloudy.agent.json.Json;
 import community.cloudy.auth.Role;
+import community.cloudy.services.spi.json.Json;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.agent.api.ApiRig;
 import community.cloudy.agent.events.EventType;
-import community.cloudy.agent.json.Json;
+import community.cloudy.services.spi.json.Json;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -2,13 +2,11 @@ package community.cloudy.agent.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import community.cloudy.services.copies.keys.RecoveryKey;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -16,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What is said to somebody who types from the recovery sheet. Nothing answers on the port. */
 final class NeighbourRestoreTest {
-  private final RecoveryKey key = RecoveryKey.make(new Random(24));
+  private final String key = "5PYR3-3JSWU-PYYF4-XNYWJ-TBEE8-C6VUH-BHBMP";
 
   @TempDir private Path folder;
   private Shell shell;
@@ -38,9 +36,9 @@ final class NeighbourRestoreTest {
 
   @Test
   void aMistypedGroupIsNamed() {
-    String typed = key.toString();
-    char wrong = typed.charAt(7) == 'A' ? 'B' : 'A';
-    shell.types(typed.substring(0, 7) + wrong + typed.substring(8) + "\n");
+
+    char wrong = key.charAt(7) == 'A' ? 'B' : 'A';
+    shell.types(key.substring(0, 7) + wrong + key.substring(8) + "\n");
 
     assertThat(restore()).isEqualTo(Cloudy.WRONG_USE);
     assertThat(shell.err()).contains("not the key on the sheet: group 2,");
@@ -57,8 +55,9 @@ final class NeighbourRestoreTest {
 
   @Test
   void twoPartsMakeTheKeyAndANeighbourThatIsAwayIsTold() {
-    List<String> parts = key.split(new Random(1));
-    shell.types(parts.get(2) + "\n" + parts.get(0) + "\n127.0.0.1:1\n");
+
+    shell.types(
+        "HPM9F-6ZFTG-5UJMP-GUVJS-X9D64-Y73GC-4AAE5\nA35TR-V5F6V-WVQ2P-EQ6MK-YAWR3-7V9W7-PKGDR\n127.0.0.1:1\n");
 
     assertThat(restore("--yes")).isEqualTo(Cloudy.FAILED);
     assertThat(shell.err()).contains("Could not restore from cellar: Connection refused");

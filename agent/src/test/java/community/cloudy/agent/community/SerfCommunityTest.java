@@ -3,11 +3,11 @@ package community.cloudy.agent.community;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import community.cloudy.agent.config.GossipConfig;
-import community.cloudy.agent.config.HostPort;
 import community.cloudy.auth.Secret;
 import community.cloudy.gossip.serf.Profile;
 import community.cloudy.gossip.serf.SerfConfig;
 import community.cloudy.gossip.serf.wire.Bytes;
+import community.cloudy.settings.HostPort;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -6,9 +6,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
-import community.cloudy.agent.json.Json;
+import community.cloudy.agent.cli.Cloudy;
 import community.cloudy.gossip.discovery.legacy.LegacyService;
 import community.cloudy.gossip.discovery.legacy.LegacyTag;
+import community.cloudy.services.spi.json.Json;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

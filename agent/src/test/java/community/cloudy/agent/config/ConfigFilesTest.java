@@ -10,6 +10,7 @@ import community.cloudy.auth.Sessions;
 import community.cloudy.containers.backup.Form;
 import community.cloudy.containers.engine.Limits;
 import community.cloudy.gossip.serf.Profile;
+import community.cloudy.settings.HostPort;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import community.cloudy.agent.events.EventLog.Batch;
-import community.cloudy.agent.json.Json;
+import community.cloudy.services.spi.json.Json;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;

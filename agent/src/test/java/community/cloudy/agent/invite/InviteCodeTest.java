@@ -3,8 +3,8 @@ package community.cloudy.agent.invite;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import community.cloudy.agent.config.HostPort;
 import community.cloudy.auth.Secret;
+import community.cloudy.settings.HostPort;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.Locale;

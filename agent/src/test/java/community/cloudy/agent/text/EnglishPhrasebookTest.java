@@ -3,7 +3,7 @@ package community.cloudy.agent.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import community.cloudy.agent.json.Json;
+import community.cloudy.services.spi.json.Json;
 import community.cloudy.services.spi.json.RecordJson;
 import community.cloudy.services.spi.json.Said;
 import community.cloudy.services.spi.json.Sentence;

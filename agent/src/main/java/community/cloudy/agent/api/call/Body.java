@@ -2,7 +2,7 @@ package community.cloudy.agent.api.call;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import community.cloudy.agent.json.Json;
+import community.cloudy.services.spi.json.Json;
 import community.cloudy.settings.Spelling;
 import java.util.ArrayList;
 import java.util.List;

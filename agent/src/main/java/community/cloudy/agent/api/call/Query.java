@@ -1,8 +1,8 @@
 package community.cloudy.agent.api.call;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import community.cloudy.agent.json.Json;
 import community.cloudy.services.spi.json.Field;
+import community.cloudy.services.spi.json.Json;
 import community.cloudy.settings.Spelling;
 import community.cloudy.settings.Values;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package community.cloudy.agent.api.call;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import community.cloudy.agent.json.Json;
 import community.cloudy.gossip.serf.wire.Bytes;
+import community.cloudy.services.spi.json.Json;
 import community.cloudy.services.spi.json.RecordJson;
 import java.util.HashMap;
 import java.util.Map;

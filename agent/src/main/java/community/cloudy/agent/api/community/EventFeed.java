@@ -5,7 +5,7 @@ import community.cloudy.agent.api.stream.StreamSource;
 import community.cloudy.agent.events.EventId;
 import community.cloudy.agent.events.EventLog;
 import community.cloudy.agent.events.EventType;
-import community.cloudy.agent.json.Json;
+import community.cloudy.services.spi.json.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
 

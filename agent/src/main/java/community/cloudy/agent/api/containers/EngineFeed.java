@@ -2,9 +2,9 @@ package community.cloudy.agent.api.containers;
 
 import community.cloudy.agent.api.stream.EventStream;
 import community.cloudy.agent.api.stream.StreamSource;
-import community.cloudy.agent.json.Json;
 import community.cloudy.containers.engine.EngineException;
 import community.cloudy.containers.engine.EngineStream;
+import community.cloudy.services.spi.json.Json;
 import community.cloudy.services.spi.json.RecordJson;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;

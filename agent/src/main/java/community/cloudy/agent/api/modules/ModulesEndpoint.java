@@ -14,6 +14,7 @@ import community.cloudy.services.spi.ServiceException.Code;
 import community.cloudy.services.spi.json.Doc;
 import community.cloudy.services.spi.json.Sentence;
 import community.cloudy.services.spi.render.ManagedFolder;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -32,7 +33,10 @@ final class ModulesEndpoint {
   private final Blocking blocking;
   private final Jobs jobs;
 
-  record Modules(List<ModuleJson> modules, List<RefusedPlugin> refusedPlugins) {}
+  record Modules(
+      List<ModuleJson> modules,
+      @Doc("The folder of plug-ins, whose commands `cloudy` finds there.") Optional<String> plugins,
+      List<RefusedPlugin> refusedPlugins) {}
 
   record RefusedPlugin(String file, @Sentence String reason) {}
 
@@ -64,7 +68,8 @@ final class ModulesEndpoint {
         () ->
             new Modules(
                 modules.states().stream().map(ModuleJson::of).toList(),
-                modules.refusedPlugins().entrySet().stream()
+                modules.plugins().folder().map(Path::toString),
+                modules.plugins().refused().entrySet().stream()
                     .map(refused -> new RefusedPlugin(refused.getKey(), refused.getValue()))
                     .toList()));
   }

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import community.cloudy.agent.json.Json;
+import community.cloudy.services.spi.json.Json;
 import java.lang.reflect.RecordComponent;
 import java.util.Collection;
 import java.util.Locale;

@@ -1,8 +1,8 @@
 package community.cloudy.agent.api.stream;
 
 import community.cloudy.agent.api.call.Reply;
-import community.cloudy.agent.json.Json;
 import community.cloudy.gossip.serf.wire.Bytes;
+import community.cloudy.services.spi.json.Json;
 import community.cloudy.services.spi.json.RecordJson;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.agent.api.document.Schemas;
-import community.cloudy.agent.json.Json;
 import community.cloudy.gossip.discovery.Health;
 import community.cloudy.gossip.serf.wire.Bytes;
 import community.cloudy.services.spi.json.Doc;
 import community.cloudy.services.spi.json.Field;
 import community.cloudy.services.spi.json.Flat;
+import community.cloudy.services.spi.json.Json;
 import community.cloudy.services.spi.json.Sentence;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -1,5 +1,6 @@
 package community.cloudy.services.bind;
 
+import community.cloudy.services.bind.cli.DnsCommand;
 import community.cloudy.services.bind.guifi.Documents;
 import community.cloudy.services.bind.named.Keys;
 import community.cloudy.services.bind.named.OwnFiles;
@@ -12,6 +13,7 @@ import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.Resource;
 import community.cloudy.services.spi.RunMode;
 import community.cloudy.services.spi.ServiceModule;
+import community.cloudy.services.spi.cli.Terminal;
 import community.cloudy.services.spi.settings.SettingsException.Problem;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -65,5 +67,10 @@ public final class BindModule implements ServiceModule<BindSettings, Bind> {
   @Override
   public List<String> leftOut() {
     return List.of(Serials.HERE, "state/dynamic");
+  }
+
+  @Override
+  public List<Object> commands(Terminal cloudy) {
+    return List.of(new DnsCommand(cloudy));
   }
 }

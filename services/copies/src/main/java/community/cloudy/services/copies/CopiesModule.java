@@ -1,5 +1,7 @@
 package community.cloudy.services.copies;
 
+import community.cloudy.services.copies.cli.CopiesCommand;
+import community.cloudy.services.copies.cli.SheetRecovery;
 import community.cloudy.services.copies.neighbours.OwnCopies;
 import community.cloudy.services.copies.settings.CopiesSettings;
 import community.cloudy.services.copies.store.Store;
@@ -8,8 +10,11 @@ import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.Resource;
 import community.cloudy.services.spi.RunMode;
 import community.cloudy.services.spi.ServiceModule;
+import community.cloudy.services.spi.cli.Terminal;
+import community.cloudy.services.spi.restore.Recovery;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Keeps copies of backups at neighbours, and those of neighbours here. */
@@ -48,7 +53,17 @@ public final class CopiesModule implements ServiceModule<CopiesSettings, Copies>
   }
 
   @Override
+  public Optional<Recovery> recovery() {
+    return Optional.of(new SheetRecovery());
+  }
+
+  @Override
   public List<String> leftOut() {
     return List.of("store", "restic");
+  }
+
+  @Override
+  public List<Object> commands(Terminal cloudy) {
+    return List.of(new CopiesCommand(cloudy));
   }
 }

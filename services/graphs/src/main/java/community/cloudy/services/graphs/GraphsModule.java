@@ -1,10 +1,12 @@
 package community.cloudy.services.graphs;
 
+import community.cloudy.services.graphs.cli.GraphsCommand;
 import community.cloudy.services.spi.Descriptor;
 import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.Resource;
 import community.cloudy.services.spi.RunMode;
 import community.cloudy.services.spi.ServiceModule;
+import community.cloudy.services.spi.cli.Terminal;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -42,5 +44,10 @@ public final class GraphsModule implements ServiceModule<GraphsSettings, Graphs>
   @Override
   public List<String> leftOut() {
     return List.of("rrdb");
+  }
+
+  @Override
+  public List<Object> commands(Terminal cloudy) {
+    return List.of(GraphsCommand.of(cloudy));
   }
 }

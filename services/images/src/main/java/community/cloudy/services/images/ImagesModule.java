@@ -1,5 +1,6 @@
 package community.cloudy.services.images;
 
+import community.cloudy.services.images.cli.ImagesCommand;
 import community.cloudy.services.images.fetch.Neighbours;
 import community.cloudy.services.images.settings.ImagesSettings;
 import community.cloudy.services.spi.Access;
@@ -8,6 +9,7 @@ import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.Resource;
 import community.cloudy.services.spi.RunMode;
 import community.cloudy.services.spi.ServiceModule;
+import community.cloudy.services.spi.cli.Terminal;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -58,5 +60,10 @@ public final class ImagesModule implements ServiceModule<ImagesSettings, Images>
   @Override
   public List<String> leftOut() {
     return List.of("whole", "parts");
+  }
+
+  @Override
+  public List<Object> commands(Terminal cloudy) {
+    return List.of(new ImagesCommand(cloudy));
   }
 }

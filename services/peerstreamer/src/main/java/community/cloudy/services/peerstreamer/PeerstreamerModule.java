@@ -1,10 +1,12 @@
 package community.cloudy.services.peerstreamer;
 
+import community.cloudy.services.peerstreamer.cli.VideoCommand;
 import community.cloudy.services.spi.Descriptor;
 import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.Resource;
 import community.cloudy.services.spi.RunMode;
 import community.cloudy.services.spi.ServiceModule;
+import community.cloudy.services.spi.cli.Terminal;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -42,5 +44,10 @@ public final class PeerstreamerModule implements ServiceModule<PeerstreamerSetti
   @Override
   public List<String> leftOut() {
     return List.of("media", "channels", "recordings");
+  }
+
+  @Override
+  public List<Object> commands(Terminal cloudy) {
+    return List.of(new VideoCommand(cloudy));
   }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import community.cloudy.services.peerstreamer.Channel.Peer;
 import community.cloudy.services.peerstreamer.Channel.Ports;
 import community.cloudy.services.spi.ServiceException;
+import community.cloudy.services.spi.StreamerDouble;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -11,6 +11,7 @@ import com.sun.net.httpserver.HttpServer;
 import community.cloudy.gossip.discovery.Health;
 import community.cloudy.services.spi.RunMode;
 import community.cloudy.services.spi.ServiceException;
+import community.cloudy.services.spi.StreamerDouble;
 import community.cloudy.services.spi.TestCatalogue;
 import community.cloudy.services.spi.settings.Settings;
 import java.io.IOException;

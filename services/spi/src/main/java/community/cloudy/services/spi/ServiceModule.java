@@ -1,7 +1,10 @@
 package community.cloudy.services.spi;
 
+import community.cloudy.services.spi.cli.Terminal;
+import community.cloudy.services.spi.restore.Recovery;
 import community.cloudy.services.spi.settings.SettingsException.Problem;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Code that manages one kind of service on this node. Found by {@link java.util.ServiceLoader}; a
@@ -52,6 +55,25 @@ public interface ServiceModule<C extends Record, I extends ServiceInstance<C>> {
   /** Returns what it answers by REST under {@code /v1/modules/ID/}; the same at every call. */
   default List<Resource<I>> resources() {
     return List.of();
+  }
+
+  /**
+   * Returns its commands: objects with picocli's {@code @Command}, or a {@code CommandLine} each.
+   * One that has the name of another command adds what is below it to that. They run in the process
+   * of who typed them, where this module has not started.
+   */
+  default List<Object> commands(Terminal cloudy) {
+    return List.of();
+  }
+
+  /** Returns how {@code cloudy restore --from} finds the copies that this module has made. */
+  default Optional<Recovery> recovery() {
+    return Optional.empty();
+  }
+
+  /** Tells whether it serves that port to everybody, so that the node's public page makes way. */
+  default boolean takesPort(int port) {
+    return false;
   }
 
   /**

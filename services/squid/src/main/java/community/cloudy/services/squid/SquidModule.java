@@ -5,7 +5,10 @@ import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.Resource;
 import community.cloudy.services.spi.RunMode;
 import community.cloudy.services.spi.ServiceModule;
+import community.cloudy.services.spi.cli.Terminal;
 import community.cloudy.services.spi.settings.SettingsException.Problem;
+import community.cloudy.services.squid.cli.ProxyCommand;
+import community.cloudy.services.squid.cli.SquidAuthCommand;
 import community.cloudy.services.squid.settings.SquidSettings;
 import java.util.List;
 import java.util.Map;
@@ -52,5 +55,10 @@ public final class SquidModule implements ServiceModule<SquidSettings, SquidInst
   @Override
   public List<String> leftOut() {
     return List.of("work");
+  }
+
+  @Override
+  public List<Object> commands(Terminal cloudy) {
+    return List.of(new ProxyCommand(cloudy), new SquidAuthCommand(cloudy));
   }
 }

@@ -5,6 +5,8 @@ import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.Resource;
 import community.cloudy.services.spi.RunMode;
 import community.cloudy.services.spi.ServiceModule;
+import community.cloudy.services.spi.cli.Terminal;
+import community.cloudy.services.syncthing.cli.SyncCommand;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -42,5 +44,10 @@ public final class SyncthingModule implements ServiceModule<SyncthingSettings, S
   @Override
   public List<String> leftOut() {
     return List.of("data", "home/index-v0.14.0.db", "home/index-v2");
+  }
+
+  @Override
+  public List<Object> commands(Terminal cloudy) {
+    return List.of(new SyncCommand(cloudy));
   }
 }

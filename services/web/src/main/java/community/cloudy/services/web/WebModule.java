@@ -5,7 +5,9 @@ import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.Resource;
 import community.cloudy.services.spi.RunMode;
 import community.cloudy.services.spi.ServiceModule;
+import community.cloudy.services.spi.cli.Terminal;
 import community.cloudy.services.spi.settings.SettingsException.Problem;
+import community.cloudy.services.web.cli.WebCommand;
 import community.cloudy.services.web.settings.WebSettings;
 import java.nio.file.Files;
 import java.util.ArrayList;
@@ -81,5 +83,15 @@ public final class WebModule implements ServiceModule<WebSettings, WebInstance> 
   @Override
   public List<String> leftOut() {
     return List.of("work", "shown");
+  }
+
+  @Override
+  public boolean takesPort(int port) {
+    return port == 80;
+  }
+
+  @Override
+  public List<Object> commands(Terminal cloudy) {
+    return List.of(WebCommand.of(cloudy));
   }
 }

@@ -10,8 +10,10 @@ import community.cloudy.services.copies.keys.RecoveryKey;
 import community.cloudy.services.copies.keys.Sheet.Place;
 import community.cloudy.services.copies.settings.OwnSettings;
 import community.cloudy.services.copies.store.OwnStore;
+import community.cloudy.services.spi.restore.Copies;
+import community.cloudy.services.spi.restore.Copy;
 import java.io.IOException;
-import java.io.InputStream;
+import java.io.Reader;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,7 +32,7 @@ import java.util.regex.Pattern;
  * A node's copies at one neighbour, opened with the recovery key. Needs neither an agent nor a
  * community. To be used by one thread, but for {@link #stop}.
  */
-public final class Session implements AutoCloseable {
+public final class Session implements Copies {
   private static final Pattern SIZE = Pattern.compile("\"total_size\":([0-9]{1,18})");
 
   private final Remote remote;
@@ -43,13 +45,6 @@ public final class Session implements AutoCloseable {
   private boolean cut;
   private boolean unlocked;
   private volatile Optional<NoMoreException> refusal = Optional.empty();
-
-  /** Reads a copy. */
-  @FunctionalInterface
-  public interface Reader<T> {
-    /** Reads all that it needs. */
-    T read(InputStream in) throws IOException;
-  }
 
   /**
    * Opens it.
@@ -192,7 +187,7 @@ public final class Session implements AutoCloseable {
     }
   }
 
-  /** Returns all copies in order of arrival, the newest last, whatever clocks said. */
+  @Override
   public List<Snapshot> snapshots() throws IOException {
     // All work of several steps begins with this list.
     unlock();
@@ -210,8 +205,8 @@ public final class Session implements AutoCloseable {
     return newest().stream().filter(it -> it.what().equals(Snapshot.ofStack(stack))).findFirst();
   }
 
-  /** Reads a copy. What was changed at the neighbour is found, and ends it. */
-  public <T> T read(Snapshot copy, Reader<T> reader) throws IOException {
+  @Override
+  public <T> T read(Copy copy, Reader<T> reader) throws IOException {
     List<String> dump = List.of("dump", "--no-lock", copy.id(), copy.file());
     return call(restic -> restic.fetch(dump, in -> reader.read(new Seams.Reader(in))));
   }
@@ -249,12 +244,12 @@ public final class Session implements AutoCloseable {
     return copies.isEmpty() ? 0 : size(copies, "raw-data");
   }
 
-  /** Returns about how many bytes the files of a copy have that is no tar. */
-  public long unpacked(Snapshot copy) throws IOException {
+  @Override
+  public long unpacked(Copy copy) throws IOException {
     return size(List.of(copy), "restore-size");
   }
 
-  private long size(Collection<Snapshot> copies, String mode) throws IOException {
+  private long size(Collection<? extends Copy> copies, String mode) throws IOException {
     List<String> stats = new ArrayList<>(List.of("stats", "--mode=" + mode, "--no-lock", "--json"));
     copies.forEach(copy -> stats.add(copy.id()));
     return total(call(restic -> restic.run(stats.toArray(String[]::new))));
@@ -268,8 +263,8 @@ public final class Session implements AutoCloseable {
     return Long.parseLong(size.group(1));
   }
 
-  /** Returns what copies such a backup back into a repository here. */
-  public ResticBackups.Coming coming(Snapshot copy) {
+  @Override
+  public ResticBackups.Coming coming(Copy copy) {
     return (to, watch) -> run(restic -> restic.take(to, watch, "copy", "--no-lock", copy.id()));
   }
 

@@ -3,6 +3,7 @@ package community.cloudy.services.copies.neighbours;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import community.cloudy.containers.backup.SavedStack;
+import community.cloudy.services.spi.restore.Copy;
 import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -30,11 +31,8 @@ import java.util.regex.Pattern;
  * @param bytes of the whole; 0 if restic does not say
  */
 public record Snapshot(
-    String id, String what, String node, Instant made, long arrival, String file, long bytes) {
-  /** What a copy of the node itself is called. */
-  public static final String NODE = "node";
-
-  private static final String STACKS = "stacks/";
+    String id, String what, String node, Instant made, long arrival, String file, long bytes)
+    implements Copy {
   private static final String ARRIVAL = "arrival:";
   // With "stacks/NAME.tar" the first versions wrote a folder, which restic 0.18 does not take.
   private static final Pattern FILE = Pattern.compile("/(?:(node)|stacks[-/]([a-z0-9-]+))\\.tar");
@@ -45,23 +43,13 @@ public record Snapshot(
     return STACKS + stack;
   }
 
-  /** Returns what this is for people: the stack's name, or that it is the node. */
+  @Override
   public String name() {
     return name(what);
   }
 
   static String name(String what) {
     return what.startsWith(STACKS) ? what.substring(STACKS.length()) : "the node itself";
-  }
-
-  /** Tells whether it is of the node rather than of a stack. */
-  public boolean isNode() {
-    return what.equals(NODE);
-  }
-
-  /** Returns the ID of the backup that it is in a repository of backups; empty for a tar. */
-  public Optional<String> backup() {
-    return Optional.of(file).filter(it -> !it.startsWith("/"));
   }
 
   /** Returns what new tars of a thing are called. */

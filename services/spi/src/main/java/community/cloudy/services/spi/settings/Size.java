@@ -31,4 +31,9 @@ public record Size(String text) {
     }
     return String.format(Locale.ROOT, unit == 0 ? "%.0f %s" : "%.1f %s", size, UNITS[unit]);
   }
+
+  /** Returns the same of a size of which -1 stands for one that nobody counted. */
+  public static String counted(long bytes) {
+    return bytes < 0 ? "not counted" : text(bytes);
+  }
 }

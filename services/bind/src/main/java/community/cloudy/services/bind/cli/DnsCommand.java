@@ -1,0 +1,203 @@
+package community.cloudy.services.bind.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import community.cloudy.base.Printable;
+import community.cloudy.services.spi.cli.CliException;
+import community.cloudy.services.spi.cli.RequestPath;
+import community.cloudy.services.spi.cli.Table;
+import community.cloudy.services.spi.cli.Terminal;
+import community.cloudy.services.spi.json.Json;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Looks at what this node answers for by DNS. */
+@Command(
+    name = "dns",
+    description = "Shows and manages the zones of this node's DNS server (module bind).",
+    synopsisSubcommandLabel = "COMMAND")
+public final class DnsCommand implements Runnable {
+  private static final String PATH = "/v1/modules/bind";
+
+  private final Terminal cloudy;
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  public DnsCommand(Terminal cloudy) {
+    this.cloudy = cloudy;
+  }
+
+  @Override
+  public void run() {
+    throw new ParameterException(spec.commandLine(), "Say what: cloudy dns zones, for one");
+  }
+
+  @Command(
+      name = "zones",
+      aliases = "ls",
+      description = "Lists the zones, and the serials that are served.")
+  void zones() {
+    JsonNode answer = cloudy.client().get(PATH + "/zones");
+    Table table = cloudy.table(answer, "ZONE", "TYPE", "VIEW", "FROM", "SERIAL");
+    for (JsonNode zone : answer.path("zones")) {
+      table.add(
+          zone.path("name").asText(),
+          zone.path("type").asText(),
+          zone.path("view").asText(),
+          zone.path("origin").asText(),
+          zone.path("serial").isNull() ? "not served" : zone.path("serial").asText());
+    }
+    table.print();
+  }
+
+  @Command(name = "records", description = "Lists the records of a zone, as they are served.")
+  void records(
+      @Parameters(paramLabel = "ZONE") String zone,
+      @Option(
+              names = "--contains",
+              paramLabel = "TEXT",
+              description = "Only those whose name contains this.",
+              defaultValue = "")
+          String contains) {
+    RequestPath path = new RequestPath(PATH + "/zones").at(zone);
+    RequestPath records = new RequestPath(path + "/records").with("contains", List.of(contains));
+    JsonNode answer = cloudy.client().get(records.toString());
+    print(answer, answer.path("records"));
+    int shown = answer.path("records").size();
+    if (!cloudy.wantsJson() && answer.path("total").asInt() > shown) {
+      cloudy.err().println("Only the first %d; use --contains.".formatted(shown));
+    }
+  }
+
+  @Command(name = "lookup", description = "Asks the DNS server, as the community would.")
+  void lookup(
+      @Parameters(paramLabel = "NAME") String name,
+      @Parameters(paramLabel = "TYPE", arity = "0..1", defaultValue = "A") String type) {
+    RequestPath path =
+        new RequestPath(PATH + "/lookup").with("name", List.of(name)).with("type", List.of(type));
+    JsonNode answer = cloudy.client().get(path.toString());
+    if (!cloudy.wantsJson() && answer.path("records").isEmpty()) {
+      String outcome = answer.path("outcome").asText();
+      throw new CliException(
+          Terminal.FAILED, "There is no %s of %s (%s).".formatted(type, name, outcome));
+    }
+    print(answer, answer.path("records"));
+  }
+
+  private void print(JsonNode answer, JsonNode records) {
+    Table table = cloudy.table(answer, "NAME", "TTL", "TYPE", "VALUE");
+    for (JsonNode record : records) {
+      table.add(
+          record.path("name").asText(),
+          record.path("ttl").asText(),
+          record.path("type").asText(),
+          record.path("value").asText());
+    }
+    table.print();
+  }
+
+  @Command(
+      name = "import",
+      description = {
+        "Compares a zone file with what is served; with --yes it is served from now on.",
+        "Without a file, reads the documents of guifi.net now."
+      })
+  void importNow(
+      @Parameters(
+              paramLabel = "FILE",
+              arity = "0..1",
+              description = "A zone file as BIND and PowerDNS write it (RFC 1035).")
+          Optional<Path> file,
+      @Option(
+              names = "--zone",
+              paramLabel = "NAME",
+              description = "The zone's name, where the file does not say it.",
+              defaultValue = "")
+          String zone,
+      @Option(
+              names = "--view",
+              paramLabel = "internal|external|both",
+              description = "Who sees it (default: both).",
+              defaultValue = "both")
+          String view,
+      @Option(
+              names = {"-y", "--yes"},
+              description = "Serves it.")
+          boolean yes) {
+    if (file.isPresent()) {
+      importZone(file.get(), zone, view, yes);
+      return;
+    }
+    JsonNode answer = cloudy.client().post(PATH + "/import", Json.object());
+    String zones = answer.path("zones").asText();
+    cloudy.print(answer, "The documents are taken over; zones of them: " + zones + ".");
+    printLines("", answer.path("left_out"));
+  }
+
+  private void importZone(Path file, String zone, String view, boolean yes) {
+    ObjectNode wanted = new SentZoneFile(cloudy.client(), PATH + "/import/text").send(file);
+    wanted.put("zone", zone).put("view", view).put("take", yes);
+    JsonNode answer = cloudy.client().post(PATH + "/import/zone", wanted);
+    String counts =
+        "%s: %s more records, %s fewer."
+            .formatted(
+                answer.path("zone").asText(),
+                answer.path("added_total").asText(),
+                answer.path("removed_total").asText());
+    cloudy.print(answer, counts);
+    printLines("+ ", answer.path("added"));
+    printLines("- ", answer.path("removed"));
+    printLines("left out: ", answer.path("left_out"));
+    if (!cloudy.wantsJson()) {
+      cloudy.out().println(yes ? "It is served." : "Nothing has changed yet; --yes serves it.");
+    }
+  }
+
+  private void printLines(String sign, JsonNode lines) {
+    if (!cloudy.wantsJson()) {
+      lines.forEach(line -> cloudy.out().println(Printable.of(sign + line.asText())));
+    }
+  }
+
+  @Command(name = "export", description = "Writes a zone as a zone file (RFC 1035).")
+  void export(
+      @Parameters(paramLabel = "ZONE", description = "The zone's name.") String zone,
+      @Option(
+              names = "--view",
+              paramLabel = "internal|external",
+              description = "Which view (default: internal).",
+              defaultValue = "internal")
+          String view) {
+    RequestPath path = new RequestPath(PATH + "/zones").at(zone);
+    RequestPath file = new RequestPath(path + "/file").with("view", List.of(view));
+    cloudy.out().print(cloudy.client().text(file.toString()));
+    cloudy.out().flush();
+  }
+
+  @Command(name = "forget", aliases = "rm", description = "Stops serving an imported zone.")
+  void forget(@Parameters(paramLabel = "ZONE", description = "The zone's name.") String zone) {
+    RequestPath path = new RequestPath(PATH + "/zones").at(zone);
+    cloudy.print(cloudy.client().delete(path.toString()), zone + " is no longer served.");
+  }
+
+  @Command(name = "stats", description = "Shows the DNS server's statistics.")
+  void statistics() {
+    JsonNode answer = cloudy.client().get(PATH + "/statistics");
+    Table table = cloudy.table(answer, "GROUP", "WHAT", "COUNT");
+    for (Map.Entry<String, JsonNode> group : answer.properties()) {
+      for (Map.Entry<String, JsonNode> counter : group.getValue().properties()) {
+        if (counter.getValue().asLong() > 0) {
+          table.add(group.getKey(), counter.getKey(), counter.getValue().asText());
+        }
+      }
+    }
+    table.print();
+  }
+}

@@ -1,0 +1,384 @@
+package community.cloudy.services.copies.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import community.cloudy.services.copies.store.Store;
+import community.cloudy.services.spi.cli.CliException;
+import community.cloudy.services.spi.cli.FollowedJob;
+import community.cloudy.services.spi.cli.RequestPath;
+import community.cloudy.services.spi.cli.Table;
+import community.cloudy.services.spi.cli.Terminal;
+import community.cloudy.services.spi.json.Json;
+import community.cloudy.services.spi.settings.Size;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Keeps copies of backups at neighbours, and gives neighbours room for theirs. */
+@Command(
+    name = "copies",
+    description =
+        "Keeps encrypted copies of backups at neighbours, and gives neighbours room for theirs.",
+    synopsisSubcommandLabel =
+        "[ls|ask|add|leave|now|check|trial|fetch|sheet|requests|allow|refuse|bring-back]")
+public final class CopiesCommand implements Runnable {
+  private static final String PATH = "/v1/modules/copies";
+  private static final String NEIGHBOURS = PATH + "/neighbours";
+  private static final String GUESTS = PATH + "/guests";
+  private static final int SHORT_ID = 8;
+
+  private final Terminal cloudy;
+
+  public CopiesCommand(Terminal cloudy) {
+    this.cloudy = cloudy;
+  }
+
+  /** Shows what is where, and what of it was proved. */
+  @Override
+  public void run() {
+    JsonNode answer = cloudy.client().get(PATH + "/copies");
+    Table table = cloudy.table(answer, "NEIGHBOUR", "COPY OF", "AS OF", "SIZE", "SENT");
+    for (JsonNode neighbour : answer.path("neighbours")) {
+      for (JsonNode copy : neighbour.path("copies")) {
+        table.add(
+            neighbour.path("node").asText(),
+            copy.path("name").asText(),
+            copy.path("made").asText(),
+            Size.text(copy.path("bytes").asLong()),
+            Size.text(copy.path("sent").asLong()));
+      }
+    }
+    table.print();
+    cloudy.say("");
+    answer.path("neighbours").forEach(neighbour -> cloudy.say(CopiesCommand.about(neighbour)));
+    trials(answer);
+    for (JsonNode stack : answer.path("unsaved")) {
+      cloudy.say(
+          "%1$s: there is no backup to copy. Have some made: cloudy backup schedule %1$s --at 03:30"
+              .formatted(stack.asText()));
+    }
+    if (answer.path("neighbours").isEmpty()) {
+      cloudy.say("No neighbour was asked. See who has room: cloudy services --type copies");
+    }
+    for (JsonNode disk : pluggedIn(answer)) {
+      cloudy.say(
+          "A disk is plugged in: %s, with %s free. Have copies there, too: cloudy copies add usb"
+              .formatted(disk.path("folder").asText(), Size.text(disk.path("free").asLong())));
+    }
+    if (!answer.path("doing").asText().isEmpty()) {
+      cloudy.say("Now: " + answer.path("doing").asText());
+    }
+  }
+
+  /** Returns the disks on USB that have no copies yet. */
+  private List<JsonNode> pluggedIn(JsonNode copies) {
+    List<String> used = new ArrayList<>();
+    copies.path("neighbours").forEach(place -> used.add(place.path("address").asText()));
+    List<JsonNode> disks = new ArrayList<>();
+    cloudy.client().get("/v1/disks").path("disks").forEach(disks::add);
+    disks.removeIf(disk -> used.contains(disk.path("folder").asText()));
+    return disks;
+  }
+
+  private String onlyDisk() {
+    List<JsonNode> disks = pluggedIn(cloudy.client().get(PATH + "/copies"));
+    if (disks.size() == 1) {
+      return disks.get(0).path("folder").asText();
+    }
+    throw new CliException(
+        Terminal.WRONG_USE,
+        disks.isEmpty()
+            ? "No disk on USB is plugged in that has no copies yet. Name its folder."
+            : "Several disks are plugged in. Name one of them: "
+                + disks.stream()
+                    .map(disk -> disk.path("folder").asText())
+                    .collect(Collectors.joining(", ")));
+  }
+
+  private static String about(JsonNode neighbour) {
+    List<String> words = new ArrayList<>();
+    switch (neighbour.path("said").asText()) {
+      case "waits" -> words.add("its owner has not answered yet");
+      case "no" -> words.add("gives no room any more");
+      default -> {
+        String used = Size.text(neighbour.path("used").asLong());
+        long room = neighbour.path("room").asLong();
+        words.add(
+            room < Store.State.ENDLESS
+                ? used + " of " + Size.text(room) + " taken"
+                : used + " taken");
+        words.add(
+            neighbour.has("proved")
+                ? "all read again and good since " + neighbour.path("proved").asText()
+                : "%d of 30 parts read again, the others never"
+                    .formatted(neighbour.path("parts_read").asInt()));
+      }
+    }
+    if (neighbour.has("damaged_at")) {
+      words.add(neighbour.path("damaged_at").asText() + ": " + neighbour.path("damage").asText());
+    }
+    if (!neighbour.path("problem").asText().isEmpty()) {
+      words.add("last visit: " + neighbour.path("problem").asText());
+    }
+    return neighbour.path("node").asText() + ": " + String.join("; ", words);
+  }
+
+  private void trials(JsonNode answer) {
+    List<String> tried = new ArrayList<>();
+    for (JsonNode trial : answer.path("trials")) {
+      String stack = trial.path("stack").asText();
+      String problem = trial.path("problem").asText();
+      tried.add(stack);
+      cloudy.say(
+          problem.isEmpty()
+              ? "%s: started from its copy of %s at %s in %s, tried %s"
+                  .formatted(
+                      stack,
+                      trial.path("made").asText(),
+                      trial.path("neighbour").asText(),
+                      seconds(trial.path("took").asText()),
+                      trial.path("at").asText())
+              : "%s: %s from its copy: %s"
+                  .formatted(
+                      stack,
+                      trial.path("possible").asBoolean() ? "did not start" : "cannot be tried",
+                      problem));
+    }
+    for (JsonNode neighbour : answer.path("neighbours")) {
+      for (JsonNode copy : neighbour.path("copies")) {
+        String name = copy.path("name").asText();
+        if (!copy.path("node").asBoolean() && !tried.contains(name)) {
+          tried.add(name);
+          cloudy.say(name + ": never started from its copy. Try it: cloudy copies trial " + name);
+        }
+      }
+    }
+  }
+
+  private static String seconds(String took) {
+    return Long.parseLong(took.replaceAll("\\D", "")) / 1000 + " s";
+  }
+
+  private static String at(String path, String node) {
+    return new RequestPath(path).at(node).toString();
+  }
+
+  @Command(name = "ask", description = "Asks a neighbour for room; its owner says yes once.")
+  void ask(
+      @Parameters(paramLabel = "NODE", description = "The neighbour.") String node,
+      @Parameters(
+              paramLabel = "ROOM",
+              arity = "0..1",
+              description = "How much is wanted, such as 10g.")
+          Optional<String> room) {
+    ObjectNode body = Json.object().put("node", node);
+    room.ifPresent(text -> body.put("room", text));
+    cloudy.print(
+        cloudy.client().post(NEIGHBOURS, body),
+        "Asked %s. Its owner says yes there with: cloudy copies allow THIS-NODE 10g"
+            .formatted(node));
+  }
+
+  @Command(
+      name = "add",
+      description = "Has copies on another disk of this box, or at an address, too.")
+  void add(
+      @Parameters(paramLabel = "NAME", description = "What to call it, such as usb.") String name,
+      @Parameters(
+              paramLabel = "FOLDER",
+              arity = "0..1",
+              description =
+                  "A folder on it, such as /media/usb, or an address that rclone knows, such as"
+                      + " rclone:nas:backups (default: the disk on USB that is plugged in). What else"
+                      + " is there stays as it is.")
+          Optional<String> where) {
+    String folder = where.orElseGet(this::onlyDisk);
+    JsonNode answer =
+        cloudy
+            .client()
+            .post(PATH + "/disks", Json.object().put("name", name).put("folder", folder));
+    cloudy.print(
+        answer,
+        "Copies go to %s within ten minutes, and at once with: cloudy copies now"
+            .formatted(folder));
+  }
+
+  @Command(
+      name = "leave",
+      description = "Brings a neighbour no more copies. Those there stay until its owner acts.")
+  void leave(@Parameters(paramLabel = "NODE") String node) {
+    JsonNode answer = cloudy.client().delete(at(NEIGHBOURS, node), Json.object());
+    cloudy.print(answer, node + " gets no more copies.");
+  }
+
+  @Command(name = "now", description = "Copies what is due now, whatever the hours of this node.")
+  void now() {
+    follow(cloudy.client().post(PATH + "/now", Json.object()));
+  }
+
+  @Command(
+      name = "check",
+      description = "Reads all that a neighbour has. A thirtieth is read every day by itself.")
+  void check(@Parameters(paramLabel = "NODE") String node) {
+    follow(cloudy.client().post(at(NEIGHBOURS, node) + "/check", Json.object()));
+  }
+
+  @Command(
+      name = "trial",
+      description =
+          "Starts a stack from its copy, cut off from every network, and removes it. This is done"
+              + " every month by itself.")
+  void trial(@Parameters(paramLabel = "STACK") String stack) {
+    follow(cloudy.client().post(PATH + "/trials", Json.object().put("stack", stack)));
+  }
+
+  @Command(name = "ls", description = "Lists all copies at neighbours, older ones too.")
+  void list(
+      @Parameters(paramLabel = "STACK", arity = "0..1", description = "Only those of a stack.")
+          Optional<String> stack) {
+    JsonNode answer = cloudy.client().get(PATH + "/copies/all");
+    Table table = cloudy.table(answer, "COPY OF", "NEIGHBOUR", "AS OF", "SIZE", "ID");
+    for (JsonNode copy : answer.path("copies")) {
+      String name = copy.path("name").asText();
+      if (stack.isEmpty() || (stack.get().equals(name) && !copy.path("node").asBoolean())) {
+        table.add(
+            name,
+            copy.path("neighbour").asText(),
+            copy.path("made").asText(),
+            copy.has("bytes") ? Size.text(copy.path("bytes").asLong()) : "",
+            copy.path("id").asText().substring(0, SHORT_ID));
+      }
+    }
+    table.print();
+  }
+
+  @Command(
+      name = "fetch",
+      description = "Puts a copy of a stack among the backups here: the newest, or an older one.")
+  void fetch(
+      @Parameters(paramLabel = "NODE") String node,
+      @Parameters(paramLabel = "STACK") String stack,
+      @Option(
+              names = "--as-of",
+              paramLabel = "DATE",
+              description =
+                  "The newest that is not after this day, such as 2026-12-01, or time; or the ID of"
+                      + " a copy.")
+          Optional<String> asOf) {
+    ObjectNode body = Json.object().put("stack", stack);
+    asOf.ifPresent(text -> body.put("as_of", text));
+    follow(cloudy.client().post(at(NEIGHBOURS, node) + "/fetch", body));
+  }
+
+  /** Waits for work that was begun, and prints what came of it. */
+  private void follow(JsonNode begun) {
+    JsonNode job = new FollowedJob(cloudy).await(begun);
+    if (cloudy.wantsJson()) {
+      cloudy.printJson(job);
+    } else {
+      job.path("result").path("said").asText().lines().forEach(cloudy::say);
+    }
+  }
+
+  @Command(
+      name = "sheet",
+      description =
+          "Prints the recovery sheet, by which all comes back when the box is gone. It is secret.")
+  void sheet(
+      @Option(
+              names = "--parts",
+              description = "Three parts of the key for three people; any two of them suffice.")
+          boolean parts) {
+    if (parts) {
+      JsonNode answer = cloudy.client().post(PATH + "/sheet/parts", Json.object());
+      if (cloudy.wantsJson()) {
+        cloudy.printJson(answer);
+      } else {
+        answer.path("parts").forEach(part -> cloudy.say(part.asText()));
+      }
+      return;
+    }
+    JsonNode answer = cloudy.client().post(PATH + "/sheet", Json.object());
+    if (cloudy.wantsJson()) {
+      cloudy.printJson(answer);
+    } else {
+      answer.path("text").asText().lines().forEach(cloudy::say);
+      if (Optional.ofNullable(System.console()).isPresent()) {
+        List<String> squares = new ArrayList<>();
+        answer.path("squares").forEach(row -> squares.add(row.asText()));
+        HalfBlocks.of(squares).forEach(cloudy.out()::println);
+      }
+    }
+  }
+
+  @Command(name = "requests", description = "Lists who has room here, and who asks for some.")
+  void requests() {
+    JsonNode answer = cloudy.client().get(GUESTS);
+    Table table = cloudy.table(answer, "NODE", "STATE", "ROOM", "TAKEN", "LAST COPY", "KEY");
+    for (JsonNode request : answer.path("requests")) {
+      long room = request.path("room").asLong();
+      table.add(
+          request.path("node").asText(),
+          request.path("known").asBoolean() ? "asks" : "asks; its name is not sure",
+          room == 0 ? "" : Size.text(room),
+          "",
+          "",
+          request.path("key").asText().substring(0, 16));
+    }
+    for (JsonNode guest : answer.path("guests")) {
+      String last = guest.path("last").asText();
+      table.add(
+          guest.path("node").asText(),
+          "has room",
+          Size.text(guest.path("room").asLong()),
+          Size.text(guest.path("used").asLong()),
+          last.startsWith("1970") ? "none yet" : last,
+          guest.path("key").asText().substring(0, 16));
+    }
+    table.print();
+  }
+
+  @Command(name = "allow", description = "Gives a node that asks room here, or changes how much.")
+  void allow(
+      @Parameters(paramLabel = "NODE", description = "Its name, or the beginning of its key.")
+          String node,
+      @Parameters(paramLabel = "ROOM", description = "How much, such as 10g.") String room) {
+    JsonNode answer =
+        cloudy.client().post(GUESTS, Json.object().put("node", node).put("room", room));
+    cloudy.print(answer, "%s may keep %s here.".formatted(node, room));
+  }
+
+  @Command(
+      name = "refuse",
+      description = "Says no to a node that asks, or takes its room back from one that has some.")
+  void refuse(
+      @Parameters(paramLabel = "NODE") String node,
+      @Option(
+              names = "--delete-copies",
+              description = "Deletes the copies of a node that has room here, for good.")
+          boolean delete) {
+    boolean asks = false;
+    for (JsonNode request : cloudy.client().get(GUESTS).path("requests")) {
+      asks |= request.path("node").asText().equalsIgnoreCase(node);
+    }
+    if (!asks && !delete) {
+      throw new CliException(
+          Terminal.WRONG_USE,
+          node + " has copies here, which would be lost. If you mean that, add --delete-copies.");
+    }
+    JsonNode answer = cloudy.client().delete(at(GUESTS, node), Json.object());
+    cloudy.print(answer, node + " has no room here.");
+  }
+
+  @Command(
+      name = "bring-back",
+      description = "Brings back what was removed of a node's copies here in the last 30 days.")
+  void bringBack(@Parameters(paramLabel = "NODE") String node) {
+    JsonNode answer = cloudy.client().post(at(GUESTS, node) + "/bring-back", Json.object());
+    cloudy.print(answer, "%d files are back.".formatted(answer.path("files").asInt()));
+  }
+}

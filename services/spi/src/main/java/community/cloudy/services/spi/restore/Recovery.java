@@ -1,0 +1,34 @@
+package community.cloudy.services.spi.restore;
+
+import community.cloudy.services.spi.cli.Questions;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** Finds a node's copies with what its owner has on paper. Needs neither agent nor community. */
+@FunctionalInterface
+public interface Recovery {
+  /**
+   * Asks for what was not said.
+   *
+   * @param from the name of who has the copies
+   * @param sheet a file with the text of the recovery sheet
+   * @param at where they are, as on the sheet
+   * @throws CliException if something of it is wrong
+   */
+  Found ask(String from, Optional<Path> sheet, Optional<String> at, Questions questions);
+
+  /** Copies that can be opened. */
+  interface Found {
+    /** Returns the secret that opens them: a restore that was cut goes on only with the same. */
+    String key();
+
+    /**
+     * Opens them.
+     *
+     * @param work a folder for what spares the network
+     * @throws IOException if there are none, or they cannot be reached
+     */
+    Copies open(Path work) throws IOException;
+  }
+}

@@ -1,0 +1,2 @@
+/** The commands of the module. */
+package community.cloudy.services.syncthing.cli;

@@ -1,0 +1,125 @@
+package community.cloudy.services.web.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import community.cloudy.services.spi.cli.CliException;
+import community.cloudy.services.spi.cli.Terminal;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Says who may open a site behind the front door. */
+@Command(
+    name = "allow",
+    description = {
+      "Lets the logins and groups that are named open a web site of this node, and nobody else.",
+      "Without any, shows who may."
+    })
+final class WebAllowCommand implements Runnable {
+  private static final String CONFIG = "/v1/modules/web/config";
+
+  private final Terminal cloudy;
+
+  @Parameters(
+      index = "0",
+      paramLabel = "SITE",
+      description = "The first part of its name, such as photos.")
+  private String site = "";
+
+  @Parameters(
+      index = "1..*",
+      arity = "0..*",
+      paramLabel = "LOGIN",
+      description = "Who may open it.")
+  private List<String> logins = new ArrayList<>();
+
+  @Option(
+      names = "--group",
+      paramLabel = "GROUP",
+      description =
+          "Whose members may: a group's distinguished name in the directory, or viewer, operator or"
+              + " admin. More than once for more.")
+  private List<String> groups = new ArrayList<>();
+
+  @Option(names = "--people", description = "Everybody may who can log in.")
+  private boolean people;
+
+  @Option(names = "--everybody", description = "Everybody may, also without an account.")
+  private boolean everybody;
+
+  WebAllowCommand(Terminal cloudy) {
+    this.cloudy = cloudy;
+  }
+
+  @Override
+  public void run() {
+    boolean some = !logins.isEmpty() || !groups.isEmpty();
+    if ((some ? 1 : 0) + (people ? 1 : 0) + (everybody ? 1 : 0) > 1) {
+      throw new CliException(
+          Terminal.WRONG_USE,
+          "Name logins and groups, or say --people, or --everybody: one of them.");
+    }
+    JsonNode found = found();
+    if (some || people || everybody) {
+      ObjectNode config = (ObjectNode) cloudy.client().get(CONFIG);
+      ObjectNode allow = config.withObjectProperty("allow");
+      String id = found.path("id").asText();
+      if (everybody) {
+        allow.remove(id);
+      } else {
+        ObjectNode rule = allow.putObject(id);
+        logins.forEach(rule.putArray("logins")::add);
+        groups.forEach(rule.putArray("groups")::add);
+      }
+      cloudy.client().put(CONFIG, config);
+      found = found();
+    }
+    cloudy.print(found, said(found));
+    if (found.has("allow") && found.path("around").asBoolean()) {
+      cloudy
+          .err()
+          .println(
+              "Its port is open on the network, too, where nobody is asked. Write 127.0.0.1: before"
+                  + " the port in its compose.yaml.");
+    }
+  }
+
+  private JsonNode found() {
+    List<JsonNode> found = new ArrayList<>();
+    for (JsonNode one : cloudy.client().get("/v1/modules/web/sites").path("sites")) {
+      boolean isNamed = one.path("id").asText().equals(site);
+      for (JsonNode name : one.path("names")) {
+        isNamed |= name.asText().equalsIgnoreCase(site);
+      }
+      if (isNamed) {
+        found.add(one);
+      }
+    }
+    if (found.size() != 1) {
+      throw new CliException(
+          Terminal.FAILED,
+          found.isEmpty()
+              ? "There is no site " + site + " here. See: cloudy web sites"
+              : "Both %s and %s are called %s. Say the id of one."
+                  .formatted(
+                      found.get(0).path("id").asText(), found.get(1).path("id").asText(), site));
+    }
+    return found.get(0);
+  }
+
+  private static String said(JsonNode site) {
+    String url = site.path("url").asText();
+    if (!site.has("allow")) {
+      return "Everybody may open " + url;
+    }
+    List<String> names = new ArrayList<>();
+    JsonNode rule = site.path("allow");
+    rule.path("logins").forEach(login -> names.add(login.asText()));
+    rule.path("groups").forEach(group -> names.add("members of " + group.asText()));
+    return names.isEmpty()
+        ? "Everybody who can log in may open " + url
+        : "These may open " + url + ": " + String.join("; ", names);
+  }
+}

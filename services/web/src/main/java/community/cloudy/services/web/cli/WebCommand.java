@@ -1,0 +1,226 @@
+package community.cloudy.services.web.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import community.cloudy.base.Printable;
+import community.cloudy.services.spi.cli.CliException;
+import community.cloudy.services.spi.cli.PasswordSource;
+import community.cloudy.services.spi.cli.Table;
+import community.cloudy.services.spi.cli.Terminal;
+import community.cloudy.services.spi.json.Json;
+import community.cloudy.services.web.certificates.CommunityRoot;
+import community.cloudy.services.web.certificates.NodeChain;
+import community.cloudy.services.web.certificates.Pem;
+import community.cloudy.services.web.certificates.Request;
+import community.cloudy.settings.TextFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.PublicKey;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Looks after the front door, and vouches for the community's nodes. */
+@Command(
+    name = "web",
+    description = "Looks after names and HTTPS for apps (the module web).",
+    synopsisSubcommandLabel = "COMMAND")
+public final class WebCommand implements Runnable {
+  private static final String PATH = "/v1/modules/web";
+  private static final int MAX_FILE = 1 << 16;
+  private static final int LONGEST = 20;
+
+  private final Terminal cloudy;
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  private WebCommand(Terminal cloudy) {
+    this.cloudy = cloudy;
+  }
+
+  /** Returns it with all commands below it. */
+  public static CommandLine of(Terminal cloudy) {
+    return new CommandLine(new WebCommand(cloudy))
+        .addSubcommand(new WebAllowCommand(cloudy))
+        .addSubcommand(new WebClientCommand(cloudy))
+        .addSubcommand(new WebRootCommand(cloudy));
+  }
+
+  @Override
+  public void run() {
+    throw new ParameterException(spec.commandLine(), "Say what: cloudy web sites, for one");
+  }
+
+  @Command(name = "sites", aliases = "ls", description = "Lists the web sites, and their names.")
+  void sites(
+      @Option(names = "--all", description = "Those of all nodes, not of this one alone.")
+          boolean all) {
+    JsonNode answer = cloudy.client().get(PATH + (all ? "/community" : "/sites"));
+    Table table =
+        all
+            ? cloudy.table(answer, "NODE", "SITE", "URL")
+            : cloudy.table(answer, "SITE", "URL", "LEADS TO");
+    for (JsonNode site : answer.path("sites")) {
+      String title = site.path("title").asText();
+      String url = site.path("url").asText();
+      if (all) {
+        table.add(site.path("node").asText(), title, url);
+      } else {
+        table.add(title, url, site.path("at").asText());
+      }
+    }
+    table.print();
+  }
+
+  @Command(name = "requests", description = "Lists the nodes that ask to be vouched for.")
+  void requests() {
+    JsonNode answer = cloudy.client().get(PATH + "/requests");
+    Table table = cloudy.table(answer, "NODE", "NAME", "KEY OF THE NODE");
+    for (JsonNode one : answer.path("requests")) {
+      String name = one.path("label").asText() + "." + answer.path("zone").asText();
+      table.add(one.path("node").asText(), name, one.path("node_key").asText());
+    }
+    table.print();
+  }
+
+  @Command(
+      name = "sign",
+      description = {
+        "Vouches for nodes that ask for it, with the community's root.",
+        "They fetch what was signed within a minute."
+      })
+  void sign(
+      @Parameters(paramLabel = "NODE", arity = "0..*", description = "Which nodes.")
+          List<String> nodes,
+      @Option(names = "--all", description = "All that ask.") boolean all,
+      @Option(
+              names = "--request",
+              paramLabel = "FILE",
+              description =
+                  "Signs what cloudy web request printed on a node, into the file that --to names,"
+                      + " for cloudy web accept there. Needs no agent.")
+          Optional<Path> request,
+      @Option(names = "--to", paramLabel = "FILE", description = "Where that is written.")
+          Optional<Path> to,
+      @Option(
+              names = "--root",
+              paramLabel = "FILE",
+              description =
+                  "As cloudy web root create made it (default: " + WebRootCommand.FILE + ").",
+              defaultValue = WebRootCommand.FILE)
+          Path file,
+      @Option(
+              names = "--years",
+              paramLabel = "N",
+              description = "How long it is good, 1 to 20 (default: 5).",
+              defaultValue = "5")
+          int years,
+      @Mixin PasswordSource passphrase) {
+    if (years < 1 || years > LONGEST) {
+      throw new CliException(Terminal.WRONG_USE, "--years must be 1 to " + LONGEST + ".");
+    }
+    Duration life = Duration.ofDays(365L * years);
+    if (request.isPresent()) {
+      Request asked = read(request.get(), Request::of);
+      Path written =
+          to.orElseThrow(
+              () -> new CliException(Terminal.WRONG_USE, "Say by --to where to write the answer."));
+      CommunityRoot root = WebRootCommand.open(cloudy, file, passphrase);
+      write(written, root.sign(asked.label(), asked.key(), Instant.now(), life));
+      return;
+    }
+    JsonNode answer = cloudy.client().get(PATH + "/requests");
+    List<JsonNode> chosen = chosen(answer, nodes == null ? List.of() : nodes, all);
+    CommunityRoot root = WebRootCommand.open(cloudy, file, passphrase);
+    if (!root.zone().equals(answer.path("zone").asText())) {
+      throw new CliException(
+          Terminal.FAILED,
+          "Could not sign: the root is for %s, and the nodes here are in %s. Make a root for that."
+              .formatted(root.zone(), Printable.of(answer.path("zone").asText())));
+    }
+    chosen.forEach(one -> sign(root, one, life));
+  }
+
+  private void write(Path file, NodeChain chain) {
+    try {
+      Files.writeString(file, chain.pem());
+      cloudy.out().println(chain.name() + " is vouched for in " + file + ".");
+    } catch (IOException e) {
+      throw new CliException(Terminal.FAILED, "Could not write " + file + ": " + e + ".");
+    }
+  }
+
+  private static List<JsonNode> chosen(JsonNode answer, List<String> nodes, boolean all) {
+    List<JsonNode> chosen = new ArrayList<>();
+    List<String> missing = new ArrayList<>(nodes);
+    for (JsonNode one : answer.path("requests")) {
+      String node = one.path("node").asText();
+      boolean isNamed = missing.remove(node) || missing.remove(one.path("label").asText());
+      if (all || isNamed) {
+        if (!one.path("others").isEmpty()) {
+          throw new CliException(
+              Terminal.FAILED,
+              "Could not sign %s: %s has the same name in DNS. Rename one of them."
+                  .formatted(
+                      Printable.of(node), Printable.of(one.path("others").path(0).asText())));
+        }
+        chosen.add(one);
+      }
+    }
+    if (!missing.isEmpty() || chosen.isEmpty()) {
+      throw new CliException(
+          Terminal.FAILED,
+          missing.isEmpty()
+              ? "Nobody was named who asks. See who does: cloudy web requests"
+              : String.join(", ", missing) + " does not ask. See who does: cloudy web requests");
+    }
+    return chosen;
+  }
+
+  private void sign(CommunityRoot root, JsonNode request, Duration life) {
+    PublicKey key = Pem.publicKey(Base64.getDecoder().decode(request.path("key").asText()));
+    NodeChain chain = root.sign(request.path("label").asText(), key, Instant.now(), life);
+    send(chain);
+  }
+
+  private void send(NodeChain chain) {
+    JsonNode answer =
+        cloudy.client().post(PATH + "/certificates", Json.object().put("chain", chain.pem()));
+    String day = chain.ends().toString().substring(0, 10);
+    cloudy.printLine(answer, chain.name() + " is vouched for until " + day + ".");
+  }
+
+  @Command(
+      name = "request",
+      description = "Prints this node's request, for an admin whom gossip does not reach.")
+  void request() {
+    JsonNode answer = cloudy.client().get(PATH + "/certificate");
+    cloudy.out().print(Printable.lines(answer.path("request").asText()));
+    cloudy.out().flush();
+  }
+
+  @Command(name = "accept", description = "Gives the node what an admin has signed as a file.")
+  void accept(@Parameters(paramLabel = "FILE") Path file) {
+    send(read(file, NodeChain::of));
+  }
+
+  private static <T> T read(Path file, Function<String, T> reader) {
+    try {
+      return reader.apply(TextFile.read(file, MAX_FILE));
+    } catch (IllegalArgumentException e) {
+      throw new CliException(
+          Terminal.WRONG_USE, "Could not read " + file + ": " + e.getMessage() + ".");
+    }
+  }
+}

@@ -1,0 +1,125 @@
+package community.cloudy.services.web.cli;
+
+import community.cloudy.services.spi.cli.CliException;
+import community.cloudy.services.spi.cli.PasswordSource;
+import community.cloudy.services.spi.cli.Terminal;
+import community.cloudy.services.web.certificates.CommunityRoot;
+import community.cloudy.services.web.certificates.NodeChain;
+import community.cloudy.settings.Hosts;
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Path;
+import java.time.Instant;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Makes the root that a community trusts. Needs no agent: the best place for it is no node. */
+@Command(
+    name = "root",
+    description = "Makes and shows the root that a community trusts; needs no agent.",
+    synopsisSubcommandLabel = "[create|show]")
+final class WebRootCommand implements Runnable {
+  /** The file, where nobody names another. */
+  static final String FILE = "cloudy-root.p12";
+
+  private final Terminal cloudy;
+  @Spec private CommandSpec spec = CommandSpec.create();
+
+  WebRootCommand(Terminal cloudy) {
+    this.cloudy = cloudy;
+  }
+
+  @Override
+  public void run() {
+    throw new ParameterException(spec.commandLine(), "Say what: cloudy web root create, for one");
+  }
+
+  @Command(
+      name = "create",
+      description = {
+        "Makes a file with the key that vouches for the community's nodes.",
+        "Keep it and its passphrase where no node is, and a copy elsewhere."
+      })
+  void create(
+      @Parameters(
+              paramLabel = "FILE",
+              arity = "0..1",
+              description = "The new file (default: " + FILE + ").",
+              defaultValue = FILE)
+          Path file,
+      @Option(
+              names = "--zone",
+              paramLabel = "ZONE",
+              description = "The only names it is good for (default: cloudy.internal).",
+              defaultValue = "cloudy.internal")
+          String zone,
+      @Option(
+              names = "--name",
+              paramLabel = "TEXT",
+              description = "What people see in their lists (default: Community of ZONE).",
+              defaultValue = "")
+          String name,
+      @Mixin PasswordSource passphrase) {
+    String domain = domain(zone);
+    String secret = passphrase.choose(cloudy);
+    if (secret.length() < CommunityRoot.SHORTEST) {
+      throw new CliException(
+          Terminal.WRONG_USE,
+          "The passphrase must have "
+              + CommunityRoot.SHORTEST
+              + " characters at least: take some words.");
+    }
+    String title = name.isBlank() ? "Community of " + domain : name.strip();
+    CommunityRoot root = CommunityRoot.create(domain, title, Instant.now());
+    try {
+      root.save(file, secret.toCharArray());
+    } catch (FileAlreadyExistsException e) {
+      throw new CliException(
+          Terminal.FAILED, file + " is there already: nodes may need it. Name another file.");
+    } catch (IOException e) {
+      throw new CliException(Terminal.FAILED, "Could not write the root: " + e + ".");
+    }
+    print(root);
+  }
+
+  private static String domain(String zone) {
+    try {
+      return Hosts.name(zone);
+    } catch (IllegalArgumentException e) {
+      throw new CliException(Terminal.WRONG_USE, "--zone " + e.getMessage() + ".");
+    }
+  }
+
+  @Command(name = "show", description = "Tells what a root is good for, and its fingerprint.")
+  void show(
+      @Parameters(
+              paramLabel = "FILE",
+              arity = "0..1",
+              description = "The file (default: " + FILE + ").",
+              defaultValue = FILE)
+          Path file,
+      @Mixin PasswordSource passphrase) {
+    print(open(cloudy, file, passphrase));
+  }
+
+  private void print(CommunityRoot root) {
+    String day = root.root().getNotAfter().toInstant().toString().substring(0, 10);
+    cloudy.out().printf("Good for %s and all names below, until %s.%n", root.zone(), day);
+    cloudy.out().println("SHA-256 " + NodeChain.fingerprint(root.root()));
+  }
+
+  /** Reads a root, with a passphrase that is asked for if it is not given. */
+  static CommunityRoot open(Terminal cloudy, Path file, PasswordSource passphrase) {
+    try {
+      return CommunityRoot.open(file, passphrase.read(cloudy).toCharArray());
+    } catch (IOException e) {
+      throw new CliException(
+          Terminal.FAILED, "Could not open the root in " + file + ": " + e.getMessage() + ".");
+    }
+  }
+}
