@@ -58,10 +58,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <!-- The agent's tests run the same double of the streamer. -->
-    </plugins>
-  </build>
 </project>

@@ -113,10 +113,31 @@ final class ArchitectureTest {
       noClasses()
           .that()
           .resideOutsideOfPackages(
-              "community.cloudy.agent.api", "community.cloudy.agent.api.stream")
+              "community.cloudy.agent.api",
+              "community.cloudy.agent.api.stream",
+              "community.cloudy.services.spi.web")
           .should()
           .dependOnClassesThat()
           .resideInAPackage("org.eclipse.jetty..");
+
+  @ArchTest
+  static final ArchRule listenersAreLent =
+      noClasses()
+          .that()
+          .resideOutsideOfPackage("community.cloudy.services.spi.web")
+          .should()
+          .dependOnClassesThat(
+              resideInAPackage("com.sun.net.httpserver..").or(nameMatching(".*\\.HttpDoor")));
+
+  @ArchTest
+  static final ArchRule theAgentKnowsNoModule =
+      noClasses()
+          .that()
+          .resideInAPackage("community.cloudy.agent..")
+          .should()
+          .dependOnClassesThat(
+              resideInAPackage("community.cloudy.services..")
+                  .and(not(resideInAPackage("community.cloudy.services.spi.."))));
 
   @ArchTest
   static final ArchRule endpointsDoNotKnowTheServer =

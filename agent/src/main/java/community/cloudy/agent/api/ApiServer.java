@@ -8,6 +8,7 @@ import community.cloudy.agent.api.node.Doctor;
 import community.cloudy.agent.api.stream.EventStreams;
 import community.cloudy.agent.api.stream.Waiting;
 import community.cloudy.agent.config.ApiConfig;
+import community.cloudy.services.spi.web.SlowClients;
 import community.cloudy.settings.HostPort;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,6 +1,7 @@
 package community.cloudy.agent.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import community.cloudy.base.http.Head;
 import community.cloudy.services.spi.cli.Api;
 import community.cloudy.services.spi.cli.CliException;
 import community.cloudy.services.spi.json.Json;
@@ -78,12 +79,12 @@ final class ApiClient implements Api {
     return exchange(
         request("POST", "/v1/login", JSON, Json.write(body)),
         (in, deadline) -> {
-          HttpHead head = HttpHead.read(in);
+          Head head = Head.read(in);
           JsonNode person = checked(HttpAnswer.read(head, head.content(in), MAX_ANSWER));
           String session =
               "Cookie: %s\r\nX-Cloudy-Csrf: %s\r\n"
                   .formatted(
-                      head.header("set-cookie").replaceFirst(";.*", ""),
+                      head.field("set-cookie").orElse("").replaceFirst(";.*", ""),
                       person.path("csrf").asText());
           return new Session(person, new ApiClient(address, ca, session));
         });
@@ -105,7 +106,7 @@ final class ApiClient implements Api {
     return exchange(
         request("GET", path, "Accept: */*\r\n", new byte[0]),
         (in, deadline) -> {
-          HttpHead head = HttpHead.read(in);
+          Head head = Head.read(in);
           InputStream content = head.content(in);
           if (head.status() != OK) {
             checked(HttpAnswer.read(head, content, MAX_ANSWER));
@@ -129,7 +130,7 @@ final class ApiClient implements Api {
             request("GET", path, "Accept: */*\r\n", new byte[0]),
             (in, deadline) -> {
               deadline.extend(PATIENCE);
-              HttpHead head = HttpHead.read(in);
+              Head head = Head.read(in);
               InputStream content = head.content(in);
               if (head.status() != OK) {
                 checked(HttpAnswer.read(head, content, MAX_ANSWER));
@@ -196,9 +197,9 @@ final class ApiClient implements Api {
     exchange(
         request,
         (in, deadline) -> {
-          HttpHead head = HttpHead.read(in);
+          Head head = Head.read(in);
           InputStream content = head.content(in);
-          if (!head.header("content-type").startsWith("text/event-stream")) {
+          if (!head.field("content-type").orElse("").startsWith("text/event-stream")) {
             return checked(HttpAnswer.read(head, content, MAX_ANSWER));
           }
           EventReader events = new EventReader(content, lastId);
@@ -242,11 +243,11 @@ final class ApiClient implements Api {
     return exchange(
         request("GET", path, JSON + known, new byte[0]),
         (in, deadline) -> {
-          HttpHead head = HttpHead.read(in);
+          Head head = Head.read(in);
           if (head.status() != NOT_MODIFIED) {
             changed.accept(checked(HttpAnswer.read(head, head.content(in), MAX_ANSWER)));
           }
-          return head.header("etag");
+          return head.field("etag").orElse("");
         });
   }
 

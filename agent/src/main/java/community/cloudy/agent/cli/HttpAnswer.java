@@ -1,6 +1,7 @@
 package community.cloudy.agent.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import community.cloudy.base.http.Head;
 import community.cloudy.services.spi.json.Json;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,12 +16,12 @@ import java.nio.charset.StandardCharsets;
 record HttpAnswer(int status, JsonNode json) {
   /** Reads one, of at most {@code maxBody} bytes. */
   static HttpAnswer read(InputStream in, int maxBody) throws IOException {
-    HttpHead head = HttpHead.read(in);
+    Head head = Head.read(in);
     return read(head, head.content(in), maxBody);
   }
 
   /** Reads the rest of one. */
-  static HttpAnswer read(HttpHead head, InputStream content, int maxBody) throws IOException {
+  static HttpAnswer read(Head head, InputStream content, int maxBody) throws IOException {
     byte[] body = content.readNBytes(maxBody + 1);
     if (body.length > maxBody) {
       throw new IOException("its answer is too large");

@@ -1,9 +1,9 @@
 package community.cloudy.agent.pages;
 
-import com.sun.net.httpserver.HttpExchange;
 import community.cloudy.agent.setup.Surroundings;
 import community.cloudy.gossip.serf.DaemonThreads;
-import community.cloudy.services.spi.web.HttpDoor;
+import community.cloudy.services.spi.web.Exchange;
+import community.cloudy.services.spi.web.Listener;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -26,13 +26,14 @@ import org.slf4j.LoggerFactory;
 public final class FirstStart implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(FirstStart.class);
   private static final int LOOK_SECONDS = 5;
+  private static final int AT_ONCE = 4;
 
   private final Ports ports;
   private final String fingerprint;
   private final FirstSetup setup;
   private final Runnable again;
-  private final HttpDoor plain = new HttpDoor(this::lead, Optional.empty());
-  private final HttpDoor door;
+  private final Listener plain = new Listener(this::lead);
+  private final Listener door;
   private final ScheduledExecutorService looking =
       Executors.newSingleThreadScheduledExecutor(new DaemonThreads("first-start"));
   private List<InetAddress> told = List.of();
@@ -52,7 +53,7 @@ public final class FirstStart implements AutoCloseable {
     fingerprint = certificate.fingerprint();
     this.setup = setup;
     this.again = again;
-    door = new HttpDoor(this::answer, Optional.of(certificate.context()));
+    door = new Listener(this::answer, AT_ONCE, Optional.of(certificate.context()));
   }
 
   /**
@@ -112,44 +113,40 @@ public final class FirstStart implements AutoCloseable {
   }
 
   /** Says what a browser will warn of, and leads to the form. */
-  private void lead(HttpExchange exchange) throws IOException {
-    try (exchange) {
-      if (Page.sentFile(exchange)) {
-        return;
-      }
-      Words words = Page.words(exchange);
-      String content =
-          "<h1>%s</h1><p>%s<p><a class=\"button\" href=\"%s\">%s</a><p><small>%s</small>"
-              .formatted(
-                  words.text("first.title"),
-                  words.text("first.warning"),
-                  secure(exchange.getLocalAddress().getAddress()),
-                  words.text("first.go"),
-                  words.text("first.fingerprint"));
-      Page.send(exchange, 200, words, words.text("first.title"), content);
+  private void lead(Exchange exchange) throws IOException {
+    if (Page.sentFile(exchange)) {
+      return;
     }
+    Words words = Page.words(exchange);
+    String content =
+        "<h1>%s</h1><p>%s<p><a class=\"button\" href=\"%s\">%s</a><p><small>%s</small>"
+            .formatted(
+                words.text("first.title"),
+                words.text("first.warning"),
+                secure(exchange.at()),
+                words.text("first.go"),
+                words.text("first.fingerprint"));
+    Page.send(exchange, 200, words, words.text("first.title"), content);
   }
 
-  private void answer(HttpExchange exchange) throws IOException {
-    try (exchange) {
-      if (Page.sentFile(exchange)) {
+  private void answer(Exchange exchange) throws IOException {
+    if (Page.sentFile(exchange)) {
+      return;
+    }
+    Words words = Page.words(exchange);
+    Form form = new Form(Map.of());
+    List<String> problems = List.of();
+    if (exchange.method().equals("POST")) {
+      form = Form.ofBody(exchange);
+      problems = setup.tryOut(form, words, exchange.from());
+      if (problems.isEmpty()) {
+        Page.send(exchange, 200, words, words.text("first.title"), FirstForm.done(words));
+        var unused = looking.schedule(again, 1, TimeUnit.SECONDS);
         return;
       }
-      Words words = Page.words(exchange);
-      Form form = new Form(Map.of());
-      List<String> problems = List.of();
-      if (exchange.getRequestMethod().equals("POST")) {
-        form = Form.ofBody(exchange);
-        problems = setup.tryOut(form, words, exchange.getRemoteAddress().getAddress());
-        if (problems.isEmpty()) {
-          Page.send(exchange, 200, words, words.text("first.title"), FirstForm.done(words));
-          var unused = looking.schedule(again, 1, TimeUnit.SECONDS);
-          return;
-        }
-      }
-      String page = FirstForm.page(words, form, setup.node(), problems);
-      Page.send(exchange, problems.isEmpty() ? 200 : 400, words, words.text("first.title"), page);
     }
+    String page = FirstForm.page(words, form, setup.node(), problems);
+    Page.send(exchange, problems.isEmpty() ? 200 : 400, words, words.text("first.title"), page);
   }
 
   @Override

@@ -1,6 +1,6 @@
 package community.cloudy.agent.pages;
 
-import com.sun.net.httpserver.HttpExchange;
+import community.cloudy.services.spi.web.Exchange;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -9,16 +9,13 @@ import java.util.Map;
 
 /** What somebody filled in, in an address or in a form that was sent. */
 record Form(Map<String, String> fields) {
-  private static final int MOST = 16 * 1024;
 
-  static Form ofQuery(HttpExchange exchange) {
-    String query = exchange.getRequestURI().getRawQuery();
-    return parse(query == null ? "" : query.substring(0, Math.min(MOST, query.length())));
+  static Form ofQuery(Exchange exchange) {
+    return parse(exchange.query());
   }
 
-  static Form ofBody(HttpExchange exchange) throws IOException {
-    byte[] body = exchange.getRequestBody().readNBytes(MOST);
-    return parse(new String(body, StandardCharsets.UTF_8));
+  static Form ofBody(Exchange exchange) throws IOException {
+    return parse(exchange.text());
   }
 
   private static Form parse(String text) {

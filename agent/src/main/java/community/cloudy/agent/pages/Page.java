@@ -1,11 +1,10 @@
 package community.cloudy.agent.pages;
 
-import com.sun.net.httpserver.HttpExchange;
+import community.cloudy.services.spi.web.Exchange;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
-import java.util.Optional;
 
 /** How a page is sent: one frame and one style for all, nothing from elsewhere. */
 final class Page {
@@ -30,17 +29,17 @@ final class Page {
 
   private Page() {}
 
-  static Words words(HttpExchange exchange) {
-    return Words.of(Optional.ofNullable(exchange.getRequestHeaders().getFirst("Accept-Language")));
+  static Words words(Exchange exchange) {
+    return Words.of(exchange.field("Accept-Language"));
   }
 
-  static boolean reads(HttpExchange exchange) {
-    return exchange.getRequestMethod().equals("GET") || exchange.getRequestMethod().equals("HEAD");
+  static boolean reads(Exchange exchange) {
+    return exchange.method().equals("GET") || exchange.isHead();
   }
 
   /** Sends a file that pages need; tells whether it was one. */
-  static boolean sentFile(HttpExchange exchange) throws IOException {
-    String path = exchange.getRequestURI().getPath();
+  static boolean sentFile(Exchange exchange) throws IOException {
+    String path = exchange.path();
     String type = FILES.get(path);
     if (type == null || !reads(exchange)) {
       return false;
@@ -49,7 +48,7 @@ final class Page {
       if (in == null) {
         throw new IllegalStateException(path + " is not in the jar");
       }
-      exchange.getResponseHeaders().set("Cache-Control", "max-age=3600");
+      exchange.with("Cache-Control", "max-age=3600");
       send(exchange, 200, type, in.readAllBytes());
     }
     return true;
@@ -60,24 +59,20 @@ final class Page {
    *
    * @param title in HTML, like {@code content}
    */
-  static void send(HttpExchange exchange, int status, Words words, String title, String content)
+  static void send(Exchange exchange, int status, Words words, String title, String content)
       throws IOException {
-    exchange.getResponseHeaders().set("Cache-Control", "no-cache");
-    exchange.getResponseHeaders().set("Vary", "Accept-Language");
+    exchange.with("Cache-Control", "no-cache");
+    exchange.with("Vary", "Accept-Language");
     String whole = FRAME.formatted(words.language().code(), title, content);
     send(exchange, status, "text/html; charset=utf-8", whole.getBytes(StandardCharsets.UTF_8));
   }
 
-  private static void send(HttpExchange exchange, int status, String type, byte[] body)
+  private static void send(Exchange exchange, int status, String type, byte[] body)
       throws IOException {
-    exchange.getResponseHeaders().set("Content-Type", type);
-    exchange.getResponseHeaders().set("Content-Security-Policy", POLICY);
-    exchange.getResponseHeaders().set("X-Content-Type-Options", "nosniff");
-    exchange.getResponseHeaders().set("Referrer-Policy", "no-referrer");
-    boolean isHead = exchange.getRequestMethod().equals("HEAD");
-    exchange.sendResponseHeaders(status, isHead ? -1 : body.length);
-    if (!isHead) {
-      exchange.getResponseBody().write(body);
-    }
+
+    exchange.with("Content-Security-Policy", POLICY);
+    exchange.with("X-Content-Type-Options", "nosniff");
+    exchange.with("Referrer-Policy", "no-referrer");
+    exchange.answer(status, type, body);
   }
 }

@@ -1,12 +1,12 @@
 package community.cloudy.agent.pages;
 
-import com.sun.net.httpserver.HttpExchange;
 import community.cloudy.agent.community.Community;
 import community.cloudy.agent.config.PublicPageConfig;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.gossip.serf.DaemonThreads;
+import community.cloudy.services.spi.web.Exchange;
 import community.cloudy.services.spi.web.Html;
-import community.cloudy.services.spi.web.HttpDoor;
+import community.cloudy.services.spi.web.Listener;
 import community.cloudy.settings.HostPort;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -39,7 +39,7 @@ public final class PublicPage implements AutoCloseable {
   private final PublicPageConfig config;
   private final Community community;
   private final InstantSource clock;
-  private final HttpDoor door = new HttpDoor(this::answer, Optional.empty());
+  private final Listener door = new Listener(this::answer);
   private final ScheduledExecutorService looking =
       Executors.newSingleThreadScheduledExecutor(new DaemonThreads("public-page"));
   private List<Offered> known = List.of();
@@ -91,21 +91,19 @@ public final class PublicPage implements AutoCloseable {
         .findFirst();
   }
 
-  private void answer(HttpExchange exchange) throws IOException {
-    try (exchange) {
-      if (Page.sentFile(exchange)) {
-        return;
-      }
-      Words words = Page.words(exchange);
-      String title = title(words);
-      if (!Page.reads(exchange) || !exchange.getRequestURI().getPath().equals("/")) {
-        String back = "<h1>%s</h1><p><a href=\"/\">%s</a>".formatted(words.text("gone"), title);
-        Page.send(exchange, 404, words, title, back);
-        return;
-      }
-      String asked = Form.ofQuery(exchange).text("q");
-      Page.send(exchange, 200, words, title, content(words, title, asked));
+  private void answer(Exchange exchange) throws IOException {
+    if (Page.sentFile(exchange)) {
+      return;
     }
+    Words words = Page.words(exchange);
+    String title = title(words);
+    if (!Page.reads(exchange) || !exchange.path().equals("/")) {
+      String back = "<h1>%s</h1><p><a href=\"/\">%s</a>".formatted(words.text("gone"), title);
+      Page.send(exchange, 404, words, title, back);
+      return;
+    }
+    String asked = Form.ofQuery(exchange).text("q");
+    Page.send(exchange, 200, words, title, content(words, title, asked));
   }
 
   private String title(Words words) {

@@ -1,6 +1,5 @@
 package community.cloudy.services.images;
 
-import com.sun.net.httpserver.HttpHandler;
 import community.cloudy.gossip.discovery.Announcement.Offer;
 import community.cloudy.gossip.discovery.Health;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
@@ -8,7 +7,6 @@ import community.cloudy.gossip.discovery.ServiceSpec;
 import community.cloudy.services.images.door.EngineDoor;
 import community.cloudy.services.images.door.LibraryDoor;
 import community.cloudy.services.images.door.NeighbourDoor;
-import community.cloudy.services.images.door.Porch;
 import community.cloudy.services.images.fetch.Fetcher;
 import community.cloudy.services.images.fetch.Neighbours;
 import community.cloudy.services.images.fetch.Uplink;
@@ -24,7 +22,7 @@ import community.cloudy.services.spi.ServiceInstance;
 import community.cloudy.services.spi.Status;
 import community.cloudy.services.spi.settings.Size;
 import community.cloudy.services.spi.settings.Times;
-import community.cloudy.services.spi.web.HttpDoor;
+import community.cloudy.services.spi.web.Listener;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -38,12 +36,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The sharing of images at work. */
 final class Images implements ServiceInstance<ImagesSettings> {
-  private static final Logger log = LoggerFactory.getLogger(Images.class);
+
   private static final Duration UPKEEP = Duration.ofMinutes(1);
   private static final Path APT_CACHER = Path.of("/etc/apt-cacher-ng/acng.conf");
   private static final int STREAMS = 32;
@@ -53,14 +49,13 @@ final class Images implements ServiceInstance<ImagesSettings> {
   private final Ledger ledger;
   private final Neighbours neighbours;
   private final Fetcher fetcher;
-  private final HttpDoor engineDoor;
-  private final HttpDoor neighbourDoor;
+  private final Listener engineDoor;
+  private final Listener neighbourDoor;
   private final Packages packages;
   private final ModuleContext.Cancellable source;
   private final ModuleContext.Cancellable upkeep;
   private volatile ImagesSettings settings;
-  private volatile Optional<Porch> porch = Optional.empty();
-  private int enginePort;
+
   private volatile Optional<ServiceSpec> aptCacher = Optional.empty();
 
   private Images(ImagesSettings settings, ModuleContext context) throws IOException {
@@ -74,12 +69,12 @@ final class Images implements ServiceInstance<ImagesSettings> {
     Tags tags = new Tags(folder.resolve("tags.json"));
     fetcher = new Fetcher(store, ledger, neighbours, uplink, this::gives);
     engineDoor =
-        new HttpDoor(
+        new Listener(
             new EngineDoor(host -> this.settings.registry(host), fetcher, store::check),
-            Optional.empty(),
-            STREAMS);
+            STREAMS,
+            Optional.empty());
     NearImages near = new NearImages(() -> this.settings, uplink, neighbours, tags, fetcher);
-    HttpHandler toNeighbours =
+    Listener.Handler toNeighbours =
         new NeighbourDoor(
             () -> this.settings,
             context.catalogue()::node,
@@ -88,17 +83,17 @@ final class Images implements ServiceInstance<ImagesSettings> {
             tags,
             fetcher,
             ledger);
-    HttpHandler toApps =
+    Listener.Handler toApps =
         new LibraryDoor(
             host -> this.settings.library(host),
             book -> near.meaning(book).map(NearImages.Meaning::digest),
             store,
             fetcher);
     neighbourDoor =
-        new HttpDoor(
-            exchange -> (LibraryDoor.isMeant(exchange) ? toApps : toNeighbours).handle(exchange),
-            Optional.empty(),
-            STREAMS);
+        new Listener(
+            exchange -> (LibraryDoor.isMeant(exchange) ? toApps : toNeighbours).answer(exchange),
+            STREAMS,
+            Optional.empty());
     packages = new Packages(context, APT_CACHER);
     open();
     source = context.images(near);
@@ -127,17 +122,8 @@ final class Images implements ServiceInstance<ImagesSettings> {
   }
 
   private synchronized void open() {
-    if (porch.isEmpty() || enginePort != settings.enginePort()) {
-      porch.ifPresent(Porch::close);
-      porch = Optional.empty();
-      enginePort = settings.enginePort();
-      engineDoor.open(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)));
-      try {
-        porch = Optional.of(new Porch(enginePort, engineDoor.places().get(0).getPort()));
-      } catch (IOException e) {
-        log.warn("The engine cannot ask port={} reason={}", enginePort, e.getMessage());
-      }
-    }
+    engineDoor.open(
+        List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), settings.enginePort())));
     neighbourDoor.open(
         settings.share() ? List.of(new InetSocketAddress(settings.port())) : List.of());
   }
@@ -223,7 +209,7 @@ final class Images implements ServiceInstance<ImagesSettings> {
 
   private Health health() {
     String port = "port " + settings.enginePort();
-    if (porch.isEmpty()) {
+    if (!engineDoor.problem().isEmpty()) {
       return new Health(Health.State.FAILING, "Could not use %s of loopback".formatted(port));
     }
     return neighbourDoor.problem().isEmpty()
@@ -245,7 +231,7 @@ final class Images implements ServiceInstance<ImagesSettings> {
   public void close() {
     source.close();
     upkeep.close();
-    porch.ifPresent(Porch::close);
+
     engineDoor.close();
     neighbourDoor.close();
     fetcher.close();

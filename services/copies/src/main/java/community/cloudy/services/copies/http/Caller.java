@@ -1,5 +1,7 @@
 package community.cloudy.services.copies.http;
 
+import community.cloudy.base.http.Content;
+import community.cloudy.base.http.Head;
 import community.cloudy.gossip.serf.DaemonThreads;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -20,8 +22,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
- * Calls one {@link Listener}, over connections that are used again. It asks before it sends long
- * contents, so a refusal costs nothing. Thread-safe.
+ * Calls one store, over connections that are used again. It asks before it sends long contents, so
+ * a refusal costs nothing. Thread-safe.
  */
 public final class Caller implements AutoCloseable {
   /** A content up to this size is sent without asking. */
@@ -64,8 +66,8 @@ public final class Caller implements AutoCloseable {
       this.head = head;
       this.connection = connection;
       this.whole = whole && !head.field("connection").orElse("").equals("close");
-      status = code(head);
-      content = new Content(connection.in(), headAlone ? 0 : head.length());
+      status = head.status();
+      content = Content.ofLength(connection.in(), headAlone ? 0 : head.length());
     }
 
     /** Returns the status, such as 200. */
@@ -103,15 +105,6 @@ public final class Caller implements AutoCloseable {
     }
   }
 
-  private static int code(Head head) throws IOException {
-    String[] words = head.line().split(" ", 3);
-    try {
-      return Integer.parseInt(words.length > 1 ? words[1] : "");
-    } catch (NumberFormatException e) {
-      throw new IOException("it does not answer as a node does", e);
-    }
-  }
-
   /** Asks; blocks until the answer begins. */
   public Answer call(String method, String path, Map<String, String> fields, Optional<Sent> sent)
       throws IOException {
@@ -146,24 +139,19 @@ public final class Caller implements AutoCloseable {
       OutputStream out = connection.socket().getOutputStream();
       new Head(method + " " + path + " HTTP/1.1", all).write(out);
       if (asks) {
-        Head first = head(connection);
-        if (code(first) != 100) {
+        Head first = Head.read(connection.in());
+        if (first.status() != 100) {
           return new Answer(first, connection, method.equals("HEAD"), false);
         }
       }
       if (sent.isPresent()) {
         long unused = sent.get().content().transferTo(out);
       }
-      return new Answer(head(connection), connection, method.equals("HEAD"), true);
+      return new Answer(Head.read(connection.in()), connection, method.equals("HEAD"), true);
     } catch (IOException | RuntimeException e) {
       connection.socket().close();
       throw e;
     }
-  }
-
-  private static Head head(Connection connection) throws IOException {
-    return Head.read(connection.in())
-        .orElseThrow(() -> new IOException("it ended the connection without an answer"));
   }
 
   private Connection connection() throws IOException {

@@ -26,6 +26,9 @@ public final class Wire {
   /** How restic wants lists of files. */
   public static final String LIST = "application/vnd.x.restic.rest.v2";
 
+  /** How many requests a store answers at once: more than one address may make. */
+  public static final int AT_ONCE = 48;
+
   private Wire() {}
 
   /**

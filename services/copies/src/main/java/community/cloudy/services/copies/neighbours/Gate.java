@@ -5,9 +5,9 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import community.cloudy.containers.backup.ResticKey;
 import community.cloudy.services.copies.http.Caller.Answer;
 import community.cloudy.services.copies.http.Caller.Sent;
-import community.cloudy.services.copies.http.Exchange;
-import community.cloudy.services.copies.http.Listener;
 import community.cloudy.services.copies.http.Wire;
+import community.cloudy.services.spi.web.Exchange;
+import community.cloudy.services.spi.web.Listener;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -62,7 +62,8 @@ final class Gate implements AutoCloseable {
     random.nextBytes(secret);
     path = "/" + HexFormat.of().formatHex(secret);
     listener =
-        new Listener(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), this::serve);
+        Listener.at(
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), Wire.AT_ONCE, this::serve);
   }
 
   /**
@@ -70,8 +71,7 @@ final class Gate implements AutoCloseable {
    * asks for is refused to nobody.
    */
   String repository() {
-    return "rest:http://127.0.0.1:%d%s/%d/"
-        .formatted(listener.at().getPort(), path, run.incrementAndGet());
+    return "rest:http://127.0.0.1:%d%s/%d/".formatted(listener.port(), path, run.incrementAndGet());
   }
 
   /** Lets no more than so many bytes of content cross from now on. */

@@ -2,7 +2,7 @@ package community.cloudy.services.copies.store;
 
 import community.cloudy.base.SafeFile;
 import community.cloudy.containers.backup.DiskFloor;
-import community.cloudy.services.copies.http.Exchange;
+import community.cloudy.services.spi.web.Exchange;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package community.cloudy.services.copies.store;
 
-import community.cloudy.services.copies.http.Exchange;
 import community.cloudy.services.copies.http.Wire;
 import community.cloudy.services.copies.keys.AccessKey;
+import community.cloudy.services.spi.web.Exchange;
 import java.util.HexFormat;
 import java.util.random.RandomGenerator;
 

@@ -1,9 +1,9 @@
 package community.cloudy.services.copies.store;
 
-import community.cloudy.services.copies.http.Exchange;
-import community.cloudy.services.copies.http.Listener;
 import community.cloudy.services.copies.http.Wire;
 import community.cloudy.services.spi.json.RecordJson;
+import community.cloudy.services.spi.web.Exchange;
+import community.cloudy.services.spi.web.Listener;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -61,12 +61,13 @@ public final class OwnStore implements AutoCloseable {
             ? new RcloneStore(at, access, random)
             : new DiskStore(Path.of(at), access);
     listener =
-        new Listener(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), this::answer);
+        Listener.at(
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), Wire.AT_ONCE, this::answer);
   }
 
   /** Returns where it answers. */
   public InetSocketAddress at() {
-    return listener.at();
+    return listener.places().get(0);
   }
 
   /** Returns how many bytes there are. */

@@ -2,9 +2,9 @@ package community.cloudy.services.copies.store;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import community.cloudy.services.copies.http.Exchange;
 import community.cloudy.services.copies.http.Wire;
 import community.cloudy.services.spi.settings.Size;
+import community.cloudy.services.spi.web.Exchange;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -3,8 +3,6 @@ package community.cloudy.services.copies.store;
 import community.cloudy.containers.backup.DiskFloor;
 import community.cloudy.gossip.discovery.NodeKey;
 import community.cloudy.gossip.serf.wire.Bytes;
-import community.cloudy.services.copies.http.Exchange;
-import community.cloudy.services.copies.http.Listener;
 import community.cloudy.services.copies.http.Wire;
 import community.cloudy.services.copies.settings.OfferSettings;
 import community.cloudy.services.spi.ModuleContext;
@@ -14,6 +12,8 @@ import community.cloudy.services.spi.ServiceException.Code;
 import community.cloudy.services.spi.json.RecordJson;
 import community.cloudy.services.spi.settings.Size;
 import community.cloudy.services.spi.settings.Times;
+import community.cloudy.services.spi.web.Exchange;
+import community.cloudy.services.spi.web.Listener;
 import community.cloudy.services.spi.web.Pace;
 import java.io.IOException;
 import java.io.InputStream;
@@ -89,7 +89,7 @@ public final class Store implements AutoCloseable {
             .orElse(UnaryOperator.identity());
     InetSocketAddress at = new InetSocketAddress(context.address(), settings.port());
     try {
-      listener = new Listener(at, this::answer);
+      listener = Listener.at(at, Wire.AT_ONCE, this::answer);
     } catch (IOException e) {
       throw new ServiceException(
           Code.CONFLICT,
@@ -274,7 +274,7 @@ public final class Store implements AutoCloseable {
 
   /** Returns the port at which it answers. */
   public int port() {
-    return listener.at().getPort();
+    return listener.port();
   }
 
   @Override

@@ -3,6 +3,7 @@ package community.cloudy.services.copies.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import community.cloudy.services.spi.web.Listener;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -21,7 +22,7 @@ final class CallerTest {
     InetAddress loopback = InetAddress.getLoopbackAddress();
     try (ServerSocket before = new ServerSocket(0, 0, loopback);
         Listener after =
-            new Listener(new InetSocketAddress(loopback, 0), it -> it.answer(200, "here"))) {
+            Listener.at(new InetSocketAddress(loopback, 0), 1, it -> it.answer(200, "here"))) {
       AtomicReference<InetSocketAddress> place =
           new AtomicReference<>(new InetSocketAddress(loopback, before.getLocalPort()));
       try (Caller caller =
@@ -29,7 +30,7 @@ final class CallerTest {
               () -> {
                 InetSocketAddress now = place.get();
                 // It has moved by the time that anybody looks again.
-                place.set(after.at());
+                place.set(after.places().get(0));
                 return now;
               })) {
         // The kernel takes the connection, and nobody ever answers.

@@ -1,12 +1,12 @@
 package community.cloudy.services.images.door;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpHandler;
 import community.cloudy.services.images.fetch.Fetcher;
 import community.cloudy.services.images.fetch.Wanted;
 import community.cloudy.services.images.settings.Registry;
 import community.cloudy.services.images.store.Digest;
 import community.cloudy.services.images.store.Manifest;
+import community.cloudy.services.spi.web.Exchange;
+import community.cloudy.services.spi.web.Listener;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * The registry that this machine's engine asks. It gives nothing that was not held against its
  * digest, so it answers only when all of a layer is here.
  */
-public final class EngineDoor implements HttpHandler {
+public final class EngineDoor implements Listener.Handler {
   private static final Logger log = LoggerFactory.getLogger(EngineDoor.class);
 
   private final Function<String, Optional<Registry>> registries;
@@ -49,26 +49,24 @@ public final class EngineDoor implements HttpHandler {
   }
 
   @Override
-  public void handle(HttpExchange exchange) throws IOException {
-    try (exchange) {
-      Reply reply = new Reply(exchange).with("Docker-Distribution-API-Version", "registry/2.0");
-      String path = exchange.getRequestURI().getPath();
-      Optional<Wanted> wanted = Wanted.parse(path, registries);
-      if (!isForThisMachine(exchange)) {
-        reply.refuse(403, "this is for the engine of this machine");
-      } else if (path.equals("/v2/") || path.equals("/v2")) {
-        reply.with("Content-Type", "application/json").bytes(200, new byte[] {'{', '}'});
-      } else if (wanted.flatMap(Wanted::digest).isEmpty()) {
-        reply.refuse(404, "there is no such thing, or it is not shared");
-      } else {
-        answer(reply, wanted.get());
-      }
+  public void answer(Exchange exchange) throws IOException {
+    Reply reply = new Reply(exchange).with("Docker-Distribution-API-Version", "registry/2.0");
+    String path = exchange.path();
+    Optional<Wanted> wanted = Wanted.parse(path, registries);
+    if (!isForThisMachine(exchange)) {
+      reply.refuse(403, "this is for the engine of this machine");
+    } else if (path.equals("/v2/") || path.equals("/v2")) {
+      reply.with("Content-Type", "application/json").bytes(200, new byte[] {'{', '}'});
+    } else if (wanted.flatMap(Wanted::digest).isEmpty()) {
+      reply.refuse(404, "there is no such thing, or it is not shared");
+    } else {
+      answer(reply, wanted.get());
     }
   }
 
   /** A page of somebody's could have a browser ask by another name. */
-  private static boolean isForThisMachine(HttpExchange exchange) {
-    String host = Optional.ofNullable(exchange.getRequestHeaders().getFirst("Host")).orElse("");
+  private static boolean isForThisMachine(Exchange exchange) {
+    String host = exchange.field("Host").orElse("");
     return host.startsWith("127.0.0.1:") || host.startsWith("localhost:");
   }
 

@@ -1,13 +1,13 @@
 package community.cloudy.services.images.door;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpHandler;
 import community.cloudy.services.images.fetch.Fetcher;
 import community.cloudy.services.images.fetch.Transfer;
 import community.cloudy.services.images.fetch.Wanted;
 import community.cloudy.services.images.settings.Registry;
 import community.cloudy.services.images.store.BlobStore;
 import community.cloudy.services.images.store.Digest;
+import community.cloudy.services.spi.web.Exchange;
+import community.cloudy.services.spi.web.Listener;
 import community.cloudy.settings.Network;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * else from their site. Only what is whole and was held against its hash is given, which takes
  * hours; so an app asks for the state of a book until it is here.
  */
-public final class LibraryDoor implements HttpHandler {
+public final class LibraryDoor implements Listener.Handler {
   private static final Logger log = LoggerFactory.getLogger(LibraryDoor.class);
   private static final String PATH = "/library/";
   private static final String STATE = "state";
@@ -59,35 +59,33 @@ public final class LibraryDoor implements HttpHandler {
   }
 
   /** Tells whether somebody asks for a book. */
-  public static boolean isMeant(HttpExchange exchange) {
-    return exchange.getRequestURI().getPath().startsWith(PATH);
+  public static boolean isMeant(Exchange exchange) {
+    return exchange.path().startsWith(PATH);
   }
 
   @Override
-  public void handle(HttpExchange exchange) throws IOException {
-    try (exchange) {
-      Reply reply = new Reply(exchange);
-      String address = exchange.getRequestURI().getPath().substring(PATH.length());
-      if (!isHere(exchange.getRemoteAddress().getAddress())) {
-        reply.refuse(403, "this is for apps of this machine");
-        return;
-      }
-      Optional<Wanted> book = Wanted.book(address, sites);
-      Optional<Digest> hash = book.flatMap(hashes);
-      if (hash.isEmpty()) {
-        reply.refuse(404, "there is no such book, or it is not shared");
-        return;
-      }
-      Optional<Path> here = store.find(hash.get());
-      if (STATE.equals(exchange.getRequestURI().getQuery())) {
-        String state = here.isPresent() ? "here" : state(book.orElseThrow().at(hash.get()));
-        reply.with("Content-Type", "text/plain; charset=utf-8");
-        reply.bytes(200, (state + "\n").getBytes(StandardCharsets.UTF_8));
-      } else if (here.isPresent()) {
-        reply.content(Files.size(here.get()), (from, out) -> Reply.copy(here.get(), from, out));
-      } else {
-        reply.refuse(404, "it is not here; ask for its " + STATE);
-      }
+  public void answer(Exchange exchange) throws IOException {
+    Reply reply = new Reply(exchange);
+    String address = exchange.path().substring(PATH.length());
+    if (!isHere(exchange.from())) {
+      reply.refuse(403, "this is for apps of this machine");
+      return;
+    }
+    Optional<Wanted> book = Wanted.book(address, sites);
+    Optional<Digest> hash = book.flatMap(hashes);
+    if (hash.isEmpty()) {
+      reply.refuse(404, "there is no such book, or it is not shared");
+      return;
+    }
+    Optional<Path> here = store.find(hash.get());
+    if (STATE.equals(exchange.query())) {
+      String state = here.isPresent() ? "here" : state(book.orElseThrow().at(hash.get()));
+      reply.with("Content-Type", "text/plain; charset=utf-8");
+      reply.bytes(200, (state + "\n").getBytes(StandardCharsets.UTF_8));
+    } else if (here.isPresent()) {
+      reply.content(Files.size(here.get()), (from, out) -> Reply.copy(here.get(), from, out));
+    } else {
+      reply.refuse(404, "it is not here; ask for its " + STATE);
     }
   }
 

@@ -1,7 +1,5 @@
 package community.cloudy.services.images.door;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpHandler;
 import community.cloudy.services.images.fetch.Fetcher;
 import community.cloudy.services.images.fetch.Neighbour;
 import community.cloudy.services.images.fetch.Transfer;
@@ -11,6 +9,8 @@ import community.cloudy.services.images.store.BlobStore;
 import community.cloudy.services.images.store.Digest;
 import community.cloudy.services.images.store.Ledger;
 import community.cloudy.services.images.store.Tags;
+import community.cloudy.services.spi.web.Exchange;
+import community.cloudy.services.spi.web.Listener;
 import community.cloudy.services.spi.web.Pace;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -32,7 +32,7 @@ import java.util.function.Supplier;
  * tags mean. For them it also gets contents from the registries that its settings name, a few at a
  * time.
  */
-public final class NeighbourDoor implements HttpHandler {
+public final class NeighbourDoor implements Listener.Handler {
   private static final int BUFFER = 64 * 1024;
   private static final int MOST_FOR_ONE = 8;
 
@@ -70,26 +70,23 @@ public final class NeighbourDoor implements HttpHandler {
   }
 
   @Override
-  public void handle(HttpExchange exchange) throws IOException {
-    try (exchange) {
-      Reply reply = new Reply(exchange);
-      Optional<String> node = nodes.apply(exchange.getRemoteAddress().getAddress());
-      Optional<Wanted> wanted =
-          Wanted.parse(exchange.getRequestURI().getPath(), settings.get()::source);
-      if (node.isEmpty()) {
-        reply.refuse(403, "this is for the nodes of the community");
-      } else if (!open.getAsBoolean()) {
-        reply.refuse(503, "this node gives nothing now");
-      } else if (wanted.isEmpty()) {
-        reply.refuse(404, "there is no such thing, or it is not shared");
-      } else if (wanted.get().digest().isEmpty()) {
-        tag(reply, wanted.get());
-      } else if (reply.isHead()) {
-        tell(reply, wanted.get().digest().get());
-      } else {
-        boolean fetch = Neighbour.FETCH.equals(exchange.getRequestURI().getQuery());
-        give(reply, node.get(), wanted.get(), fetch);
-      }
+  public void answer(Exchange exchange) throws IOException {
+    Reply reply = new Reply(exchange);
+    Optional<String> node = nodes.apply(exchange.from());
+    Optional<Wanted> wanted = Wanted.parse(exchange.path(), settings.get()::source);
+    if (node.isEmpty()) {
+      reply.refuse(403, "this is for the nodes of the community");
+    } else if (!open.getAsBoolean()) {
+      reply.refuse(503, "this node gives nothing now");
+    } else if (wanted.isEmpty()) {
+      reply.refuse(404, "there is no such thing, or it is not shared");
+    } else if (wanted.get().digest().isEmpty()) {
+      tag(reply, wanted.get());
+    } else if (reply.isHead()) {
+      tell(reply, wanted.get().digest().get());
+    } else {
+      boolean fetch = Neighbour.FETCH.equals(exchange.query());
+      give(reply, node.get(), wanted.get(), fetch);
     }
   }
 

@@ -1,7 +1,7 @@
 package community.cloudy.services.images.door;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.sun.net.httpserver.HttpExchange;
+import community.cloudy.services.spi.web.Exchange;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -19,19 +18,19 @@ final class Reply {
   private static final Pattern RANGE = Pattern.compile("bytes=(\\d{1,18})-");
   private static final int UNSATISFIABLE = 416;
 
-  private final HttpExchange exchange;
+  private final Exchange exchange;
 
-  Reply(HttpExchange exchange) {
+  Reply(Exchange exchange) {
     this.exchange = exchange;
   }
 
   Reply with(String header, String value) {
-    exchange.getResponseHeaders().set(header, value);
+    exchange.with(header, value);
     return this;
   }
 
   boolean isHead() {
-    return exchange.getRequestMethod().equals("HEAD");
+    return exchange.isHead();
   }
 
   /** Says why not: engines try no second time after DENIED, and ask the registry. */
@@ -42,18 +41,12 @@ final class Reply {
   }
 
   void bytes(int status, byte[] content) throws IOException {
-    if (isHead()) {
-      empty(status, content.length);
-      return;
-    }
-    exchange.sendResponseHeaders(status, content.length == 0 ? -1 : content.length);
-    exchange.getResponseBody().write(content);
+    exchange.answer(status, Map.of(), content.length).write(content);
   }
 
   /** Answers without content, which would have had that length. */
-  void empty(int status, long length) throws IOException {
-    with("Content-Length", String.valueOf(length));
-    exchange.sendResponseHeaders(status, -1);
+  void empty(int status, long length) {
+    exchange.answer(status, Map.of(), length);
   }
 
   /** Sends bytes from one on. */
@@ -76,12 +69,11 @@ final class Reply {
     if (from > 0) {
       with("Content-Range", "bytes %d-%d/%d".formatted(from, total - 1, total));
     }
-    exchange.sendResponseHeaders(from > 0 ? 206 : 200, total == 0 ? -1 : total - from);
-    content.write(from, exchange.getResponseBody());
+    content.write(from, exchange.answer(from > 0 ? 206 : 200, Map.of(), total - from));
   }
 
   private long from() {
-    String range = Optional.ofNullable(exchange.getRequestHeaders().getFirst("Range")).orElse("");
+    String range = exchange.field("Range").orElse("");
     Matcher first = RANGE.matcher(range);
     return first.matches() ? Long.parseLong(first.group(1)) : 0;
   }

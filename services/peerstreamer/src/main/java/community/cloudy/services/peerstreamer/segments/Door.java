@@ -1,12 +1,11 @@
 package community.cloudy.services.peerstreamer.segments;
 
-import com.sun.net.httpserver.HttpExchange;
-import community.cloudy.services.spi.web.HttpDoor;
+import community.cloudy.services.spi.web.Exchange;
+import community.cloudy.services.spi.web.Listener;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -41,7 +40,7 @@ public final class Door implements AutoCloseable {
   private final InstantSource clock;
   private final Map<String, Offer> offers = new ConcurrentHashMap<>();
   private final AtomicLong sent = new AtomicLong();
-  private final HttpDoor server;
+  private final Listener server;
 
   /** A channel that others get here. */
   public static final class Offer {
@@ -85,13 +84,9 @@ public final class Door implements AutoCloseable {
     this.copies = copies;
     this.members = members;
     this.clock = clock;
-    server = new HttpDoor(this::answer, Optional.empty(), SPARE_THREADS + copies * channels);
-    server.open(List.of(new InetSocketAddress(self.port())));
-    if (!server.problem().isEmpty()) {
-      server.close();
-      // The reason alone: who hears of it names the port.
-      throw new IOException(server.problem().replaceFirst(".*?: ", ""));
-    }
+    server =
+        Listener.at(
+            new InetSocketAddress(self.port()), SPARE_THREADS + copies * channels, this::answer);
   }
 
   /** Returns this node as others find it. */
@@ -116,18 +111,18 @@ public final class Door implements AutoCloseable {
     return sent.get();
   }
 
-  private void answer(HttpExchange exchange) throws IOException {
-    try (exchange) {
-      String channel = exchange.getRequestURI().getRawPath().substring(1);
+  private void answer(Exchange exchange) throws IOException {
+    try {
+      String channel = exchange.target().replaceFirst("\\?.*", "").replaceFirst("^/", "");
       Question question;
       try {
-        question = Question.read(String.valueOf(exchange.getRequestURI().getRawQuery()));
+        question = Question.read(exchange.query());
       } catch (IllegalArgumentException e) {
         refuse(exchange, 400, "Ask as " + Question.FORM);
         return;
       }
       Optional<Offer> offer = Optional.ofNullable(offers.get(channel));
-      InetAddress from = exchange.getRemoteAddress().getAddress();
+      InetAddress from = exchange.from();
       if (!members.apply(question.who().node()).equals(Optional.of(from))) {
         refuse(exchange, 403, "Only nodes of the community get video, each at its own address.");
       } else if (offer.isEmpty()) {
@@ -139,7 +134,7 @@ public final class Door implements AutoCloseable {
           offer.get().places.done(question.who());
         }
       } else {
-        exchange.getResponseHeaders().set(NEWEST, String.valueOf(offer.get().shelf.newest()));
+        exchange.with(NEWEST, String.valueOf(offer.get().shelf.newest()));
         refuse(exchange, 503, others(offer.get(), question.who()));
       }
     } catch (InterruptedException e) {
@@ -154,31 +149,27 @@ public final class Door implements AutoCloseable {
         .collect(Collectors.joining("\n"));
   }
 
-  private void give(HttpExchange exchange, Offer offer, long after)
+  private void give(Exchange exchange, Offer offer, long after)
       throws IOException, InterruptedException {
     Optional<Segment> next = offer.shelf.next(after, WAIT);
     String via =
         Stream.concat(offer.via.stream(), Stream.of(self.node()))
             .map(Neighbour::encoded)
             .collect(Collectors.joining(","));
-    exchange.getResponseHeaders().set(VIA, via);
+    exchange.with(VIA, via);
     if (next.isEmpty()) {
-      exchange.sendResponseHeaders(204, -1);
+      exchange.answer(204);
       return;
     }
     try (InputStream content = offer.shelf.open(next.get().number())) {
-      exchange.getResponseHeaders().set(SEGMENT, next.get().line());
-      exchange.getResponseHeaders().set("Content-Type", "video/mp2t");
-      exchange.sendResponseHeaders(200, next.get().length());
-      sent.addAndGet(content.transferTo(exchange.getResponseBody()));
+      exchange.with(SEGMENT, next.get().line());
+      exchange.with("Content-Type", "video/mp2t");
+      sent.addAndGet(content.transferTo(exchange.answer(200, Map.of(), next.get().length())));
     }
   }
 
-  private static void refuse(HttpExchange exchange, int status, String text) throws IOException {
-    byte[] body = (text + "\n").getBytes(StandardCharsets.UTF_8);
-    exchange.getResponseHeaders().set("Content-Type", "text/plain; charset=utf-8");
-    exchange.sendResponseHeaders(status, body.length);
-    exchange.getResponseBody().write(body);
+  private static void refuse(Exchange exchange, int status, String text) throws IOException {
+    exchange.answer(status, text + "\n");
   }
 
   @Override

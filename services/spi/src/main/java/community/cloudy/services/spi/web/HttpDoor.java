@@ -21,6 +21,8 @@ import org.slf4j.LoggerFactory;
  * A small web server for a few pages of the agent's own, with few threads and none while nobody
  * asks. An answer may take any time, but ends when its reader takes nothing for a minute.
  * Thread-safe.
+ *
+ * <p>For plug-ins of the first releases; all else has a {@link Listener}.
  */
 public final class HttpDoor implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(HttpDoor.class);

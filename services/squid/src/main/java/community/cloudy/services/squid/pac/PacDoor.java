@@ -1,13 +1,12 @@
 package community.cloudy.services.squid.pac;
 
-import com.sun.net.httpserver.HttpExchange;
-import community.cloudy.services.spi.web.HttpDoor;
+import community.cloudy.services.spi.web.Exchange;
+import community.cloudy.services.spi.web.Listener;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -20,7 +19,7 @@ public final class PacDoor implements AutoCloseable {
   private static final Set<String> PATHS = Set.of("/proxy.pac", "/wpad.dat");
 
   private final Function<InetAddress, String> script;
-  private final HttpDoor door = new HttpDoor(this::answer, Optional.empty());
+  private final Listener door = new Listener(this::answer);
 
   /**
    * Makes one that answers nowhere yet.
@@ -41,22 +40,15 @@ public final class PacDoor implements AutoCloseable {
     return door.problem();
   }
 
-  private void answer(HttpExchange exchange) throws IOException {
-    try (exchange) {
-      if (!PATHS.contains(exchange.getRequestURI().getPath())) {
-        exchange.sendResponseHeaders(404, -1);
-        return;
-      }
-      byte[] text =
-          script.apply(exchange.getLocalAddress().getAddress()).getBytes(StandardCharsets.UTF_8);
-      exchange.getResponseHeaders().set("Content-Type", "application/x-ns-proxy-autoconfig");
-      exchange.getResponseHeaders().set("Cache-Control", "max-age=300");
-      boolean isHead = exchange.getRequestMethod().equals("HEAD");
-      exchange.sendResponseHeaders(200, isHead ? -1 : text.length);
-      if (!isHead) {
-        exchange.getResponseBody().write(text);
-      }
+  private void answer(Exchange exchange) throws IOException {
+    if (!PATHS.contains(exchange.path())) {
+      exchange.answer(404);
+      return;
     }
+    byte[] text = script.apply(exchange.at()).getBytes(StandardCharsets.UTF_8);
+    exchange
+        .with("Cache-Control", "max-age=300")
+        .answer(200, "application/x-ns-proxy-autoconfig", text);
   }
 
   @Override

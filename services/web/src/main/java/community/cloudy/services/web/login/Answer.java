@@ -1,9 +1,8 @@
 package community.cloudy.services.web.login;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.sun.net.httpserver.Headers;
-import com.sun.net.httpserver.HttpExchange;
 import community.cloudy.gossip.discovery.store.Sha256;
+import community.cloudy.services.spi.web.Exchange;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -82,25 +81,17 @@ public record Answer(int status, String type, String content, List<Header> heade
     return setting(name, "", "; Max-Age=0");
   }
 
-  void send(HttpExchange exchange) throws IOException {
-    Headers all = exchange.getResponseHeaders();
-    all.set("Cache-Control", "no-store");
-    all.set("Content-Security-Policy", POLICY);
-    all.set("Referrer-Policy", "no-referrer");
-    all.set("X-Content-Type-Options", "nosniff");
-    headers.forEach(header -> all.add(header.name(), utf8(header.value())));
-    byte[] body = content.getBytes(StandardCharsets.UTF_8);
-    if (body.length == 0 || exchange.getRequestMethod().equals("HEAD")) {
-      exchange.sendResponseHeaders(status, -1);
-      return;
+  void send(Exchange exchange) throws IOException {
+    exchange
+        .with("Cache-Control", "no-store")
+        .with("Referrer-Policy", "no-referrer")
+        .with("X-Content-Type-Options", "nosniff")
+        .with("Content-Security-Policy", POLICY);
+    headers.forEach(header -> exchange.with(header.name(), header.value()));
+    if (content.isEmpty()) {
+      exchange.answer(status);
+    } else {
+      exchange.answer(status, type, content.getBytes(StandardCharsets.UTF_8));
     }
-    all.set("Content-Type", type);
-    exchange.sendResponseHeaders(status, body.length);
-    exchange.getResponseBody().write(body);
-  }
-
-  /** Java's server writes a byte for each character; apps read people's names as UTF-8. */
-  private static String utf8(String value) {
-    return new String(value.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
   }
 }

@@ -1,9 +1,7 @@
 package community.cloudy.services.web.login;
 
-import com.sun.net.httpserver.Headers;
-import com.sun.net.httpserver.HttpExchange;
+import community.cloudy.services.spi.web.Exchange;
 import java.io.IOException;
-import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -18,29 +16,28 @@ import java.util.Optional;
  * @param fields of the address and, where one was sent, of the form; one that is there twice could
  *     be read in two ways, and counts as empty
  */
-public record Asked(String method, URI uri, Headers headers, Map<String, String> fields) {
-  private static final int MOST = 16 * 1024;
-
-  /** Reads it, at most 16 KiB of a form. */
-  static Asked of(HttpExchange exchange) throws IOException {
-    URI uri = exchange.getRequestURI();
-    Headers headers = exchange.getRequestHeaders();
+public record Asked(Exchange exchange, Map<String, String> fields) {
+  static Asked of(Exchange exchange) throws IOException {
     Map<String, String> fields = new HashMap<>();
-    if (uri.getRawQuery() != null) {
-      read(uri.getRawQuery(), fields);
-    }
-    String type = String.valueOf(headers.getFirst("Content-Type")).toLowerCase(Locale.ROOT);
+    read(exchange.query(), fields);
+    String type = exchange.field("Content-Type").orElse("").toLowerCase(Locale.ROOT);
     if (type.startsWith("application/x-www-form-urlencoded")) {
-      byte[] form = exchange.getRequestBody().readNBytes(MOST);
-      read(new String(form, StandardCharsets.UTF_8), fields);
+      read(exchange.text(), fields);
     }
-    return new Asked(exchange.getRequestMethod(), uri, headers, fields);
+    return new Asked(exchange, fields);
+  }
+
+  /** Returns the method, such as {@code GET}. */
+  public String method() {
+    return exchange.method();
   }
 
   private static void read(String text, Map<String, String> fields) {
     for (String part : text.split("&", 100)) {
       String[] field = part.split("=", 2);
-      fields.merge(decoded(field[0]), field.length == 2 ? decoded(field[1]) : "", (a, b) -> "");
+      if (!part.isEmpty()) {
+        fields.merge(decoded(field[0]), field.length == 2 ? decoded(field[1]) : "", (a, b) -> "");
+      }
     }
   }
 
@@ -54,7 +51,7 @@ public record Asked(String method, URI uri, Headers headers, Map<String, String>
 
   /** Returns the path, such as {@code /.cloudy/login}. */
   public String path() {
-    return String.valueOf(uri.getPath());
+    return exchange.path();
   }
 
   /** Returns the name by which the door was called, without a port. */
@@ -65,7 +62,7 @@ public record Asked(String method, URI uri, Headers headers, Map<String, String>
 
   /** Returns a header; empty if there is none. */
   public String header(String name) {
-    return Optional.ofNullable(headers.getFirst(name)).orElse("");
+    return exchange.field(name).orElse("");
   }
 
   /** Returns a field; empty if there is none. */
@@ -75,7 +72,7 @@ public record Asked(String method, URI uri, Headers headers, Map<String, String>
 
   /** Returns a cookie. */
   public Optional<String> cookie(String name) {
-    return headers.getOrDefault("Cookie", List.of()).stream()
+    return exchange.fields("Cookie").stream()
         .flatMap(line -> List.of(line.split(";", -1)).stream())
         .map(String::strip)
         .filter(cookie -> cookie.startsWith(name + "="))
@@ -85,7 +82,7 @@ public record Asked(String method, URI uri, Headers headers, Map<String, String>
 
   /** Tells whether a form was sent. */
   public boolean isPost() {
-    return method.equals("POST");
+    return method().equals("POST");
   }
 
   /** Returns the address of the browser, which the door tells. */

@@ -1,11 +1,11 @@
 package community.cloudy.services.web.login;
 
-import com.sun.net.httpserver.HttpExchange;
 import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
 import community.cloudy.services.spi.render.Rights;
-import community.cloudy.services.spi.web.HttpDoor;
+import community.cloudy.services.spi.web.Exchange;
+import community.cloudy.services.spi.web.Listener;
 import community.cloudy.services.web.caddy.Guard;
 import community.cloudy.services.web.caddy.Note;
 import java.io.IOException;
@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 
@@ -23,7 +22,7 @@ import java.util.function.BiFunction;
 public final class Doorkeeper implements AutoCloseable {
   private final Gate gate;
   private final String secret;
-  private final HttpDoor server = new HttpDoor(this::handle, Optional.empty());
+  private final Listener server = new Listener(this::handle);
   private final Notes notes;
   private final ModuleContext.Cancellable leaving;
   private volatile Places places = new Places(Map.of(), Set.of(), 443);
@@ -77,14 +76,12 @@ public final class Doorkeeper implements AutoCloseable {
     notes.clear();
   }
 
-  private void handle(HttpExchange exchange) throws IOException {
-    try (exchange) {
-      Asked asked = Asked.of(exchange);
-      boolean isDoor = Opaque.same(asked.header(Guard.PROOF), secret);
-      Answer answer =
-          isDoor ? judged(asked) : Answer.text(403, "text/plain", "Come by the front door.\n");
-      answer.send(exchange);
-    }
+  private void handle(Exchange exchange) throws IOException {
+    Asked asked = Asked.of(exchange);
+    boolean isDoor = Opaque.same(asked.header(Guard.PROOF), secret);
+    Answer answer =
+        isDoor ? judged(asked) : Answer.text(403, "text/plain", "Come by the front door.\n");
+    answer.send(exchange);
   }
 
   private Answer judged(Asked asked) {

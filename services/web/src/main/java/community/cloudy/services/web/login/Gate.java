@@ -170,7 +170,7 @@ final class Gate {
     Optional<String> session =
         asked.cookie(People.COOKIE).filter(id -> people.visitor(id).isPresent());
     if (session.isEmpty()) {
-      return Answer.to("/.cloudy/login?to=" + encoded(asked.uri().toString()));
+      return Answer.to("/.cloudy/login?to=" + encoded(asked.exchange().target()));
     }
     String host = site.get().host();
     String code = codes.make(session.get(), host, asked.field("way"));

@@ -1,4 +1,4 @@
-package community.cloudy.agent.api;
+package community.cloudy.services.spi.web;
 
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
  * ever: from one beat to the next but one they sent something, and no request of theirs began. The
  * content of a request may take its time over a slow link, if only it comes on.
  */
-final class SlowClients implements Connection.Listener {
+public final class SlowClients implements Connection.Listener {
   private static final Logger log = LoggerFactory.getLogger(SlowClients.class);
 
   /** Bytes of content that even the slowest link brings from one beat to the next. */
@@ -43,7 +43,7 @@ final class SlowClients implements Connection.Listener {
   }
 
   /** Looks at every connection. */
-  void beat() {
+  public void beat() {
     open.replaceAll(SlowClients::looked);
     open.forEach(
         (connection, progress) -> {
@@ -55,7 +55,7 @@ final class SlowClients implements Connection.Listener {
   }
 
   /** Tells how much all that are connected have sent. */
-  long bytesIn() {
+  public long bytesIn() {
     return open.keySet().stream().mapToLong(Connection::getBytesIn).sum();
   }
 

@@ -1,0 +1,2 @@
+/** HTTP/1.1 for clients on sockets that the JDK's client cannot use or would not give up. */
+package community.cloudy.base.http;
