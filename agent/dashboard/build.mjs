@@ -40,6 +40,30 @@ if (!existsSync(installed) || statSync(installed).mtimeMs < statSync('package-lo
 }
 execFileSync('npm', ['run', '--silent', 'check'], { stdio: 'inherit' });
 
+const services = join(here, '../../services');
+const ofModules = (file) =>
+  readdirSync(services)
+    .sort()
+    .map((id) => [id, join(services, id, file)])
+    .filter(([, path]) => existsSync(path));
+
+/** `rooms:FILE` is what that file gives in the folder `dashboard` of each module that has it. */
+const rooms = {
+  name: 'rooms',
+  setup(build) {
+    build.onResolve({ filter: /^rooms:/ }, ({ path }) => ({
+      path: path.slice('rooms:'.length),
+      namespace: 'rooms',
+    }));
+    build.onLoad({ filter: /./, namespace: 'rooms' }, ({ path }) => {
+      const found = ofModules(join('dashboard', path));
+      const imports = found.map(([, file], i) => `import m${i} from ${JSON.stringify(file)};`);
+      const all = found.map(([id], i) => `${JSON.stringify(id)}: m${i}`);
+      return { contents: `${imports.join('')} export default {${all}};`, resolveDir: here };
+    });
+  },
+};
+
 const { build } = await import('esbuild');
 const { metafile, outputFiles } = await build({
   entryPoints: ['src/main.tsx', 'src/style.css'],
@@ -47,6 +71,11 @@ const { metafile, outputFiles } = await build({
   entryNames: 'assets/[name]-[hash]',
   chunkNames: 'assets/[name]-[hash]',
   bundle: true,
+  plugins: [rooms],
+  alias: { cloudy: './src' },
+  nodePaths: ['node_modules'],
+  // With the paths that the type checker needs there would be two of each library.
+  tsconfigRaw: { compilerOptions: { strict: true, useDefineForClassFields: false } },
   splitting: true,
   format: 'esm',
   target: 'es2021',
@@ -80,9 +109,9 @@ writeFileSync(
 
 const manual = join(here, '../../docs');
 mkdirSync(join(target, 'docs'));
-for (const name of readdirSync(manual).filter((name) => name.endsWith('.md'))) {
-  writeFileSync(
-    join(target, 'docs', `${name}.gz`),
-    gzipSync(readFileSync(join(manual, name)), { level: 9 }),
-  );
+const pages = readdirSync(manual)
+  .filter((name) => name.endsWith('.md'))
+  .map((name) => [name.slice(0, -'.md'.length), join(manual, name)]);
+for (const [name, file] of [...pages, ...ofModules('README.md')]) {
+  writeFileSync(join(target, 'docs', `${name}.md.gz`), gzipSync(readFileSync(file), { level: 9 }));
 }

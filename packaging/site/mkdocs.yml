@@ -26,17 +26,11 @@ nav:
       - Stacks: docs/stacks.md
       - Apps: docs/apps.md
       - Backups: docs/backup.md
-      - Copies at neighbours: docs/copies.md
-      - Modules: docs/modules.md
-      - Syncthing: docs/syncthing.md
-      - Squid: docs/squid.md
-      - BIND: docs/bind.md
-      - Front door: docs/web.md
-      - Graphs: docs/graphs.md
-      - Live video: docs/peerstreamer.md
-      - Images from neighbours: docs/images.md
+      - Managing modules: docs/modules.md
       - Dashboard: docs/dashboard.md
       - The API: docs/api.md
+  - Modules:
+      # Each with its title, by ./build.
   - Reference:
       - Configuration: docs/reference/configuration.md
       - Commands: docs/reference/cli.md

@@ -1,37 +1,22 @@
 /** What is wrong here or waits for an answer, each with the button that mends it. */
 import type { ComponentChildren } from 'preact';
+import hooks from 'rooms:attention.tsx';
 import { call, path } from '../api';
 import { told } from '../checks';
 import { common } from '../common.lang';
 import { language } from '../i18n';
 import { begin } from '../jobs';
-import { ofModule, useLive } from '../live';
+import { useLive } from '../live';
 import { evidence, plain } from '../plain';
-import { link } from '../router';
+import type { Line } from '../rooms';
 import { said } from '../said';
 import { useMay } from '../session';
 import type { Announcement, Check, Installed, Module } from '../types';
 import { ask, Button, Card, State } from '../ui';
+import { Way } from '../ui/way';
 import { asked, Question, useChoices } from './nightly';
 import { nightly } from './nightly.lang';
 import { overview } from './overview.lang';
-import { hasCopies, useDisks } from './panels/copies.disks';
-import { copies } from './panels/copies.lang';
-import type { Room } from './panels/copies.room';
-
-interface Line {
-  id: string;
-  state: string;
-  name: string;
-  text: string | undefined;
-  way: ComponentChildren;
-}
-
-const Way = ({ to, word }: { to: string[]; word: string }) => (
-  <a class="button" href={link(...to)} aria-label={`${word}: ${to.join(' ')}`}>
-    {word}
-  </a>
-);
 
 export function Attention({
   node,
@@ -47,10 +32,12 @@ export function Attention({
   const live = useLive<{ checks: Check[] }>(operator ? '/v1/doctor' : undefined, ['module', 'job']);
   const own = useLive<{ announcements: Announcement[] }>('/v1/announcements', ['service']);
   const keys = useKeys();
-  const requests = useRequests(modules);
-  const guests = useGuests(modules);
+  // The same hooks in the same order each time: the list is made by the build.
+  const ofModules = Object.entries(hooks).flatMap(([id, useLines]) =>
+    useLines(modules.find((one) => one.id === id)),
+  );
   const backups = useBackups();
-  const disks = useDisks(hasCopies(modules));
+
   const found = live.value?.checks ?? [];
   const checks = found.filter((check) => check.state !== 'ok');
   const advice = checks.filter((check) => ADVICE.includes(check.code));
@@ -78,10 +65,9 @@ export function Attention({
         way: <Way to={['services', node, one.id]} word={common().details} />,
       })),
     ...keys,
-    ...requests,
-    ...guests,
+    ...ofModules,
     ...backups,
-    ...disks.map((disk) => ({ ...disk, state: 'waiting' })),
+
     ...newer.map((check) => ({ ...ofCheck(check), state: 'waiting' })),
   ];
   if (advice.length > 0) {
@@ -244,43 +230,4 @@ function useBackups(): Line[] {
           way: <Question done={choices.reload} />,
         },
       ];
-}
-
-/** Who wants to share folders with this node. */
-function useRequests(modules: Module[]): Line[] {
-  const t = overview();
-  const runs = modules.some((one) => one.id === 'syncthing' && one.health === 'ok' && one.enabled);
-  const asked = useMay('operator') && runs;
-  const live = useLive<{ devices: unknown[]; folders: unknown[] }>(
-    asked ? '/v1/modules/syncthing/pending' : undefined,
-    ofModule('syncthing'),
-  );
-  const count = (live.value?.devices.length ?? 0) + (live.value?.folders.length ?? 0);
-  return count === 0
-    ? []
-    : [
-        {
-          id: 'requests',
-          state: 'waiting',
-          name: 'Syncthing',
-          text: t.waiting(count),
-          way: <Way to={['modules', 'syncthing']} word={t.answer} />,
-        },
-      ];
-}
-
-/** Who wants to keep copies of backups on this node. */
-function useGuests(modules: Module[]): Line[] {
-  const t = copies();
-  const live = useLive<Room>(
-    useMay('operator') && hasCopies(modules) ? '/v1/modules/copies/guests' : undefined,
-    ofModule('copies'),
-  );
-  return (live.value?.requests ?? []).map((one) => ({
-    id: `copies ${one.key}`,
-    state: 'waiting',
-    name: t.asks(plain(one.node)),
-    text: t.asksHow,
-    way: <Way to={['modules', 'copies']} word={t.answer} />,
-  }));
 }

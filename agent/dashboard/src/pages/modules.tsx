@@ -1,6 +1,7 @@
 /** The services that this node manages, and how each is set. */
 import type { ComponentType } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
+import rooms from 'rooms:index.ts';
 import { call, get, path } from '../api';
 import { language, number } from '../i18n';
 import { ofModule, useLive } from '../live';
@@ -28,32 +29,6 @@ import { differences, type Json, type Schema, SchemaFields } from '../ui/schema'
 import { modules } from './modules.lang';
 
 type Config = { [key: string]: Json };
-
-/** Modules that can tell of themselves even while what they manage does not answer. */
-const BY_THEMSELVES = ['copies', 'graphs', 'peerstreamer'];
-
-/** What people want to set first, beside whether it is shared; the rest is for who looks for it. */
-const QUESTIONS: Record<string, string[]> = {
-  copies: ['offer'],
-  syncthing: ['paths', 'global_discovery', 'relays'],
-  squid: ['port', 'disk_mb', 'who'],
-  bind: ['zones', 'recursion', 'forwarders'],
-  graphs: ['interval'],
-  peerstreamer: ['paths', 'devices', 'max_kbit'],
-  images: ['share', 'room', 'rate', 'hours'],
-};
-
-/** What modules show of their own beside what all have. */
-const PANELS: Record<string, () => Promise<ComponentType>> = {
-  copies: () => import('./panels/copies').then((panel) => panel.CopiesPanel),
-  syncthing: () => import('./panels/syncthing').then((panel) => panel.SyncthingPanel),
-  squid: () => import('./panels/squid').then((panel) => panel.SquidPanel),
-  images: () => import('./panels/images').then((panel) => panel.ImagesPanel),
-  bind: () => import('./panels/bind').then((panel) => panel.BindPanel),
-  graphs: () => import('./panels/graphs').then((panel) => panel.GraphsPanel),
-  peerstreamer: () => import('./panels/video').then((panel) => panel.VideoPanel),
-  web: () => import('./panels/web').then((panel) => panel.WebPanel),
-};
 
 export function Modules({ place }: { place: Place }) {
   const id = place.parts[1];
@@ -136,8 +111,9 @@ function One({ id, below }: { id: string; below: boolean }) {
           >
             <div class="grid">
               {module.enabled && !deep && <Status module={module} />}
-              {module.phase === 'running' &&
-                (module.health === 'ok' || BY_THEMSELVES.includes(id)) && <Panel id={id} />}
+              {module.phase === 'running' && (module.health === 'ok' || rooms[id]?.alone) && (
+                <Panel id={id} />
+              )}
               {operator && !deep && <Settings module={module} reload={live.reload} />}
               {operator && module.enabled && !deep && <Log id={id} />}
             </div>
@@ -151,7 +127,10 @@ function One({ id, below }: { id: string; below: boolean }) {
 function Panel({ id }: { id: string }) {
   const [View, set] = useState<ComponentType>();
   useEffect(() => {
-    void PANELS[id]?.().then((panel) => set(() => panel));
+    const load = Object.hasOwn(rooms, id)
+      ? rooms[id]!.panel
+      : () => import('../plugin').then(({ pageOf }) => pageOf(id));
+    void load().then((panel) => set(() => panel));
   }, [id]);
   return View ? <View /> : null;
 }
@@ -280,7 +259,7 @@ function Settings({ module, reload }: { module: Module; reload: () => Promise<vo
 function parted(id: string, schema: Schema): [first: Schema, rest: Schema] {
   const all = Object.entries(schema.properties ?? {}).filter(([key]) => key !== 'enabled');
   const own = all.map(([key]) => key).filter((key) => key !== 'run' && key !== 'announce');
-  const first = ['announce', ...(QUESTIONS[id] ?? own.slice(0, 3))];
+  const first = ['announce', ...(rooms[id]?.questions ?? own.slice(0, 3))];
   const of = (wanted: boolean): Schema => ({
     ...schema,
     properties: Object.fromEntries(all.filter(([key]) => first.includes(key) === wanted)),

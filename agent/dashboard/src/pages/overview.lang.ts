@@ -18,9 +18,6 @@ export const overview = texts(
     newKeyHow:
       'Its services are hidden until you allow the key. Do so only if the node was reinstalled.',
     allow: 'Allow',
-    waiting: (count: number) =>
-      plural(count, '# request to share folders', '# requests to share folders'),
-    answer: 'Answer',
     apps: 'My apps',
     appsNone: 'No apps yet',
     appsNoneHow: 'Install photos, files, a wiki or a chat from the app store in a few minutes.',
@@ -80,9 +77,6 @@ export const overview = texts(
     newKeyHow:
       'Els seus serveis s’amaguen fins que permeteu la clau. Feu-ho només si el node s’ha reinstal·lat.',
     allow: 'Permet',
-    waiting: (count) =>
-      plural(count, '# petició per a compartir carpetes', '# peticions per a compartir carpetes'),
-    answer: 'Respon',
     apps: 'Les meves aplicacions',
     appsNone: 'Encara no hi ha aplicacions',
     appsNoneHow:
@@ -143,9 +137,6 @@ export const overview = texts(
     newKeyHow:
       'Sus servicios se ocultan hasta que permita la clave. Hágalo solo si el nodo se ha reinstalado.',
     allow: 'Permitir',
-    waiting: (count) =>
-      plural(count, '# petición para compartir carpetas', '# peticiones para compartir carpetas'),
-    answer: 'Responder',
     apps: 'Mis aplicaciones',
     appsNone: 'Todavía no hay aplicaciones',
     appsNoneHow:

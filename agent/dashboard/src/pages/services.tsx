@@ -1,5 +1,6 @@
 /** What the community offers, and one service with the reasons for what is said of it. */
 import { useMemo, useState } from 'preact/hooks';
+import rooms from 'rooms:index.ts';
 import { call, path } from '../api';
 import { common } from '../common.lang';
 import { ago, number } from '../i18n';
@@ -23,7 +24,7 @@ import {
   State,
 } from '../ui';
 import { wayTo, webAddress } from './myapps';
-import { copies } from './panels/copies.lang';
+
 import { services } from './services.lang';
 import { Reach, SeenLine } from './reach';
 import { Share, Unshared } from './share';
@@ -174,20 +175,10 @@ function Trust({ service }: { service: Service }) {
 }
 
 /** Which module announces something by itself, if one does. */
-function moduleOf({ id, trust, type }: Service): string | undefined {
-  const modules: Record<string, string> = {
-    syncthing: 'syncthing',
-    squid: 'squid',
-    images: 'images',
-    'apt-cacher-ng': 'images',
-    graphs: 'graphs',
-    dnsservice: 'bind',
-    copies: 'copies',
-  };
-  if (trust !== 'own') return undefined;
-  const isChannel = type === 'cloudy-video' && id.startsWith('video-');
-  if (isChannel || id.startsWith('peerstreamer-')) return 'peerstreamer';
-  return Object.hasOwn(modules, id) ? modules[id] : undefined;
+function moduleOf(service: Service): string | undefined {
+  return service.trust === 'own'
+    ? Object.keys(rooms).find((id) => id === service.id || rooms[id]!.announces?.(service))
+    : undefined;
 }
 
 /** Takes a service of this node off the list; what a module shares is set there. */
@@ -218,15 +209,11 @@ function Use({ service }: { service: Service }) {
   const t = services();
   const operator = useMay('operator');
   const first = service.endpoints[0];
-  const modules: Record<string, [string, string]> = {
-    syncthing: ['syncthing', 'Syncthing'],
-    peerstreamer: ['peerstreamer', t.watch],
-    'cloudy-video': ['peerstreamer', t.watch],
-    // Nothing is to be seen there by who may not ask.
-    ...(operator && { copies: ['copies', copies().ask] }),
-  };
-  if (Object.hasOwn(modules, service.type) && service.trust !== 'own') {
-    const [module, word] = modules[service.type]!;
+  const [module, word] =
+    Object.entries(rooms)
+      .map(([id, room]) => [id, room.uses?.(service, operator)])
+      .find(([, word]) => word) ?? [];
+  if (module && service.trust !== 'own') {
     return (
       <a class="button primary" href={link('modules', module)}>
         {word}

@@ -1,5 +1,6 @@
 /** How the node is configured, where that is written, and whether it counts yet. */
 import { useState } from 'preact/hooks';
+import rooms from 'rooms:index.ts';
 import { call } from '../api';
 import { useLive } from '../live';
 import { link } from '../router';
@@ -17,15 +18,10 @@ interface Value {
 
 /** Where the manual tells of a part of the configuration. */
 const MANUAL: Record<string, string> = {
+  ...Object.fromEntries(Object.keys(rooms).map((id) => [`services.${id}`, id])),
   auth: 'people',
   containers: 'containers',
   plugins: 'modules',
-  'services.syncthing': 'syncthing',
-  'services.squid': 'squid',
-  'services.images': 'images',
-  'services.bind': 'bind',
-  'services.graphs': 'graphs',
-  'services.peerstreamer': 'peerstreamer',
 };
 
 export function Settings() {

@@ -1,5 +1,6 @@
 /** One stack: how its services are, its file, its versions, its log. */
 import { useRef, useState } from 'preact/hooks';
+import cards from 'rooms:stack.tsx';
 import { call, path } from '../api';
 import { common } from '../common.lang';
 import { begin, Running, useWorkOn } from '../jobs';
@@ -17,7 +18,7 @@ import type {
 } from '../types';
 import { Ago, ask, Await, Back, Button, Card, Empty, Page, State, Table } from '../ui';
 import { Log } from '../ui/log';
-import { AccessCard } from './access';
+
 import { containers } from './containers.lang';
 import { Decision, useCheck } from './decision';
 import { StackBackups } from './nightly';
@@ -142,7 +143,9 @@ function MadeStack({ name, work }: { name: string; work: Job[] }) {
               </Card>
               {stack.app && <AppCard stack={stack} app={stack.app} busy={work.length > 0} />}
               {stack.managed && <StackBackups stack={stack.name} />}
-              <AccessCard stack={stack.name} />
+              {Object.entries(cards).map(([id, OfModule]) => (
+                <OfModule key={id} stack={stack.name} />
+              ))}
               {operator && stack.managed && (
                 <Editor key={stack.version} name={name} busy={work.length > 0} />
               )}

@@ -5,9 +5,12 @@ import type { Said } from '../types';
 /** Sentences by their codes, in which {} or {2} stands for a value. */
 type Words = Record<string, string>;
 
-const CATALOGUES: Record<string, () => Promise<{ default: Words }>> = {
-  ca: () => import('./ca.json'),
-  es: () => import('./es.json'),
+const CATALOGUES: Record<
+  string,
+  () => Promise<[{ default: Words }, { default: Record<string, Words> }]>
+> = {
+  ca: () => Promise.all([import('./ca.json'), import('rooms:said/ca.json')]),
+  es: () => Promise.all([import('./es.json'), import('rooms:said/es.json')]),
 };
 
 let known: { language: string; words: Words } = { language: 'en', words: {} };
@@ -16,7 +19,9 @@ let known: { language: string; words: Words } = { language: 'en', words: {} };
 export async function learn(): Promise<void> {
   const wanted = language();
   if (wanted === known.language) return;
-  known = { language: wanted, words: (await CATALOGUES[wanted]?.())?.default ?? {} };
+  const [own, rooms] = (await CATALOGUES[wanted]?.()) ?? [];
+  const words: Words = Object.assign({}, own?.default, ...Object.values(rooms?.default ?? {}));
+  known = { language: wanted, words };
 }
 
 /** Returns a text of the node in the reader's language, or as it is if nobody knows what it says. */

@@ -21,7 +21,7 @@ final class Documented {
    */
   record Untyped(String page, String lines, String why) {
     boolean holds(Path file, String line) {
-      return (page.equals("*") || file.endsWith(page)) && line.matches(lines);
+      return (page.equals("*") || Reference.name(file).equals(page)) && line.matches(lines);
     }
   }
 
@@ -67,9 +67,11 @@ final class Documented {
 
   static List<Path> pages() throws IOException {
     try (Stream<Path> files = Files.walk(Reference.DOCS)) {
-      return Stream.concat(
+      return Stream.of(
               Stream.of(Path.of("../README.md")),
-              files.filter(file -> file.toString().endsWith(".md")).sorted())
+              files.filter(file -> file.toString().endsWith(".md")).sorted(),
+              Reference.modules().stream().map(folder -> folder.resolve("README.md")))
+          .flatMap(pages -> pages)
           .toList();
     }
   }
@@ -86,7 +88,7 @@ final class Documented {
 
   /** Returns those that a test types. */
   static List<String> typed(String name) throws IOException {
-    Path page = Reference.DOCS.resolve(name).normalize();
+    Path page = Reference.manual(name);
     return lines(page).stream()
         .filter(line -> !line.isBlank() && untyped(page, line).isEmpty())
         .toList();

@@ -70,7 +70,7 @@ final class DocumentedModulesIT {
 
   /** Writes what the page says into the configuration. */
   private static void configure(Path own, Typist typist, String page, String of) throws Exception {
-    for (Markdown.Block block : Markdown.of(Reference.DOCS.resolve(page)).blocks()) {
+    for (Markdown.Block block : Markdown.of(Reference.manual(page)).blocks()) {
       String text = String.join("\n", block.lines());
       if (block.language().equals("yaml") && text.contains(of)) {
         Path file = Files.createDirectories(own.resolve("conf.d")).resolve("10-" + page + ".yaml");

@@ -73,7 +73,7 @@ final class DocumentsTest {
     Set<Path> reached = new HashSet<>(Set.of(Path.of("../README.md"), index));
     Matcher link = LINK.matcher(Files.readString(index));
     while (link.find()) {
-      reached.add(index.resolveSibling(link.group(1).replaceFirst("#.*", "")));
+      reached.add(index.resolveSibling(link.group(1).replaceFirst("#.*", "")).normalize());
     }
 
     assertThat(reached).containsAll(Documented.pages());
@@ -148,7 +148,7 @@ final class DocumentsTest {
 
   /** Whether the test that is to type a page does: it then types all of it. */
   private static boolean isTyped(Path page) throws IOException {
-    String name = page.getFileName().toString();
+    String name = Reference.name(page);
     Class<?> test = TYPED_BY.get(name);
     return test != null
         && Files.readString(Path.of("src/test/java", test.getName().replace('.', '/') + ".java"))

@@ -54,7 +54,7 @@ final class MetricsReferenceIT {
     }
   }
 
-  /** Holds the page to have a row for each figure of a module of {@code agent}. */
+  /** Holds the page of a module to have a row for each of its figures of {@code agent}. */
   static void explains(RunningAgent agent, String module) throws Exception {
     TreeSet<String> figures = new TreeSet<>();
     String prefix = "cloudy_module_" + module + "_";
@@ -63,7 +63,8 @@ final class MetricsReferenceIT {
         .filter(line -> line.startsWith(prefix))
         .forEach(line -> figures.add(line.split(" ", 2)[0]));
     assertThat(figures).isNotEmpty();
-    assertThat(PAGE.words().keySet()).containsAll(figures);
+    assertThat(new Reference(Reference.manual(module + ".md"), "metrics").words().keySet())
+        .containsAll(figures);
   }
 
   private static String label(String sample) {

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The part of a document that follows from the code, between {@code <!-- NAME -->} and {@code <!--
@@ -25,6 +26,24 @@ public record Reference(Path page, String name) {
   public static final Path DOCS = Path.of("../docs");
 
   private static final Pattern ROW = Pattern.compile("\\| `([^`]+)` \\|.* \\| ([^|]*) \\|");
+
+  /** Returns the folders of the modules that come with Cloudy, each with its page of the manual. */
+  public static List<Path> modules() throws IOException {
+    try (Stream<Path> all = Files.list(Path.of("../services"))) {
+      return all.filter(folder -> Files.exists(folder.resolve("README.md"))).sorted().toList();
+    }
+  }
+
+  /** Returns a page of the manual by its name; that of a module is called after it. */
+  public static Path manual(String name) {
+    Path ofModule = Path.of("../services", name.replace(".md", ""), "README.md");
+    return Files.exists(ofModule) ? ofModule : DOCS.resolve(name).normalize();
+  }
+
+  /** Returns the name by which {@link #manual} finds a page. */
+  static String name(Path page) {
+    return page.startsWith("../services") ? page.getName(2) + ".md" : page.getFileName().toString();
+  }
 
   /** Returns the generated part of a page of {@code docs/reference}. */
   public static Reference of(String page) {

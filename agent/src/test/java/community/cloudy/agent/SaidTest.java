@@ -7,19 +7,27 @@ import community.cloudy.services.spi.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The sentences that have a code are those that the node says, and the dashboard knows them all.
  */
 final class SaidTest {
-  private static final Path PHRASES =
-      Path.of("src/main/resources/community/cloudy/agent/text/phrases.json");
+  private static final String PHRASES = "src/main/resources/META-INF/cloudy/phrases.json";
+
+  /** Returns the agent's folder and those of the modules that have sentences. */
+  static List<Path> rooms() throws IOException {
+    return Stream.concat(Stream.of(Path.of(".")), Reference.modules().stream())
+        .filter(room -> Files.exists(room.resolve(PHRASES)))
+        .toList();
+  }
 
   private static JsonNode read(Path file) throws IOException {
     return Json.read(Files.readAllBytes(file));
@@ -29,24 +37,30 @@ final class SaidTest {
     return read(file).properties().stream().map(Map.Entry::getKey).toList();
   }
 
-  @Test
-  void everySentenceIsStillSaid() throws IOException {
-    Set<String> said = Sentences.of(Path.of(".."));
-
-    assertThat(read(PHRASES).properties())
-        .extracting(Map.Entry::getValue)
-        .extracting(JsonNode::textValue)
-        .isSubsetOf(said);
+  @ParameterizedTest
+  @MethodSource("rooms")
+  void everySentenceIsStillSaid(Path room) throws IOException {
+    Set<String> said = Sentences.of(room.endsWith(".") ? Path.of("..") : room);
+    assertThat(read(room.resolve(PHRASES))).extracting(JsonNode::textValue).isSubsetOf(said);
   }
 
   @Test
-  void codesAreWordsInOrder() throws IOException {
-    assertThat(codes(PHRASES)).isSorted().allMatch(code -> code.matches("[a-z0-9]+(-[a-z0-9]+)*"));
+  void codesAreWordsInOrderAndOfOneRoom() throws IOException {
+    List<String> all = new ArrayList<>();
+    for (Path room : rooms()) {
+      assertThat(codes(room.resolve(PHRASES))).isSorted();
+      all.addAll(codes(room.resolve(PHRASES)));
+    }
+    assertThat(all)
+        .doesNotHaveDuplicates()
+        .allMatch(code -> code.matches("[a-z0-9]+(-[a-z0-9]+)*"));
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"ca", "es"})
-  void everySentenceIsTranslated(String language) throws IOException {
-    assertThat(codes(Path.of("dashboard/src/said", language + ".json"))).isEqualTo(codes(PHRASES));
+  @MethodSource("rooms")
+  void everySentenceIsTranslated(Path room) throws IOException {
+    Path said = room.resolve(room.endsWith(".") ? "dashboard/src/said" : "dashboard/said");
+    assertThat(codes(said.resolve("ca.json"))).isEqualTo(codes(room.resolve(PHRASES)));
+    assertThat(codes(said.resolve("es.json"))).isEqualTo(codes(room.resolve(PHRASES)));
   }
 }

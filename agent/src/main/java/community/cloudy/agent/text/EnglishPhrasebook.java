@@ -1,24 +1,27 @@
 package community.cloudy.agent.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.services.spi.json.Json;
 import community.cloudy.services.spi.json.Phrasebook;
 import community.cloudy.services.spi.json.Said;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.URL;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The sentences that this node can say, by their codes, from {@code phrases.json}.
+ * The sentences that this node can say, by their codes, from the {@code
+ * META-INF/cloudy/phrases.json} of the agent and of each module.
  *
  * <p>A text is known by its words alone: it may come from an exception, from a file, or by gossip
  * from a node that has another release, and none of these carries a code. So the API looks for the
@@ -60,9 +63,18 @@ public final class EnglishPhrasebook implements Phrasebook {
   }
 
   private static JsonNode read() {
-    try (InputStream in =
-        Objects.requireNonNull(EnglishPhrasebook.class.getResourceAsStream("phrases.json"))) {
-      return Json.read(in.readAllBytes());
+    ObjectNode all = Json.object();
+    try {
+      for (URL file :
+          Collections.list(
+              EnglishPhrasebook.class
+                  .getClassLoader()
+                  .getResources("META-INF/cloudy/phrases.json"))) {
+        try (InputStream in = file.openStream()) {
+          all.setAll((ObjectNode) Json.read(in.readAllBytes()));
+        }
+      }
+      return all;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -43,7 +43,10 @@ final class ModulesReferenceTest {
         module.descriptor().types().stream().sorted().collect(Collectors.joining("`, `", "`", "`"));
     text.append(row(List.of("announces", types)));
     text.append(
-        row(List.of("settings", "[`services.%1$s.…`](../%1$s.md#all-settings)".formatted(id))));
+        row(
+            List.of(
+                "settings",
+                "[`services.%1$s.…`](../../services/%1$s/README.md#all-settings)".formatted(id))));
     text.append('\n').append(head("its own API", "what it does"));
     for (Resource<?> resource : module.resources()) {
       String path = "%s /v1/modules/%s%s".formatted(resource.method(), id, resource.path());

@@ -1,20 +1,40 @@
 package community.cloudy.agent.modules;
 
 import community.cloudy.agent.Reference;
+import community.cloudy.agent.plugins.Plugins;
+import community.cloudy.services.spi.Descriptor;
 import community.cloudy.services.spi.ServiceModule;
 import community.cloudy.services.spi.settings.Settings;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import java.util.ServiceLoader;
 import org.junit.jupiter.api.Test;
 
 /** Holds the documents to the settings. */
 final class ModuleDocsTest {
   @Test
+  void theIndexLeadsToEachModule() throws IOException {
+    StringBuilder rows = new StringBuilder(Reference.head("module", "what it does"));
+    for (ServiceModule<?, ?> module : Plugins.load(Optional.empty()).modules().values()) {
+      Descriptor it = module.descriptor();
+      if (!(module instanceof EchoModule)) {
+        rows.append(
+            Reference.row(
+                List.of(
+                    "[%s](../services/%s/README.md)".formatted(it.titles().get("en"), it.id()),
+                    it.summaries().get("en"))));
+      }
+    }
+    new Reference(Reference.DOCS.resolve("index.md"), "modules").is(rows.toString());
+  }
+
+  @Test
   void theDocumentOfEachModuleHasARowForEachOfItsSettings() throws IOException {
     for (ServiceModule<?, ?> module : ServiceLoader.load(ServiceModule.class)) {
       if (!(module instanceof EchoModule)) {
-        Path page = Reference.DOCS.resolve(module.descriptor().id() + ".md");
+        Path page = Reference.manual(module.descriptor().id() + ".md");
         new Reference(page, "settings").is(Settings.reference(module.settings()));
       }
     }

@@ -30,8 +30,6 @@ final class OfferedTest {
   /** Where a node has its state that is asked for its API. */
   @TempDir static Path folder;
 
-  private static final List<String> MODULES =
-      List.of("bind", "copies", "graphs", "images", "peerstreamer", "squid", "syncthing", "web");
   private static final Pattern ROW = Pattern.compile("(?m)^\\| `([^`]+)` \\|");
 
   /** What can be offered; the pages are held to the code by the tests of each reference. */
@@ -54,7 +52,8 @@ final class OfferedTest {
       @Override
       SortedSet<String> names() throws IOException {
         SortedSet<String> names = new TreeSet<>(rows("", page("reference/configuration.md")));
-        for (String module : MODULES) {
+        for (Path folder : Reference.modules()) {
+          String module = folder.getFileName().toString();
           String page = page(module + ".md");
           int end = page.indexOf("<!-- /settings");
           names.addAll(
@@ -66,7 +65,12 @@ final class OfferedTest {
     METRICS {
       @Override
       SortedSet<String> names() throws IOException {
-        return new TreeSet<>(rows("", page("reference/metrics.md")));
+        SortedSet<String> names = new TreeSet<>(rows("", page("reference/metrics.md")));
+        for (Path folder : Reference.modules()) {
+          String page = page(folder.getFileName() + ".md");
+          names.addAll(rows("", page.substring(page.indexOf("## Metrics"))));
+        }
+        return names;
       }
     };
 
@@ -90,7 +94,7 @@ final class OfferedTest {
   }
 
   private static String page(String name) throws IOException {
-    return Files.readString(Reference.DOCS.resolve(name));
+    return Files.readString(Reference.manual(name));
   }
 
   /** Returns what stands in the first cells of tables. */

@@ -1,0 +1,17 @@
+/** The build collects the files of one name from the folders of all modules, by their ids. */
+declare module 'rooms:index.ts' {
+  const all: Record<string, import('./rooms').Room>;
+  export default all;
+}
+declare module 'rooms:attention.tsx' {
+  const all: Record<string, import('./rooms').Attention>;
+  export default all;
+}
+declare module 'rooms:stack.tsx' {
+  const all: Record<string, import('./rooms').StackCard>;
+  export default all;
+}
+declare module 'rooms:said/*' {
+  const all: Record<string, Record<string, string>>;
+  export default all;
+}

@@ -1,0 +1,32 @@
+/** What a module brings to the dashboard, as the files in its folder `dashboard`. */
+import type { ComponentChildren, ComponentType } from 'preact';
+import type { Module, Service } from './types';
+
+/** What its `index.ts` gives. That comes with the pages that list modules: keep it small. */
+export interface Room {
+  /** What it shows beside what all modules have; fetched when it is opened. */
+  panel: () => Promise<ComponentType>;
+  /** The panel can tell something even while what the module manages does not answer. */
+  alone?: boolean;
+  /** The settings that people want first; the rest is for who looks for it. */
+  questions?: string[];
+  /** Whether a service of this node is the module's, beside the one with its id. */
+  announces?: (service: Service) => boolean;
+  /** The word of the button by which its page makes use of another node's service. */
+  uses?: (service: Service, operator: boolean) => string | undefined;
+}
+
+/** Something on the first page that is wrong or waits for an answer, with the way to it. */
+export interface Line {
+  id: string;
+  state: string;
+  name: string;
+  text: string | undefined;
+  way: ComponentChildren;
+}
+
+/** What its `attention.tsx` gives, if it has one: a hook. */
+export type Attention = (module: Module | undefined) => Line[];
+
+/** What its `stack.tsx` gives, if it has one: a card on the page of each app. */
+export type StackCard = ComponentType<{ stack: string }>;

@@ -1,0 +1,69 @@
+/** The films that this node may publish, its recordings among them. */
+import { call, path } from 'cloudy/api';
+import { moment, number } from 'cloudy/i18n';
+import { ofModule, useLive } from 'cloudy/live';
+import { plain } from 'cloudy/plain';
+import { ask, Await, Button, Card, Empty } from 'cloudy/ui';
+import { video } from './video.lang';
+
+const BASE = '/v1/modules/peerstreamer';
+const MEGABYTE = 1e6;
+
+interface Film {
+  film: string;
+  source: string;
+  bytes: number;
+  made: string;
+  /** Whether it lies in the node's own folder, and may be deleted. */
+  own: boolean;
+}
+
+export function Films({ publish }: { publish: (body: unknown) => Promise<unknown> }) {
+  const t = video();
+  const live = useLive<{ films: Film[] }>(`${BASE}/films`, ofModule('peerstreamer'));
+  const remove = async ({ film }: Film) => {
+    if (await ask(t.remove, t.removeLoses(film), t.remove)) {
+      await call('DELETE', BASE + path`/films/${film}`);
+      await live.reload();
+    }
+  };
+  return (
+    <Card title={t.films}>
+      <Await live={live}>
+        {({ films }) =>
+          films.length === 0 ? (
+            <Empty title={t.noFilms} />
+          ) : (
+            <ul class="list">
+              {films.map((film) => (
+                <li key={film.source}>
+                  <span class="grow">
+                    <strong class="wrap">{plain(film.film)}</strong>{' '}
+                    <span class="dim">
+                      {moment(film.made)}, {number(film.bytes / MEGABYTE, 0)} MB
+                    </span>
+                  </span>
+                  <Button
+                    onClick={() =>
+                      publish({
+                        source: film.source,
+                        title: film.film.replace(/\.[^.]*$/, '').slice(0, 60),
+                      })
+                    }
+                  >
+                    {t.publish}
+                  </Button>
+                  {film.own && (
+                    <Button kind="danger" onClick={() => remove(film)}>
+                      {t.remove}
+                    </Button>
+                  )}
+                </li>
+              ))}
+            </ul>
+          )
+        }
+      </Await>
+    </Card>
+  );
+}

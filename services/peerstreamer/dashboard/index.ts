@@ -1,0 +1,12 @@
+import { texts } from 'cloudy/i18n';
+import type { Room } from 'cloudy/rooms';
+
+export default {
+  panel: () => import('./panel').then((it) => it.VideoPanel),
+  alone: true,
+  questions: ['paths', 'devices', 'max_kbit'],
+  announces: ({ id, type }) =>
+    (type === 'cloudy-video' && id.startsWith('video-')) || id.startsWith('peerstreamer-'),
+  uses: ({ type }) =>
+    ['peerstreamer', 'cloudy-video'].includes(type) ? texts('Watch', 'Mira', 'Ver')() : undefined,
+} satisfies Room;

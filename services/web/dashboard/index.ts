@@ -1,0 +1,5 @@
+import type { Room } from 'cloudy/rooms';
+
+export default {
+  panel: () => import('./panel').then((it) => it.WebPanel),
+} satisfies Room;

@@ -1,0 +1,112 @@
+/** Who may open the web sites of a stack that have a name at the node's front door. */
+import { useRef, useState } from 'preact/hooks';
+import { call, get } from 'cloudy/api';
+import { ofModule, useLive } from 'cloudy/live';
+import { useMay } from 'cloudy/session';
+import { Button, Card, Field, toast } from 'cloudy/ui';
+import { access } from './access.lang';
+
+const CHANGES = ofModule('web');
+const CONFIG = '/v1/modules/web/config';
+
+interface Rule {
+  logins: string[];
+  groups: string[];
+}
+
+interface Site {
+  id: string;
+  title: string;
+  url: string;
+  stack?: string;
+  around?: boolean;
+  allow?: Rule;
+}
+
+type Who = 'everybody' | 'people' | 'some';
+
+export default function AccessCard({ stack }: { stack: string }) {
+  const live = useLive<{ modules: { id: string; phase: string }[] }>('/v1/modules', CHANGES);
+  const runs = live.value?.modules.some(({ id, phase }) => id === 'web' && phase === 'running');
+  return runs ? <Sites stack={stack} /> : null;
+}
+
+function Sites({ stack }: { stack: string }) {
+  const t = access();
+  const live = useLive<{ sites: Site[] }>('/v1/modules/web/sites', CHANGES);
+  const sites = live.value?.sites.filter((site) => site.stack === stack) ?? [];
+  if (sites.length === 0) return null;
+  return (
+    <Card title={t.title}>
+      {sites.map((site) => (
+        <Access key={site.id + JSON.stringify(site.allow)} site={site} />
+      ))}
+    </Card>
+  );
+}
+
+function whoOf(rule?: Rule): Who {
+  if (!rule) return 'everybody';
+  return rule.logins.length + rule.groups.length === 0 ? 'people' : 'some';
+}
+
+function Access({ site }: { site: Site }) {
+  const t = access();
+  const admin = useMay('admin');
+  const form = useRef<HTMLFormElement>(null);
+  const [who, setWho] = useState(whoOf(site.allow));
+  const save = async () => {
+    const given = new FormData(form.current!);
+    const words = (name: string, between: RegExp) =>
+      String(given.get(name) ?? '')
+        .split(between)
+        .map((word) => word.trim())
+        .filter(Boolean);
+    const rule = { logins: words('logins', /[\s,]+/), groups: words('groups', /\n/) };
+    if (who === 'some' && whoOf(rule) === 'people') {
+      toast(t.nobody);
+      return;
+    }
+    const config = await get<{ allow?: Record<string, Rule> }>(CONFIG);
+    const others = Object.entries(config.allow ?? {}).filter(([id]) => id !== site.id);
+    const allow = Object.fromEntries(who === 'everybody' ? others : [...others, [site.id, rule]]);
+    await call('PUT', CONFIG, { ...config, allow });
+    toast(t.saved);
+  };
+  return (
+    <form class="narrow" ref={form} onSubmit={(event) => event.preventDefault()}>
+      <Field label={site.title} hint={<a href={site.url}>{site.url}</a>}>
+        <select
+          value={who}
+          disabled={!admin}
+          onChange={(event) => setWho(event.currentTarget.value as Who)}
+        >
+          <option value="everybody">{t.everybody}</option>
+          <option value="people">{t.people}</option>
+          <option value="some">{t.some}</option>
+        </select>
+      </Field>
+      {who === 'some' && (
+        <>
+          <Field label={t.logins} hint={t.loginsHint}>
+            <input name="logins" disabled={!admin} defaultValue={site.allow?.logins.join(' ')} />
+          </Field>
+          <Field label={t.groups} hint={t.groupsHint}>
+            <textarea
+              name="groups"
+              rows={2}
+              disabled={!admin}
+              defaultValue={site.allow?.groups.join('\n')}
+            />
+          </Field>
+        </>
+      )}
+      {who !== 'everybody' && site.around && <p class="remedy">{t.around}</p>}
+      {admin && (
+        <Button type="submit" onClick={save}>
+          {t.save}
+        </Button>
+      )}
+    </form>
+  );
+}
