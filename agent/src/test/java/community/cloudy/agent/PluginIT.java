@@ -2,6 +2,7 @@ package community.cloudy.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import community.cloudy.services.spi.Ports;
@@ -133,7 +134,7 @@ final class PluginIT {
   }
 
   @Test
-  void aThirdPartysModuleBeginsAJob() throws Exception {
+  void aThirdPartysModuleHasAJobACommandAndAPage() throws Exception {
     Path plugins = Files.createDirectories(folder.resolve("plugins"));
     Files.copy(examples().get(0), plugins.resolve("share.jar"));
     Path shared = folder.resolve("shared");
@@ -152,6 +153,30 @@ final class PluginIT {
       await()
           .atMost(Duration.ofMinutes(1))
           .until(() -> ask(agent, "GET", job).at("/result/files").asInt(), files -> files == 2);
+
+      assertThat(agent.run("share").output()).isEqualTo("FILE\n2026\nhello.txt\n");
+      assertThat(agent.run("share", "count").output()).endsWith("There are 2 files.\n");
+      assertThat(agent.run("shore").exit()).isEqualTo(2);
+      hasAPage(agent);
+    }
+  }
+
+  private void hasAPage(RunningAgent agent) throws IOException {
+    assumeTrue(Files.isExecutable(Chromium.PROGRAM), "needs Chromium");
+    String password = Files.readString(folder.resolve("data/auth/first-admin-password")).strip();
+    try (Chromium browser =
+        Chromium.start(Files.createDirectories(folder.resolve("browser")), "")) {
+      browser.open(agent.url() + "/");
+      browser.run(
+          "fetch('/v1/login', {method: 'POST', headers: {'Content-Type': 'application/json'}, body: JSON.stringify({login: 'admin', password: '%s'})}).then(it => it.status)"
+              .formatted(password));
+      browser.open(agent.url() + "/?again#/modules/share");
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .untilAsserted(
+              () ->
+                  assertThat(browser.run("document.body.innerText").asText())
+                      .contains("Shared files", "hello.txt", "Count them all"));
     }
   }
 }

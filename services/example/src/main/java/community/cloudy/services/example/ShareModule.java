@@ -6,10 +6,15 @@ import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.Resource;
 import community.cloudy.services.spi.RunMode;
 import community.cloudy.services.spi.ServiceModule;
+import community.cloudy.services.spi.cli.Terminal;
 import community.cloudy.services.spi.settings.Setting;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /** Shares a folder by HTTP. */
@@ -63,6 +68,22 @@ public final class ShareModule implements ServiceModule<ShareModule.Settings, Sh
                 "count",
                 "Counts the files in all folders.",
                 (share, call) -> Resource.Answer.begin("the shared folder", share::count))
-            .answering(Resource.Begun.class));
+            .answering(Resource.Begun.class),
+        Resource.get(
+            Access.VIEWER, "/page.js", "Is its page in the dashboard.", (share, call) -> page()));
+  }
+
+  private static Resource.Answer page() {
+    try (InputStream in =
+        Objects.requireNonNull(ShareModule.class.getResourceAsStream("page.js"))) {
+      return Resource.Answer.bytes("text/javascript; charset=utf-8", in.readAllBytes());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Override
+  public List<Object> commands(Terminal cloudy) {
+    return List.of(new ShareCommand(cloudy));
   }
 }
