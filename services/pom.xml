@@ -23,6 +23,7 @@
     <module>peerstreamer</module>
     <module>squid</module>
     <module>syncthing</module>
+    <module>time</module>
     <module>web</module>
   </modules>
 
@@ -60,6 +61,11 @@
     <dependency>
       <groupId>community.cloudy</groupId>
       <artifactId>cloudy-services-syncthing</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>community.cloudy</groupId>
+      <artifactId>cloudy-services-time</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>

@@ -131,6 +131,25 @@ final class DocumentedModulesIT {
   }
 
   @Test
+  void theTimeIsTold() throws Exception {
+    needs("/usr/sbin/chronyd");
+    String settings =
+        "services: {time: {internet: false, battery: true, port: %d}}".formatted(Ports.free());
+    try (RunningAgent agent = RunningAgent.start(attic, "", settings)) {
+      Typist typist =
+          new Typist(folder, agent)
+              .before(
+                  "cloudy time",
+                  () -> until(() -> says(agent, "has the time from attic", "module")));
+      assertThat(typist.page("time.md")).isEqualTo(2);
+      assertThat(agent.run("time").output()).contains("from attic", "0.0 s");
+      until(() -> says(agent, "ntp://", "services"));
+      MetricsReferenceIT.explains(agent, "time");
+      typist.type("cloudy module disable time");
+    }
+  }
+
+  @Test
   void imagesTellWhatWasShared() throws Exception {
     String ports =
         "services: {images: {port: %d, engine_port: %d}}".formatted(Ports.free(), Ports.free());

@@ -42,6 +42,7 @@ final class DocumentsTest {
           Map.entry("images.md", DocumentedModulesIT.class),
           Map.entry("modules.md", DocumentedModulesIT.class),
           Map.entry("peerstreamer.md", DocumentedModulesIT.class),
+          Map.entry("time.md", DocumentedModulesIT.class),
           Map.entry("web.md", DocumentedModulesIT.class),
           Map.entry("squid.md", DocumentedModulesIT.class),
           Map.entry("syncthing.md", DocumentedModulesIT.class));

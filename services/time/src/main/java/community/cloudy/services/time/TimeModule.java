@@ -1,0 +1,57 @@
+package community.cloudy.services.time;
+
+import community.cloudy.services.spi.Access;
+import community.cloudy.services.spi.Descriptor;
+import community.cloudy.services.spi.ModuleContext;
+import community.cloudy.services.spi.Resource;
+import community.cloudy.services.spi.RunMode;
+import community.cloudy.services.spi.ServiceModule;
+import community.cloudy.services.spi.cli.Terminal;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Tells the community the time, and learns it from neighbours. */
+public final class TimeModule implements ServiceModule<TimeSettings, Chrony> {
+  @Override
+  public Descriptor descriptor() {
+    return new Descriptor(
+        "time",
+        Map.of("en", "Time", "ca", "Hora", "es", "Hora"),
+        Map.of(
+            "en",
+            "Shares the right time among boxes that have no clock or no Internet.",
+            "ca",
+            "Comparteix l’hora exacta entre equips sense rellotge o sense Internet.",
+            "es",
+            "Comparte la hora exacta entre equipos sin reloj o sin Internet."),
+        Set.of(RunMode.PROCESS),
+        Set.of(Sources.TYPE));
+  }
+
+  @Override
+  public Class<TimeSettings> settings() {
+    return TimeSettings.class;
+  }
+
+  @Override
+  public Chrony start(TimeSettings settings, ModuleContext context) {
+    return new Chrony(settings, context);
+  }
+
+  @Override
+  public List<Resource<Chrony>> resources() {
+    return List.of(
+        Resource.<Chrony>get(
+                Access.VIEWER,
+                "/clock",
+                "Tells who has told it the time, and how wrong this box's clock is.",
+                (chrony, call) -> Resource.Answer.json(chrony.clock()))
+            .answering(Chrony.Clock.class));
+  }
+
+  @Override
+  public List<Object> commands(Terminal cloudy) {
+    return List.of(new TimeCommand(cloudy));
+  }
+}
