@@ -72,6 +72,8 @@ public record Announcement(
    * @param endpoints where it answers, 1 to 4
    * @param attributes details for programs, at most 16; values have at most 255 bytes
    * @param health as the node has found it
+   * @param fields what later versions have added, by numbers of 1 to 255; those that this version
+   *     does not know are here, too. Empty while the community has a node that would refuse them
    */
   public record Offer(
       String type,
@@ -79,7 +81,8 @@ public record Announcement(
       String description,
       List<ServiceEndpoint> endpoints,
       SortedMap<String, String> attributes,
-      Health health) {
+      Health health,
+      SortedMap<Integer, String> fields) {
     private static final Pattern TYPE = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,31}");
     private static final Pattern ATTRIBUTE = Pattern.compile("[A-Za-z0-9_.-]{1,32}");
     private static final int MAX_ENDPOINTS = 4;
@@ -113,6 +116,34 @@ public record Announcement(
         throw new IllegalArgumentException("attributes must be at most " + MAX_ATTRIBUTES);
       }
       attributes.forEach(Offer::checkAttribute);
+      fields =
+          fields.isEmpty()
+              ? Collections.emptySortedMap()
+              : Collections.unmodifiableSortedMap(new TreeMap<>(fields));
+      fields.forEach(Offer::checkField);
+    }
+
+    /** Makes one without later fields. */
+    public Offer(
+        String type,
+        String name,
+        String description,
+        List<ServiceEndpoint> endpoints,
+        SortedMap<String, String> attributes,
+        Health health) {
+      this(type, name, description, endpoints, attributes, health, Collections.emptySortedMap());
+    }
+
+    private static void checkField(int number, String value) {
+      if (number < 1 || number > MAX_VALUE) {
+        throw new IllegalArgumentException("fields must have numbers of 1 to " + MAX_VALUE);
+      }
+      checkAttribute("field-" + number, value);
+    }
+
+    /** Returns a copy with other later fields. */
+    public Offer withFields(SortedMap<Integer, String> other) {
+      return new Offer(type, name, description, endpoints, attributes, health, other);
     }
 
     /** Tells whether pages for everybody may list it: its owner has not said {@code guests=no}. */
@@ -139,7 +170,7 @@ public record Announcement(
 
     /** Returns a copy with another health. */
     public Offer with(Health other) {
-      return new Offer(type, name, description, endpoints, attributes, other);
+      return new Offer(type, name, description, endpoints, attributes, other, fields);
     }
   }
 }

@@ -235,7 +235,8 @@ record Listing(
             .map(endpoint -> endpoint.host().isEmpty() ? endpoint.at(address) : endpoint)
             .toList(),
         offer.attributes(),
-        offer.health());
+        offer.health(),
+        offer.fields());
   }
 
   /** Returns an address as text. */

@@ -41,6 +41,11 @@ public final class Dads {
   /** The key of the tag that members of this protocol have. */
   public static final String TAG = Tag.KEY;
 
+  /**
+   * The tag in which members tell their version. Who has none refuses records with later fields.
+   */
+  public static final String RELEASE_TAG = "cloudy-release";
+
   private static final long HOUSEKEEPING = SECONDS.toNanos(10);
   private static final long TAG_DELAY = MILLISECONDS.toNanos(500);
   private static final int UNSCALED_MEMBERS = 32;
@@ -63,6 +68,7 @@ public final class Dads {
   private final AntiEntropy antiEntropy;
   private final Laggards laggards;
   private final Set<String> members = new HashSet<>();
+  private final Set<String> ofFirstReleases = new HashSet<>();
   private String lastTag = "";
   private boolean tagDue;
   private boolean welcomed;
@@ -279,6 +285,7 @@ public final class Dads {
 
   /** Hears that a member is there, has changed or is gone. */
   public void member(Member member, boolean reaped) {
+    noteRelease(member, reaped);
     if (reaped) {
       members.remove(member.name());
       laggards.forget(member.name());
@@ -296,6 +303,22 @@ public final class Dads {
         scheduler.schedule(random.nextLong(SECONDS.toNanos(seconds)), this::askAnybody);
       }
     }
+  }
+
+  /** One that has failed counts until it is forgotten: it may be back in a minute. */
+  private void noteRelease(Member member, boolean reaped) {
+    boolean isOld =
+        !reaped
+            && member.status() != MemberStatus.LEFT
+            && !self.equals(member.name())
+            && member.tags().containsKey(TAG)
+            && !member.tags().containsKey(RELEASE_TAG);
+    if (isOld) {
+      ofFirstReleases.add(member.name());
+    } else {
+      ofFirstReleases.remove(member.name());
+    }
+    own.setLean(!ofFirstReleases.isEmpty());
   }
 
   /** Finds out whether a node of this protocol answers at {@code peer}. */

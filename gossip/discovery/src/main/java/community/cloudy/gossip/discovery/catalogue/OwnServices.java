@@ -8,6 +8,7 @@ import community.cloudy.gossip.discovery.catalogue.Catalogue.Entry;
 import community.cloudy.gossip.discovery.catalogue.Catalogue.Owner;
 import community.cloudy.gossip.discovery.catalogue.SignedAnnouncement.Signer;
 import community.cloudy.gossip.serf.transport.Scheduler;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +37,7 @@ final class OwnServices {
   private final Map<String, Long> denied = new HashMap<>();
   private long newest;
   private long denials;
+  private boolean lean;
 
   OwnServices(
       Dads.Identity identity,
@@ -89,9 +91,27 @@ final class OwnServices {
 
   private void say(String id, Optional<Offer> offer) {
     long sequence = Math.max(sequences.getAsLong(), newest + 1);
-    SignedAnnouncement record = SignedAnnouncement.sign(announcement(id, offer, sequence), signer);
+    SignedAnnouncement record =
+        SignedAnnouncement.sign(announcement(id, offer.map(this::readable), sequence), signer);
     newest = sequence;
     publish.accept(record);
+  }
+
+  private Offer readable(Offer offer) {
+    return lean ? offer.withFields(Collections.emptySortedMap()) : offer;
+  }
+
+  /** Leaves later fields out from now on, or no longer; what has some is said again. */
+  void setLean(boolean wanted) {
+    if (lean != wanted) {
+      lean = wanted;
+      offers.forEach(
+          (id, offer) -> {
+            if (!offer.fields().isEmpty()) {
+              say(id, Optional.of(offer));
+            }
+          });
+    }
   }
 
   private Announcement announcement(String id, Optional<Offer> offer, long sequence) {

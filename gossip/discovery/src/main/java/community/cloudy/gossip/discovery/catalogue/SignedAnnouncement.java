@@ -112,6 +112,7 @@ public record SignedAnnouncement(Announcement announcement, Bytes encoded) {
     }
     out.u8(offer.attributes().size());
     offer.attributes().forEach((key, value) -> out.text(key).text(value));
+    offer.fields().forEach((number, value) -> out.u8(number).text(value));
   }
 
   /**
@@ -201,7 +202,20 @@ public record SignedAnnouncement(Announcement announcement, Bytes encoded) {
     for (int left = in.u8(); left > 0; left--) {
       endpoints.add(new ServiceEndpoint(in.text(), in.text(), in.u16(), in.text()));
     }
-    return new Offer(type, name, description, endpoints, attributes(in), health);
+    return withFields(new Offer(type, name, description, endpoints, attributes(in), health), in);
+  }
+
+  private static Offer withFields(Offer offer, RecordReader in) {
+    SortedMap<Integer, String> fields = new TreeMap<>();
+    try {
+      while (in.remaining() > 0) {
+        fields.put(in.u8(), in.text());
+      }
+      return fields.isEmpty() ? offer : offer.withFields(fields);
+    } catch (RecordException | IllegalArgumentException e) {
+      // A later version has found another form; what this one knows of the record still holds.
+      return offer;
+    }
   }
 
   private static SortedMap<String, String> attributes(RecordReader in) throws RecordException {

@@ -57,7 +57,8 @@ public record CheckNote(Check check, int seconds) {
         offer.description(),
         offer.endpoints(),
         attributes,
-        offer.health());
+        offer.health(),
+        offer.fields());
   }
 
   private static Optional<String> text(Offer offer, CheckPlan plan) {

@@ -83,7 +83,9 @@ final class Village {
       return new Member(
           identity.name(),
           endpoint,
-          tag.isEmpty() ? new TreeMap<>() : new TreeMap<>(Map.of(Dads.TAG, tag)),
+          tag.isEmpty()
+              ? new TreeMap<>()
+              : new TreeMap<>(Map.of(Dads.TAG, tag, Dads.RELEASE_TAG, "1.0")),
           status,
           new Member.Versions(1, 5, 2, 2, 5, 5));
     }
