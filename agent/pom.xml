@@ -193,6 +193,19 @@
             </configuration>
           </execution>
           <execution>
+            <id>version</id>
+            <phase>process-classes</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${project.basedir}/../packaging/version</executable>
+              <arguments>
+                <argument>${project.build.outputDirectory}/community/cloudy/agent/version</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
             <!-- The API's description, of which a client is generated. -->
             <id>api-document</id>
             <phase>pre-integration-test</phase>
@@ -251,11 +264,6 @@
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <outputDirectory>${launcher.home}/lib</outputDirectory>
-          <archive>
-            <manifest>
-              <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
-            </manifest>
-          </archive>
         </configuration>
       </plugin>
       <plugin>

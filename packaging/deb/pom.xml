@@ -95,7 +95,6 @@
               <mainClass>community.cloudy.packaging.Pages</mainClass>
               <arguments>
                 <argument>${pages}</argument>
-                <argument>${project.version}</argument>
                 <argument>${project.build.outputTimestamp}</argument>
               </arguments>
             </configuration>
@@ -126,7 +125,6 @@
               <arguments>
                 <argument>${project.basedir}/../../agent/target/cloudy</argument>
                 <argument>${pages}</argument>
-                <argument>${project.version}</argument>
                 <argument>${project.build.outputTimestamp}</argument>
                 <argument>${project.build.directory}</argument>
               </arguments>

@@ -116,8 +116,10 @@ function Members({ members }: { members: Member[] }) {
   );
 }
 
-/** What a node speaks, in which version: no node says which release it is. */
+/** Which Cloudy a node runs; of one that does not say, what it speaks. */
 function version({ tags, protocol }: Member) {
+  const release = tags['cloudy-release'];
+  if (release && /^[\d.]{1,19}$/.test(release)) return `Cloudy ${release}`;
   const cloudy = /^\d{1,4}(?=\.)/.exec(tags.cloudy ?? '')?.[0];
   const serf = `Serf ${protocol.serf_current}`;
   return cloudy ? `Cloudy ${cloudy}, ${serf}` : serf;

@@ -14,7 +14,8 @@ import picocli.CommandLine.Option;
 /** Lists the members. */
 @Command(name = "members", description = "Lists the nodes of the community.")
 final class MembersCommand implements Runnable {
-  private static final Set<String> MACHINE_TAGS = Set.of("cloudy", "services");
+  private static final String RELEASE = "cloudy-release";
+  private static final Set<String> MACHINE_TAGS = Set.of("cloudy", "services", RELEASE);
 
   private final Cloudy cloudy;
 
@@ -52,13 +53,17 @@ final class MembersCommand implements Runnable {
     if (near.isPresent()) {
       titles.add(1, "RTT");
     }
+    boolean versions = !answer.path("members").findValues(RELEASE).isEmpty();
+    if (versions) {
+      titles.add("VERSION");
+    }
     // Only this node's own row has one.
     boolean reason = !answer.path("members").findValues("address_reason").isEmpty();
     if (reason) {
       titles.add("NOTE");
     }
     Table table = cloudy.table(answer, titles.toArray(String[]::new));
-    answer.path("members").forEach(member -> table.add(cells(member, reason)));
+    answer.path("members").forEach(member -> table.add(cells(member, versions, reason)));
     table.print();
   }
 
@@ -75,7 +80,7 @@ final class MembersCommand implements Runnable {
     return path.toString();
   }
 
-  private String[] cells(JsonNode member, boolean reason) {
+  private String[] cells(JsonNode member, boolean versions, boolean reason) {
     List<String> cells = new ArrayList<>();
     cells.add(member.path("name").asText());
     if (near.isPresent()) {
@@ -84,6 +89,9 @@ final class MembersCommand implements Runnable {
     cells.add(member.path("address").asText());
     cells.add(member.path("status").asText());
     cells.add(tags(member.path("tags")));
+    if (versions) {
+      cells.add(member.path("tags").path(RELEASE).asText());
+    }
     if (reason) {
       cells.add(member.path("address_reason").asText());
     }

@@ -35,4 +35,18 @@ final class ReleaseTest {
     assertThat(Release.newerThan("0.1.0-SNAPSHOT", community.members())).isPresent();
     assertThat(Release.newerThan("0.1.0", community.members())).isEmpty();
   }
+
+  @Test
+  void versionsGrowWithTheMinuteAndAreCounted() {
+    runs("morning", MemberStatus.ALIVE, "2027.01.09.0959");
+    runs("later", MemberStatus.ALIVE, "2027.01.09.1000");
+    runs("gone", MemberStatus.FAILED, "2027.01.09.1000");
+    runs("odd", MemberStatus.ALIVE, "\"}");
+    assertThat(Release.newerThan("2026.12.25.2224", community.members()))
+        .map(Release::node)
+        .contains("later");
+    assertThat(Release.count(community.members()))
+        .containsEntry("2027.01.09.1000", 1L)
+        .containsOnlyKeys("2027.01.09.0959", "2027.01.09.1000", "unknown");
+  }
 }

@@ -1,9 +1,11 @@
 package community.cloudy.agent.released;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import community.cloudy.agent.RunningAgent;
 import community.cloudy.containers.Exec;
+import community.cloudy.gossip.discovery.catalogue.Dads;
 import community.cloudy.services.spi.Ports;
 import java.io.IOException;
 import java.net.DatagramPacket;
@@ -46,6 +48,12 @@ final class SaidIT {
       await()
           .atMost(Duration.ofMinutes(1))
           .until(() -> agent.run("services").output().contains("The roof"));
+      // By this, others know to leave out what it could not read.
+      assertThat(agent.run("members", "--name", "attic", "-o", "json").output())
+          .contains("\"" + Dads.TAG + "\"")
+          .doesNotContain(Dads.RELEASE_TAG);
+      assertThat(agent.run("members", "--name", "cellar", "-o", "json").output())
+          .contains(Dads.RELEASE_TAG);
     }
   }
 

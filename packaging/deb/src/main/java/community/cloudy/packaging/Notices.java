@@ -3,8 +3,10 @@ package community.cloudy.packaging;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import community.cloudy.agent.Main;
 import community.cloudy.services.spi.json.Json;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
@@ -53,7 +55,12 @@ public final class Notices {
       throw new IllegalStateException(
           "There is no " + bom + ": Maven makes it only online. Build once without -o.");
     }
-    Notices notices = new Notices(Json.read(Files.readAllBytes(bom)));
+    Notices notices =
+        new Notices(
+            Json.read(
+                Files.readString(bom)
+                    .replace("0.1.0-SNAPSHOT", Main.version())
+                    .getBytes(StandardCharsets.UTF_8)));
     for (JsonNode component : notices.sbom.path("components")) {
       if (!component.path("group").asText().equals(OURS)) {
         notices.add(component);

@@ -1,5 +1,6 @@
 package community.cloudy.packaging;
 
+import community.cloudy.agent.Main;
 import community.cloudy.agent.cli.AgentRunner;
 import community.cloudy.agent.cli.Cloudy;
 import community.cloudy.agent.config.ConfigFiles;
@@ -40,12 +41,12 @@ public final class Pages {
   /**
    * Writes them.
    *
-   * @param args the folder, the version of the program, the time of the build (ISO 8601)
+   * @param args the folder, and the time of the build (ISO 8601)
    */
   public static void main(String[] args) throws IOException {
     Path folder = Files.createDirectories(Path.of(args[0]));
     CommandLine cloudy = commands();
-    Manual manual = new Manual(args[1], args[2].substring(0, "2026-11-23".length()));
+    Manual manual = new Manual(Main.version(), args[1].substring(0, "2026-11-23".length()));
     Files.writeString(folder.resolve("cloudy.1"), manual.of(cloudy));
     for (CommandLine command : cloudy.getSubcommands().values()) {
       if (!command.getCommandSpec().usageMessage().hidden()) {

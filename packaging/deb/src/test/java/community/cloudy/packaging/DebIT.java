@@ -44,7 +44,6 @@ final class DebIT {
             "./build",
             tree.toString(),
             TARGET.resolve("pages").toString(),
-            build.getProperty("version"),
             build.getProperty("time"),
             folder.toString());
 

@@ -2,6 +2,7 @@ package community.cloudy.agent.api.node;
 
 import community.cloudy.agent.api.call.Node;
 import community.cloudy.agent.api.call.Reply;
+import community.cloudy.agent.community.Release;
 import community.cloudy.agent.modules.ModuleState;
 import community.cloudy.gossip.discovery.Health;
 import java.io.IOException;
@@ -47,6 +48,12 @@ public final class Metrics {
                     .append("\"} ")
                     .append(count)
                     .append('\n'));
+    header(text, "cloudy_members_running", "gauge", "Living members by their version of Cloudy.");
+    Release.count(node.community().members())
+        .forEach(
+            (version, count) ->
+                text.append(
+                    "cloudy_members_running{version=\"%s\"} %d\n".formatted(version, count)));
     number(text, "cloudy_events_total", "Events logged.", node.events().last().number());
     new TreeMap<>(node.community().metrics())
         .forEach(
