@@ -1,6 +1,5 @@
 package community.cloudy.settings;
 
-
 /**
  * A host and a port, as written: {@code 10.1.2.3:7946}, {@code localhost:7000} or {@code
  * [2001:db8::1]:7946}. Nothing is resolved.

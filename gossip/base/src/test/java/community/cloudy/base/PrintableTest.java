@@ -1,6 +1,5 @@
 package community.cloudy.base;
 
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;

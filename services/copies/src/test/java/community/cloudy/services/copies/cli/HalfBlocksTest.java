@@ -1,6 +1,5 @@
 package community.cloudy.services.copies.cli;
 
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 

@@ -1,6 +1,5 @@
 package community.cloudy.services.graphs.cli;
 
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;

@@ -1,6 +1,5 @@
 package community.cloudy.services.spi.cli;
 
-
 import com.fasterxml.jackson.databind.JsonNode;
 import community.cloudy.base.Printable;
 import java.io.PrintWriter;

@@ -1,6 +1,5 @@
 package community.cloudy.services.spi.cli;
 
-
 import java.io.Console;
 import java.io.IOException;
 import java.io.InputStream;

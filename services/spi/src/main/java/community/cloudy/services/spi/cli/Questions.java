@@ -1,6 +1,5 @@
 package community.cloudy.services.spi.cli;
 
-
 import community.cloudy.settings.Identifiers;
 import community.cloudy.settings.TextFile;
 import java.io.ByteArrayOutputStream;

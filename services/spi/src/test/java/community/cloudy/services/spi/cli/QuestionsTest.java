@@ -1,7 +1,5 @@
 package community.cloudy.services.spi.cli;
 
-
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
