@@ -350,13 +350,7 @@ final class Graphs implements ServiceInstance<GraphsSettings> {
   }
 
   private void closeServer() {
-    try {
-      if (server.isPresent()) {
-        server.get().close();
-      }
-    } catch (IOException e) {
-      log.warn("Could not stop answering as snpservices", e);
-    }
+    server.ifPresent(SnpServer::close);
     server = Optional.empty();
   }
 
