@@ -1,8 +1,8 @@
 package community.cloudy.services.copies.neighbours;
 
 import community.cloudy.services.copies.neighbours.Ledger.Neighbour;
-import community.cloudy.services.copies.state.StateFile;
 import community.cloudy.services.spi.Archives;
+import community.cloudy.services.spi.json.StateFile;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;

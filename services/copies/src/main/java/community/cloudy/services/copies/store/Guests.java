@@ -1,9 +1,9 @@
 package community.cloudy.services.copies.store;
 
-import community.cloudy.services.copies.state.StateFile;
 import community.cloudy.services.spi.Labels;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
+import community.cloudy.services.spi.json.StateFile;
 import community.cloudy.services.spi.settings.Size;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -6,7 +6,7 @@ import community.cloudy.gossip.discovery.Health;
 import community.cloudy.services.copies.neighbours.Ledger.Copy;
 import community.cloudy.services.copies.neighbours.Ledger.Neighbour;
 import community.cloudy.services.copies.neighbours.Ledger.Proof;
-import community.cloudy.services.copies.state.StateFile;
+import community.cloudy.services.spi.json.StateFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

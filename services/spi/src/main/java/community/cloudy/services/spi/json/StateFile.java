@@ -1,4 +1,4 @@
-package community.cloudy.services.copies.state;
+package community.cloudy.services.spi.json;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
