@@ -37,6 +37,7 @@
     <archunit.version>1.5.0</archunit.version>
     <awaitility.version>4.3.0</awaitility.version>
     <bouncycastle.version>1.87</bouncycastle.version>
+    <commons-codec.version>1.19.0</commons-codec.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <commons-net.version>3.13.0</commons-net.version>
     <commons-lang3.version>3.19.0</commons-lang3.version>
@@ -61,6 +62,7 @@
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <snmp4j.version>3.9.7</snmp4j.version>
     <unboundid.version>7.0.5</unboundid.version>
+    <webauthn4j.version>0.30.3.RELEASE</webauthn4j.version>
   </properties>
 
   <dependencyManagement>
@@ -159,6 +161,16 @@
         <groupId>org.slf4j</groupId>
         <artifactId>slf4j-jdk14</artifactId>
         <version>${slf4j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.webauthn4j</groupId>
+        <artifactId>webauthn4j-core</artifactId>
+        <version>${webauthn4j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>commons-codec</groupId>
+        <artifactId>commons-codec</artifactId>
+        <version>${commons-codec.version}</version>
       </dependency>
       <dependency>
         <groupId>org.jspecify</groupId>

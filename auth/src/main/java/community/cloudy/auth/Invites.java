@@ -7,9 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,9 +27,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class Invites {
   private static final Logger log = LoggerFactory.getLogger(Invites.class);
-
-  /** Without letters and digits that are taken for each other, read or heard. */
-  private static final String LETTERS = "23456789abcdefghjkmnpqrstuvwxyz";
 
   private static final int LENGTH = 12;
   private static final int GROUP = 4;
@@ -151,13 +146,8 @@ public final class Invites {
           "Could not make the invitation: there are %d that nobody has used. Withdraw some."
               .formatted(MOST));
     }
-    StringBuilder code = new StringBuilder();
-    for (int i = 0; i < LENGTH; i++) {
-      code.append(i > 0 && i % GROUP == 0 ? "-" : "");
-      code.append(LETTERS.charAt(random.nextInt(LETTERS.length())));
-    }
-    Secret secret = Secret.of(code.toString());
-    Entry made = entry(digest(secret), role, login, now, now.plus(lasting));
+    Secret secret = Opaque.spelled(LENGTH, GROUP, random);
+    Entry made = entry(Opaque.digestOfSpelled(secret), role, login, now, now.plus(lasting));
     next.add(made);
     replace(next);
     return new Made(made.invite(), secret);
@@ -166,12 +156,6 @@ public final class Invites {
   private void replace(List<Entry> next) {
     file.write(next.stream().map(Entry::fields).toList());
     entries = next;
-  }
-
-  /** Returns the digest of a code as people type it: in any case, with or without dashes. */
-  private static String digest(Secret code) {
-    String typed = code.revealText().toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
-    return HexFormat.of().formatHex(Opaque.digest(Secret.of(typed)));
   }
 
   /** Returns those that are good still, in the order they were made. */
@@ -207,7 +191,7 @@ public final class Invites {
    *     another account, and as {@link LocalUsers#add}; then the code is good still
    */
   public synchronized void accept(Secret code, String login, Secret password) {
-    String digest = digest(code);
+    String digest = Opaque.digestOfSpelled(code);
     UserInvitation invite =
         entries.stream()
             .filter(entry -> entry.digest().equals(digest))

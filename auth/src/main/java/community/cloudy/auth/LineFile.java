@@ -15,6 +15,7 @@ import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A private file of one record a line, which a person can read: fields between colons, {@code #}
@@ -119,6 +120,11 @@ final class LineFile {
     } catch (DateTimeParseException e) {
       throw damaged(text + " is not a time");
     }
+  }
+
+  /** Reads the same of a field that may be empty. */
+  Optional<Instant> timeIfAny(String text) {
+    return text.isEmpty() ? Optional.empty() : Optional.of(time(text));
   }
 
   /** Reads a role's word. */

@@ -26,8 +26,14 @@ public sealed interface LoginResult {
    * something.
    *
    * @param refusal what that is about
+   * @param words what they are told instead, where it was a second factor
    */
-  record Rejected(Optional<Refusal> refusal) implements LoginResult {
+  record Rejected(Optional<Refusal> refusal, Optional<String> words) implements LoginResult {
+    /** Rejects a password. */
+    public Rejected(Optional<Refusal> refusal) {
+      this(refusal, Optional.empty());
+    }
+
     /** Rejects without a word. */
     public Rejected() {
       this(Optional.empty());
@@ -37,10 +43,19 @@ public sealed interface LoginResult {
     public String message() {
       return refusal
           .map(why -> "Could not log in: %s. %s".formatted(why.reason(), why.remedy()))
+          .or(() -> words)
           .orElse(
               "Could not log in: the login or the password is wrong, or they may not use this node.");
     }
   }
+
+  /**
+   * The password is right, and they have a second factor; only {@link SignIn} says this.
+   *
+   * @param ticket to be shown with it, within five minutes
+   * @param kinds those that they have
+   */
+  record Challenged(Secret ticket, Set<Factors.Kind> kinds) implements LoginResult {}
 
   /**
    * They tried too often.

@@ -286,6 +286,24 @@ public final class Sessions implements AutoCloseable {
     return close(session -> session.person().login().equals(login));
   }
 
+  /** Ends the other sessions of whose that is. */
+  public void closeOthers(Secret id) {
+    String own = key(id);
+    boolean any;
+    synchronized (this) {
+      Optional<String> login =
+          Optional.ofNullable(sessions.get(own)).map(it -> it.person().login());
+      any =
+          sessions
+              .entrySet()
+              .removeIf(
+                  it ->
+                      !it.getKey().equals(own)
+                          && login.equals(Optional.of(it.getValue().person().login())));
+    }
+    int unused = told(any ? 1 : 0);
+  }
+
   /** Ends all sessions that {@code which} holds for; returns how many. */
   public int close(Predicate<Session> which) {
     int ended;

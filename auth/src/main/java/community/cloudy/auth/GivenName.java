@@ -1,0 +1,34 @@
+package community.cloudy.auth;
+
+import community.cloudy.base.Printable;
+import community.cloudy.base.RefusedException.Code;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** What people call a device or a second factor of theirs. */
+final class GivenName {
+  /** It stands in paths of the API, too. */
+  private static final Pattern FORM = Pattern.compile("[\\p{L}\\p{N}][^/\\\\%]{0,63}");
+
+  private GivenName() {}
+
+  /**
+   * Checks that somebody who has {@code others}, and may have {@code most}, can have one more so.
+   */
+  static void check(String name, List<String> others, int most) {
+    if (!FORM.matcher(name).matches() || !Printable.isPlain(name)) {
+      throw new AuthException(
+          Code.INVALID,
+          "A name begins with a letter or a digit, and has at most 64 characters, without / \\ and %.");
+    } else if (others.contains(name)) {
+      throw new AuthException(
+          Code.EXISTS, "You have one called %s. Choose another name.".formatted(name));
+    } else if (others.size() >= most) {
+      throw tooMany();
+    }
+  }
+
+  static AuthException tooMany() {
+    return new AuthException(Code.FULL, "There are too many. Remove one that is not used.");
+  }
+}

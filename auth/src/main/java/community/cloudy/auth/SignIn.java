@@ -1,0 +1,187 @@
+package community.cloudy.auth;
+
+import community.cloudy.base.Printable;
+import java.net.InetAddress;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Lets people have a session: by their password, and then by a second factor if they have one; a
+ * local user by a passkey alone. Thread-safe; blocks as {@link Login} does.
+ */
+public final class SignIn {
+  private static final Logger log = LoggerFactory.getLogger(SignIn.class);
+  private static final Duration TICKET_LIFE = Duration.ofMinutes(5);
+  private static final int FREE_GUESSES = 5;
+  private static final Duration LONGEST_WAIT = Duration.ofHours(1);
+  private static final String ACTION = "login.second-factor";
+  private static final LoginResult LATE =
+      new LoginResult.Rejected(
+          Optional.empty(), Optional.of("That took too long. Type your password again."));
+  private static final LoginResult NO_PASSKEY =
+      new LoginResult.Rejected(
+          Optional.empty(),
+          Optional.of("This passkey does not open an account here, or only after its password."));
+
+  private final Login login;
+  private final LocalUsers users;
+  private final FactorRules rules;
+  private final Devices devices;
+  private final AuditLog audit;
+  private final InstantSource running;
+  private final SecureRandom random;
+  private final Map<Secret, Ticket> tickets = new HashMap<>();
+  private final Map<String, Guesses> guesses = new HashMap<>();
+
+  private record Ticket(LoginResult.Accepted who, Instant until) {
+    String login() {
+      return who.person().login();
+    }
+  }
+
+  /** Six digits are few: unlike those of passwords, these are not forgotten until one is right. */
+  private record Guesses(int count, Instant last) {
+    Duration left(Instant now) {
+      Duration wait =
+          count < FREE_GUESSES
+              ? Duration.ZERO
+              : Duration.ofSeconds(30L << Math.min(count - FREE_GUESSES, 10));
+      return Duration.between(
+          now, last.plus(wait.compareTo(LONGEST_WAIT) > 0 ? LONGEST_WAIT : wait));
+    }
+  }
+
+  /** Puts the parts together; {@code running} is a clock that nobody sets. */
+  public SignIn(
+      Login login,
+      LocalUsers users,
+      FactorRules rules,
+      Devices devices,
+      AuditLog audit,
+      InstantSource running,
+      SecureRandom random) {
+    this.login = login;
+    this.users = users;
+    this.rules = rules;
+    this.devices = devices;
+    this.audit = audit;
+    this.running = running;
+    this.random = random;
+  }
+
+  /** Tries a password as {@link Login#attempt} does; who has a second factor is asked for it. */
+  public LoginResult byPassword(String typed, Secret password, Optional<InetAddress> from) {
+    LoginResult result = login.attempt(typed, password, from);
+    if (!(result instanceof LoginResult.Accepted who)) {
+      return result;
+    }
+    Set<Factors.Kind> kinds =
+        rules.factors().of(who.person().login()).stream()
+            .map(Factors.Factor::kind)
+            .collect(Collectors.toSet());
+    return kinds.isEmpty() ? admitted(who) : new LoginResult.Challenged(ticket(who), kinds);
+  }
+
+  private synchronized Secret ticket(LoginResult.Accepted who) {
+    Instant now = running.instant();
+    // One for each person: so there are no more than people whose password is known.
+    tickets
+        .values()
+        .removeIf(old -> old.login().equals(who.person().login()) || !now.isBefore(old.until()));
+    Secret id = Opaque.next("", random);
+    tickets.put(id, new Ticket(who, now.plus(TICKET_LIFE)));
+    return id;
+  }
+
+  private Optional<Ticket> find(Secret id) {
+    return Optional.ofNullable(tickets.get(id))
+        .filter(ticket -> running.instant().isBefore(ticket.until()))
+        .filter(
+            ticket ->
+                ticket.who().person().means() != Person.Means.LOCAL
+                    || local(ticket.login()).isPresent());
+  }
+
+  /** Tries a one-time code, after the password for which {@code ticket} was given. */
+  public synchronized LoginResult byCode(Secret ticket, String code, String from) {
+    Optional<Ticket> found = find(ticket);
+    if (found.isEmpty()) {
+      return LATE;
+    }
+    String name = found.get().login();
+    Instant now = running.instant();
+    Guesses before = guesses.getOrDefault(name, new Guesses(0, now));
+    if (before.left(now).compareTo(Duration.ZERO) > 0) {
+      return new LoginResult.Throttled(before.left(now));
+    } else if (rules.factors().takeCode(name, code)) {
+      return confirmed(found.get().who(), "code", from);
+    }
+    guesses.put(name, new Guesses(before.count() + 1, now));
+    audit.recordUnknown(name, from, ACTION, "code", AuditEntry.Outcome.REFUSED, "wrong code");
+    return new LoginResult.Rejected(Optional.empty(), Optional.of(rules.factors().wrongCode()));
+  }
+
+  /**
+   * Tries what a browser has answered to a {@link Factors#challenge}.
+   *
+   * @param ticket of the password; people of the directory need it, for only that can say who they
+   *     are
+   */
+  public synchronized LoginResult byPasskey(Optional<Secret> ticket, String answer, String from) {
+    String owner;
+    try {
+      owner = rules.factors().takePasskey(answer);
+    } catch (IllegalArgumentException e) {
+      log.info(
+          "A passkey was refused from={} reason={}",
+          from,
+          Printable.of(String.valueOf(e.getMessage())));
+      return NO_PASSKEY;
+    }
+    return ticket
+        .flatMap(this::find)
+        .filter(it -> it.login().equals(owner))
+        .map(Ticket::who)
+        .or(() -> local(owner))
+        .map(who -> confirmed(who, "passkey", from))
+        .orElse(NO_PASSKEY);
+  }
+
+  private Optional<LoginResult.Accepted> local(String name) {
+    return users.list().stream()
+        .filter(user -> user.name().equals(name) && !user.locked())
+        .findFirst()
+        .map(
+            user ->
+                new LoginResult.Accepted(
+                    new Person(name, name, user.role(), Person.Means.LOCAL), Set.of()));
+  }
+
+  private LoginResult confirmed(LoginResult.Accepted who, String by, String from) {
+    tickets.values().removeIf(ticket -> ticket.login().equals(who.person().login()));
+    guesses.remove(who.person().login());
+    audit.record(who.person(), from, ACTION, by, AuditEntry.Outcome.DONE, "");
+    return admitted(who);
+  }
+
+  private LoginResult admitted(LoginResult.Accepted who) {
+    Person person = who.person();
+    LoginResult.Accepted in =
+        rules.isLacking(person)
+            ? new LoginResult.Accepted(
+                new Person(person.login(), person.display(), Role.VIEWER, person.means()),
+                who.units())
+            : who;
+    devices.renew(in);
+    return in;
+  }
+}
