@@ -21,6 +21,7 @@
     <module>graphs</module>
     <module>images</module>
     <module>peerstreamer</module>
+    <module>relay</module>
     <module>squid</module>
     <module>syncthing</module>
     <module>time</module>
@@ -51,6 +52,11 @@
     <dependency>
       <groupId>community.cloudy</groupId>
       <artifactId>cloudy-services-peerstreamer</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>community.cloudy</groupId>
+      <artifactId>cloudy-services-relay</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>

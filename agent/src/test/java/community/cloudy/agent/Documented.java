@@ -50,6 +50,8 @@ final class Documented {
               "copies.md",
               "cloudy (copies|restore) .*|cloudy (copies|services --type copies)",
               "takes two nodes and a new box; CopiesIT does it"),
+          new Untyped(
+              "relay.md", "cloudy .*", "takes a door, a relay and an issuer; RelayIT does it"),
           new Untyped("*", "adduser .*", "changes the machine's users"),
           new Untyped(
               "images.md", "packaging/bench/images", "takes minutes; ImagesIT has a small one"),

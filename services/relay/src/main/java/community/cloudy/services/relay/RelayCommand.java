@@ -1,0 +1,64 @@
+package community.cloudy.services.relay;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import community.cloudy.services.spi.cli.RequestPath;
+import community.cloudy.services.spi.cli.Table;
+import community.cloudy.services.spi.cli.Terminal;
+import community.cloudy.services.spi.json.Json;
+import community.cloudy.services.spi.settings.Size;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Says which names the relay leads to neighbours. */
+@Command(
+    name = "relay",
+    description =
+        "Lists the public names that this node leads to neighbours, and who asks for one.",
+    synopsisSubcommandLabel = "[allow|refuse]")
+final class RelayCommand implements Runnable {
+  private static final String PATH = "/v1/modules/relay/names";
+
+  private final Terminal cloudy;
+
+  RelayCommand(Terminal cloudy) {
+    this.cloudy = cloudy;
+  }
+
+  @Override
+  public void run() {
+    JsonNode answer = cloudy.client().get(PATH);
+    Table table = cloudy.table(answer, "NAME", "NODE", "STATE", "THIS MONTH");
+    for (JsonNode one : answer.path("names")) {
+      table.add(
+          one.path("name").asText(),
+          one.path("node").asText(),
+          one.path("state").asText(),
+          Size.text(one.path("bytes").asLong()));
+    }
+    table.print();
+  }
+
+  @Command(name = "allow", description = "Leads a name to the node that asks for it.")
+  void allow(
+      @Parameters(paramLabel = "NAME", description = "Such as photos.example.org.") String name,
+      @Option(
+              names = "--node",
+              paramLabel = "NODE",
+              defaultValue = "",
+              description = "Which node, if several ask for it.")
+          String node) {
+    cloudy.print(
+        cloudy.client().post(PATH, Json.object().put("name", name).put("node", node)),
+        name + " is led to its node.");
+  }
+
+  @Command(
+      name = "refuse",
+      description = "Says no to who asks for a name, or leads it no more and ends its connections.")
+  void refuse(@Parameters(paramLabel = "NAME") String name) {
+    cloudy.print(
+        cloudy.client().delete(new RequestPath(PATH).at(name).toString()),
+        name + " is not led anywhere.");
+  }
+}

@@ -1,0 +1,83 @@
+package community.cloudy.services.relay;
+
+import community.cloudy.services.spi.Access;
+import community.cloudy.services.spi.Descriptor;
+import community.cloudy.services.spi.ModuleContext;
+import community.cloudy.services.spi.Relays;
+import community.cloudy.services.spi.Resource;
+import community.cloudy.services.spi.RunMode;
+import community.cloudy.services.spi.ServiceModule;
+import community.cloudy.services.spi.cli.Terminal;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Leads people from the Internet to neighbours' sites, and sees nothing of what they say. */
+public final class RelayModule implements ServiceModule<RelaySettings, Relay> {
+  @Override
+  public Descriptor descriptor() {
+    return new Descriptor(
+        "relay",
+        Map.of(
+            "en",
+            "Relay from the Internet",
+            "ca",
+            "Pas des d’Internet",
+            "es",
+            "Paso desde Internet"),
+        Map.of(
+            "en",
+            "Lends this node's public address to neighbours' apps, without seeing what passes.",
+            "ca",
+            "Deixa l’adreça pública d’aquest node a les aplicacions dels veïns, sense veure què hi passa.",
+            "es",
+            "Presta la dirección pública de este nodo a las aplicaciones de los vecinos, sin ver lo que pasa por ella."),
+        Set.of(RunMode.PROCESS),
+        Set.of(Relays.TYPE));
+  }
+
+  @Override
+  public Class<RelaySettings> settings() {
+    return RelaySettings.class;
+  }
+
+  @Override
+  public Relay start(RelaySettings settings, ModuleContext context) {
+    return Relay.start(settings, context);
+  }
+
+  @Override
+  public List<Resource<Relay>> resources() {
+    return List.of(
+        Resource.<Relay>get(
+                Access.OPERATOR,
+                "/names",
+                "The names that it leads to neighbours, and those that are asked for.",
+                (relay, call) -> Resource.Answer.json(relay.names()))
+            .answering(Guests.RelayedNames.class),
+        Resource.<Relay>change(
+                "POST",
+                Access.ADMIN,
+                "/names",
+                "allow",
+                "Agrees to lead a name to the node that asks for it.",
+                (relay, call) ->
+                    Resource.Answer.json(
+                        relay.allow(call.text("name"), call.body().path("node").asText())))
+            .taking("name", "node")
+            .answering(Guests.RelayedNames.class),
+        Resource.<Relay>change(
+                "DELETE",
+                Access.ADMIN,
+                "/names/{name}",
+                "refuse",
+                "Says no to who asks for a name, or leads it no more.",
+                (relay, call) -> Resource.Answer.json(relay.refuse(call.at("name"))))
+            .answering(Guests.RelayedNames.class));
+  }
+
+  @Override
+  public List<Object> commands(Terminal cloudy) {
+    return List.of(new RelayCommand(cloudy));
+  }
+}

@@ -1,0 +1,2 @@
+/** Lends a public address: HAProxy passes TLS on to neighbours' front doors, by the name alone. */
+package community.cloudy.services.relay;
