@@ -10,8 +10,9 @@ export const access = texts(
     loginsHint: 'With spaces between them.',
     groups: 'Groups',
     groupsHint: 'One per line: viewer, operator, admin, or the name of a group in the directory.',
-    around:
-      'The port of this app is open on the network, too, and nobody is asked there. Write 127.0.0.1: before it in the file.',
+    around: 'The port of this app is open on the network, too, and nobody is asked there.',
+    close: 'Close the port',
+    byHand: 'Write 127.0.0.1: before it in the file.',
     nobody: 'Name at least one person or group.',
     save: 'Save',
     saved: 'Saved',
@@ -26,7 +27,9 @@ export const access = texts(
     groups: 'Grups',
     groupsHint: 'Un per línia: viewer, operator, admin o el nom d’un grup del directori.',
     around:
-      'El port d’aquesta aplicació també està obert a la xarxa, i allà no es pregunta a ningú. Escriu 127.0.0.1: al davant, al fitxer.',
+      'El port d’aquesta aplicació també està obert a la xarxa, i allà no es pregunta a ningú.',
+    close: 'Tanca el port',
+    byHand: 'Escriu 127.0.0.1: al davant, al fitxer.',
     nobody: 'Indica com a mínim una persona o un grup.',
     save: 'Desa',
     saved: 'Desat',
@@ -41,7 +44,9 @@ export const access = texts(
     groups: 'Grupos',
     groupsHint: 'Uno por línea: viewer, operator, admin o el nombre de un grupo del directorio.',
     around:
-      'El puerto de esta aplicación también está abierto en la red, y allí no se pregunta a nadie. Escribe 127.0.0.1: delante, en el archivo.',
+      'El puerto de esta aplicación también está abierto en la red, y allí no se pregunta a nadie.',
+    close: 'Cerrar el puerto',
+    byHand: 'Escribe 127.0.0.1: delante, en el archivo.',
     nobody: 'Indica al menos una persona o un grupo.',
     save: 'Guardar',
     saved: 'Guardado',

@@ -1,8 +1,10 @@
 /** Who may open the web sites of a stack that have a name at the node's front door. */
 import { useRef, useState } from 'preact/hooks';
-import { call, get } from 'cloudy/api';
+import { call, get, path } from 'cloudy/api';
+import { begin } from 'cloudy/jobs';
 import { ofModule, useLive } from 'cloudy/live';
 import { useMay } from 'cloudy/session';
+import type { Stack } from 'cloudy/types';
 import { Button, Card, Field, toast } from 'cloudy/ui';
 import { access } from './access.lang';
 
@@ -42,6 +44,25 @@ function Sites({ stack }: { stack: string }) {
         <Access key={site.id + JSON.stringify(site.allow)} site={site} />
       ))}
     </Card>
+  );
+}
+
+/** The port that leads around the door, and the button that closes it. */
+function Around({ stack }: { stack: string }) {
+  const t = access();
+  const isApp = useLive<Stack>(path`/v1/stacks/${stack}`).value?.app !== undefined;
+  const operator = useMay('operator');
+  return (
+    <p class="remedy">
+      {t.around}{' '}
+      {!isApp
+        ? t.byHand
+        : operator && (
+            <Button onClick={() => begin('POST', path`/v1/stacks/${stack}/by-door`)}>
+              {t.close}
+            </Button>
+          )}
+    </p>
   );
 }
 
@@ -101,7 +122,7 @@ function Access({ site }: { site: Site }) {
           </Field>
         </>
       )}
-      {who !== 'everybody' && site.around && <p class="remedy">{t.around}</p>}
+      {who !== 'everybody' && site.around && <Around stack={site.stack!} />}
       {admin && (
         <Button type="submit" onClick={save}>
           {t.save}

@@ -160,6 +160,15 @@ final class AppBehindDoorIT {
       await().atMost(SOON).until(() -> maria.get(pad).contains("app-pad"));
       assertThat(maria.token(given, pad + "callback")).contains(" 200 ", "\"id_token\"");
       node.run("stack", "rm", "--data", "--no-backup", "pad");
+
+      assertThat(node.run("app", "install", "pad", "--catalogue", "near").exit()).isZero();
+      await()
+          .atMost(SOON)
+          .until(() -> maria.get("http://" + OUTSIDE + ":18080/").contains("app-pad"));
+      assertThat(node.run("app", "by-door", "pad").output()).contains("by the front door alone");
+      assertThat(maria.get("http://" + OUTSIDE + ":18080/")).contains("Failed to connect");
+      await().atMost(SOON).until(() -> maria.get(pad).contains("app-pad"));
+      node.run("stack", "rm", "--data", "--no-backup", "pad");
       node.run("module", "disable", "web");
     }
   }

@@ -161,6 +161,19 @@ final class AppCommand implements Runnable {
   }
 
   @Command(
+      name = "by-door",
+      description =
+          "Closes an app's port to the network, so that people come by the front door alone.")
+  void byDoor(@Parameters(paramLabel = "STACK") String stack) {
+    JsonNode begun =
+        cloudy
+            .client()
+            .post(new RequestPath(StackCommand.PATH).at(stack) + "/by-door", Json.object());
+    cloudy.print(
+        new FollowedJob(cloudy).await(begun), stack + " is reached by the front door alone.");
+  }
+
+  @Command(
       name = "update",
       description =
           "Updates a stack that was installed as an app; what it was filled in with stays. The"

@@ -255,6 +255,30 @@ public final class AppInstaller {
     return offer.app().version();
   }
 
+  /**
+   * Closes the ports of an installed app's web sites to the network, so that people come by the
+   * front door alone.
+   *
+   * @param by who does
+   */
+  public void closePorts(String stack, String by, Saving saving, Progress progress) {
+    StackFiles files = stacks.files(stack);
+    App app =
+        installed(stack).orElseThrow(() -> refusal(stack, "it was not installed as an app")).app();
+    if (!door.get().isOpen()) {
+      throw refusal(stack, "nobody can open names at the front door yet");
+    }
+    StackFiles closed =
+        new StackFiles(new TreeMap<>(Installation.behindDoor(app, files.content())));
+    stacks.update(
+        stack,
+        new Wanted(closed, Map.of(), List.of()),
+        Optional.of(files.hash()),
+        by,
+        saving,
+        progress);
+  }
+
   /** What a person wrote is replaced only if somebody says so and a version keeps it. */
   private void refuseEdited(
       String stack, List<String> edited, Map<String, byte[]> now, boolean force) {

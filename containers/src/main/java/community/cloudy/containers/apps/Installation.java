@@ -7,8 +7,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * A filled-in app: what a stack's folder is to hold.
@@ -37,31 +40,58 @@ public record Installation(
    * @throws AppException if the app has no such port, or needs its number for something else
    */
   Installation behindDoor() {
-    App app = files.app();
     Map<String, String> closed = new LinkedHashMap<>(variables);
-    String compose = files.text(AppFolder.COMPOSE);
-    for (App.Announced site : app.announces()) {
-      if (site.isField() && site.path().isPresent()) {
-        // Compose takes an address before a port there, and nowhere else.
-        String rest = compose.replaceAll("(?:- *|\\[)[\"']?\\$\\{" + site.port() + "}:\\d", "");
-        if (rest.matches("(?s).*\\$\\{?" + site.port() + "\\b.*")) {
-          throw openOnly(app, "its compose.yaml uses " + site.port() + " for more than its port");
-        }
-        int port = FieldKind.Port.number(variables.getOrDefault(site.port(), ""));
-        closed.put(site.port(), FieldKind.Port.HERE + port);
-      }
-    }
-    if (closed.equals(variables)) {
-      throw openOnly(app, "its app.yaml announces no web site at a port of the form");
+    for (String field : sitePorts(files.app(), files.text(AppFolder.COMPOSE))) {
+      closed.put(
+          field, FieldKind.Port.HERE + FieldKind.Port.number(variables.getOrDefault(field, "")));
     }
     return new Installation(files, closed, secrets);
+  }
+
+  /** Returns the same of an app that is installed with these files; all else in them stays. */
+  static Map<String, byte[]> behindDoor(App app, Map<String, byte[]> files) {
+    String env = new String(files.getOrDefault(ENV, new byte[0]), StandardCharsets.UTF_8);
+    for (String field :
+        sitePorts(
+            app,
+            new String(
+                files.getOrDefault(AppFolder.COMPOSE, new byte[0]), StandardCharsets.UTF_8))) {
+      Matcher line =
+          Pattern.compile("(?m)^(" + field + "=[\"']?)(?:[0-9.]+:)?([0-9]+[\"']?)\\h*$")
+              .matcher(env);
+      if (!line.find()) {
+        throw openOnly(app, "its .env has no port in " + field);
+      }
+      env = line.replaceAll(found -> found.group(1) + FieldKind.Port.HERE + found.group(2));
+    }
+    Map<String, byte[]> closed = new TreeMap<>(files);
+    closed.put(ENV, utf8(env));
+    return closed;
+  }
+
+  private static List<String> sitePorts(App app, String compose) {
+    List<String> fields =
+        app.announces().stream()
+            .filter(site -> site.isField() && site.path().isPresent())
+            .map(App.Announced::port)
+            .toList();
+    for (String field : fields) {
+      // Compose takes an address before a port there, and nowhere else.
+      String rest = compose.replaceAll("(?:- *|\\[)[\"']?\\$\\{" + field + "}:\\d", "");
+      if (rest.matches("(?s).*\\$\\{?" + field + "\\b.*")) {
+        throw openOnly(app, "its compose.yaml uses " + field + " for more than its port");
+      }
+    }
+    if (fields.isEmpty()) {
+      throw openOnly(app, "its app.yaml announces no web site at a port of the form");
+    }
+    return fields;
   }
 
   private static AppException openOnly(App app, String reason) {
     return new AppException(
         RefusedException.Code.INVALID,
-        "Could not put %s behind the front door alone: %s. Install it without."
-            .formatted(app.id(), reason));
+        "Could not put %s behind the front door alone: %s.".formatted(app.id(), reason));
   }
 
   /** Returns the text of {@code .env}. */

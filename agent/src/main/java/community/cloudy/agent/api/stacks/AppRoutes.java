@@ -45,6 +45,12 @@ public final class AppRoutes {
             apps::install),
         Route.post(
             "updateApp", OPERATOR, "/v1/stacks/{name}/update", Deed.of("app.update"), apps::update),
+        Route.post(
+            "closeAppPorts",
+            OPERATOR,
+            "/v1/stacks/{name}/by-door",
+            Deed.of("stack.update"),
+            apps::closePorts),
         Route.get("catalogues", VIEWER, "/v1/catalogues", apps::catalogues),
         Route.get("catalogue", VIEWER, "/v1/catalogues/{name}", apps::catalogue),
         // A catalogue, though signed, says what this node fetches, and from where.

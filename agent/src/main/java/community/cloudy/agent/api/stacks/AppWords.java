@@ -14,6 +14,9 @@ public final class AppWords {
         .more(
             "Its values and secrets are kept. The version before comes back if it does not become"
                 + " well. The job's result has the version of the app.");
+    api.does(
+        "closeAppPorts",
+        "Closes the ports of an app's web sites to the network, so that people come by the front door alone.");
     api.tells("apps", "Lists the apps that can be installed.", AppsEndpoint.Apps.class)
         .asks(AppsEndpoint.ListAsked.class);
     api.tells("app", "Tells of an app and what it asks for.", AppJson.class)

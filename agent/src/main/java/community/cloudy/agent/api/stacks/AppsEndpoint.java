@@ -214,6 +214,23 @@ final class AppsEndpoint {
             });
   }
 
+  CompletableFuture<Reply> closePorts(Call call) {
+    call.body().end();
+    String stack = call.at("name");
+    String by = call.caller().signature();
+    AppsHost apps = calls.host().apps();
+    return new StackJobs(jobs)
+        .start(
+            calls.host().stacks(),
+            call.caller(),
+            "stack.update",
+            stack,
+            progress -> {
+              apps.installer().closePorts(stack, by, apps.saving(stack, false, progress), progress);
+              return new Doc.Nothing();
+            });
+  }
+
   CompletableFuture<Reply> catalogues(Call call) {
     return calls.answer(
         host -> {
