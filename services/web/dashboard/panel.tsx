@@ -6,6 +6,7 @@ import { type Live, ofModule, useLive } from 'cloudy/live';
 import { plain } from 'cloudy/plain';
 import { useMay } from 'cloudy/session';
 import { Await, Button, Card, Empty, Field, Fold, State, toast } from 'cloudy/ui';
+import { Outside } from './outside';
 import { web } from './web.lang';
 
 const BASE = '/v1/modules/web';
@@ -51,6 +52,7 @@ export function WebPanel() {
     <>
       <Padlock live={certificate} />
       <Sites />
+      <Outside />
       {admin && <Sign made={made} />}
       {admin && (
         <Frame title={t.root}>

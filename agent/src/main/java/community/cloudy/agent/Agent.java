@@ -192,9 +192,8 @@ final class Agent implements AutoCloseable {
             stop::countDown);
     ApiServer api = parts.add(ApiServer.start(node));
     api.port()
-        .filter(port -> believesThisMachine(config.api()))
         .map(port -> dashboard(config.api(), port))
-        .ifPresent(modules::dashboardAt);
+        .ifPresent(at -> modules.dashboard().at(at, believesThisMachine(config.api())));
     parts.add(
         Alerts.start(
             identity.name(),
@@ -252,10 +251,6 @@ final class Agent implements AutoCloseable {
     }
   }
 
-  /**
-   * Tells whether a proxy on this machine is believed who calls. Through one that is not, somebody
-   * in a container would pass for the machine itself, and all people for one.
-   */
   private static boolean believesThisMachine(ApiConfig api) {
     Networks trusted = Networks.of(api.trustedProxies());
     return !trusted.networks().isEmpty() && trusted.admit(Bytes.wrap(new byte[] {127, 0, 0, 1}));

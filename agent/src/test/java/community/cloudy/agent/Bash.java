@@ -2,6 +2,7 @@ package community.cloudy.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -19,6 +20,15 @@ record Bash(Path folder) {
             .start();
     assertThat(process.waitFor(90, TimeUnit.SECONDS)).as(command).isTrue();
     return Files.readString(output).strip();
+  }
+
+  /** Starts a program that stays; what it says is in NAME.log. */
+  Process start(String name, String command) throws IOException {
+    return new ProcessBuilder("bash", "-c", "exec " + command)
+        .directory(folder.toFile())
+        .redirectErrorStream(true)
+        .redirectOutput(folder.resolve(name + ".log").toFile())
+        .start();
   }
 
   /** Makes {@code c.pem}, good for a domain and all names right below it, and its key k.pem. */

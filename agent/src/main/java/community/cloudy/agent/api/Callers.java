@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.channels.SocketChannel;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -31,13 +32,17 @@ final class Callers {
 
   private final People people;
   private final Supplier<SocketUsers> socketUsers;
-  private final Proxies proxies;
+  private final Supplier<Proxies> proxies;
   private final String ownCookie;
 
   Callers(Node node, Supplier<SocketUsers> socketUsers) {
     people = node.people();
     this.socketUsers = socketUsers;
-    proxies = new Proxies(node.config().api().trustedProxies());
+    List<String> trusted = node.config().api().trustedProxies();
+    Proxies configured = new Proxies(trusted);
+    Proxies withDoor =
+        new Proxies(Stream.concat(trusted.stream(), Stream.of("127.0.0.1/32")).toList());
+    proxies = () -> node.modules().dashboard().hasProxy() ? withDoor : configured;
     ownCookie = Caller.ownCookie(node);
   }
 
@@ -46,7 +51,7 @@ final class Callers {
     if (connection.getConnector() instanceof UnixDomainServerConnector) {
       return new Caller(atSocket(connection), Optional.empty(), Optional.empty());
     }
-    Proxies.Origin origin = proxies.origin(address(connection), request.getHeaders());
+    Proxies.Origin origin = proxies.get().origin(address(connection), request.getHeaders());
     Optional<InetAddress> address = Optional.of(origin.address());
     boolean secure = Proxies.isSecure(request.getHeaders());
     String authorization = request.getHeaders().get(HttpHeader.AUTHORIZATION);

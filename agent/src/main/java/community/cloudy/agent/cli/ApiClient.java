@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLSocket;
 
 /**
@@ -73,14 +74,26 @@ final class ApiClient implements Api {
    */
   record Session(JsonNode person, ApiClient client) {}
 
-  /** Logs in. */
-  Session login(String login, String password) {
-    JsonNode body = Json.object().put("login", login).put("password", password);
+  /** Logs in; {@code code} is asked for only if the account has a second factor. */
+  Session login(String login, String password, Supplier<String> code) {
+    return login("/v1/login", Json.object().put("login", login).put("password", password), code);
+  }
+
+  private Session login(String path, JsonNode body, Supplier<String> code) {
     return exchange(
-        request("POST", "/v1/login", JSON, Json.write(body)),
+        request("POST", path, JSON, Json.write(body)),
         (in, deadline) -> {
           Head head = Head.read(in);
-          JsonNode person = checked(HttpAnswer.read(head, head.content(in), MAX_ANSWER));
+          HttpAnswer answer = HttpAnswer.read(head, head.content(in), MAX_ANSWER);
+          if (answer.json().has("ticket")) {
+            return login(
+                "/v1/login/second-factor",
+                Json.object()
+                    .put("ticket", answer.json().path("ticket").asText())
+                    .put("code", code.get()),
+                code);
+          }
+          JsonNode person = checked(answer);
           String session =
               "Cookie: %s\r\nX-Cloudy-Csrf: %s\r\n"
                   .formatted(

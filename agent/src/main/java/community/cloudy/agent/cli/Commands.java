@@ -129,6 +129,7 @@ final class Commands {
         new WhoamiCommand(cloudy),
         new TokenCommand(cloudy),
         new UserCommand(cloudy),
+        new DeviceCommand(cloudy),
         new LdapCommand(cloudy),
         new AuditCommand(cloudy),
         new ReloadCommand(cloudy),

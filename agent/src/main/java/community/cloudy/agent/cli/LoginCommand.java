@@ -3,9 +3,11 @@ package community.cloudy.agent.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import community.cloudy.services.spi.cli.CliException;
 import community.cloudy.services.spi.cli.PasswordSource;
+import community.cloudy.services.spi.cli.Questions;
 import community.cloudy.services.spi.json.Json;
 import java.security.SecureRandom;
 import java.util.HexFormat;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -32,6 +34,12 @@ final class LoginCommand implements Runnable {
       description = "How long the token lasts (default: ${DEFAULT-VALUE}).")
   private int days = DAYS;
 
+  @Option(
+      names = "--code",
+      paramLabel = "CODE",
+      description = "The one-time code, if the account has those. Without it, you are asked.")
+  private Optional<String> code = Optional.empty();
+
   @Mixin private PasswordSource password = new PasswordSource();
 
   LoginCommand(Cloudy cloudy) {
@@ -47,7 +55,13 @@ final class LoginCommand implements Runnable {
           "Over the socket no login is needed: the agent knows your user. To log in, name the"
               + " address with --api http://HOST:PORT or https://HOST:PORT.");
     }
-    ApiClient.Session session = client.login(login, password.read(cloudy));
+    ApiClient.Session session =
+        client.login(
+            login,
+            password.read(cloudy),
+            () ->
+                new Questions(cloudy, false)
+                    .text("--code", code, "One-time code", "", text -> text));
     try {
       byte[] random = new byte[4];
       new SecureRandom().nextBytes(random);

@@ -19,7 +19,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "user",
     description = "Manages local users, who need no directory.",
-    synopsisSubcommandLabel = "list|add|invite|passwd|lock|unlock|remove")
+    synopsisSubcommandLabel =
+        "list|add|invite|passwd|lock|unlock|remove|reset-factors|require-factors")
 final class UserCommand implements Runnable {
   private static final String PATH = "/v1/users";
   private static final String INVITATIONS = "/v1/user-invitations";
@@ -134,6 +135,27 @@ final class UserCommand implements Runnable {
       description = "Removes a user with their sessions and tokens.")
   void remove(@Parameters(paramLabel = "NAME", description = "The user's login.") String name) {
     cloudy.print(cloudy.client().delete(path(name)), name + " is gone.");
+  }
+
+  @Command(
+      name = "reset-factors",
+      description =
+          "Removes the passkeys and codes of who has lost them, and lets them add one for a day.")
+  void resetFactors(
+      @Parameters(paramLabel = "NAME", description = "Their login, also of the directory.")
+          String name) {
+    cloudy.print(
+        cloudy.client().delete(path(name) + "/factors"),
+        name + " logs in with the password alone, and may add a second factor.");
+  }
+
+  @Command(
+      name = "require-factors",
+      description = "Lets admins only look until they have a passkey or one-time codes.")
+  void requireFactors(@Option(names = "--off", description = "No longer.") boolean off) {
+    cloudy.print(
+        cloudy.client().put("/v1/factor-rule", Json.object().put("required", !off)),
+        off ? "Admins need no second factor." : "Admins need a second factor.");
   }
 
   private static String path(String name) {

@@ -70,7 +70,7 @@ record HostContext(Shared shared, String id, Path folder, RunMode mode, Workload
       KeyPair keys,
       Archives archives,
       Consumer<String> changed,
-      Supplier<Optional<ServiceEndpoint>> dashboard,
+      DashboardWay dashboard,
       Supplier<Optional<ServiceEndpoint>> publicPage) {}
 
   @Override
@@ -174,7 +174,12 @@ record HostContext(Shared shared, String id, Path folder, RunMode mode, Workload
 
   @Override
   public Optional<ServiceEndpoint> dashboard() {
-    return shared.dashboard().get();
+    return shared.dashboard().endpoint();
+  }
+
+  @Override
+  public void believeProxy(boolean believed) {
+    shared.dashboard().believe(id, believed);
   }
 
   @Override

@@ -2,6 +2,7 @@ package community.cloudy.agent.modules;
 
 import community.cloudy.auth.AuthException;
 import community.cloudy.auth.Directory;
+import community.cloudy.auth.Factors;
 import community.cloudy.auth.LdapConfig;
 import community.cloudy.auth.LdapUrl;
 import community.cloudy.auth.LocalUsers;
@@ -14,6 +15,7 @@ import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.People;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -47,7 +49,8 @@ record HostPeople(community.cloudy.agent.people.People people, Optional<LdapConf
 
   @Override
   public Login login(String name, String password, String from) {
-    return attempt(name, password, from, HostPeople::known);
+    return told(
+        people.login().attempt(name, Secret.of(password), address(from)), HostPeople::known);
   }
 
   private static Login known(LoginResult.Accepted accepted) {
@@ -71,10 +74,44 @@ record HostPeople(community.cloudy.agent.people.People people, Optional<LdapConf
 
   @Override
   public Login enter(String name, String password, String from, Optional<String> before) {
-    return attempt(
-        name,
-        password,
-        from,
+    return entered(
+        people.signIn().byPassword(name, Secret.of(password), address(from)), from, before);
+  }
+
+  @Override
+  public Login confirm(String ticket, String code, String from, Optional<String> before) {
+    return entered(people.signIn().byCode(Secret.of(ticket), code, from), from, before);
+  }
+
+  @Override
+  public Optional<String> challenge() {
+    Factors factors = people.rules().factors();
+    return factors.hasPasskeys() ? Optional.of(factors.challenge()) : Optional.empty();
+  }
+
+  @Override
+  public Login enterByPasskey(String ticket, String answer, String from, Optional<String> before) {
+    return entered(
+        people.signIn().byPasskey(Optional.of(Secret.of(ticket)), answer, from), from, before);
+  }
+
+  @Override
+  public Optional<Visitor> device(String password) {
+    return people
+        .devices()
+        .verify(Secret.of(password))
+        .map(
+            who ->
+                new Visitor(
+                    who.person().login(),
+                    who.person().display(),
+                    groups(who.person(), who.units()),
+                    Instant.EPOCH));
+  }
+
+  private Login entered(LoginResult result, String from, Optional<String> before) {
+    return told(
+        result,
         accepted ->
             new Entered(
                 people
@@ -124,11 +161,12 @@ record HostPeople(community.cloudy.agent.people.People people, Optional<LdapConf
     return people.sessions().onClose(listener)::run;
   }
 
-  private Login attempt(
-      String name, String password, String from, Function<LoginResult.Accepted, Login> welcome) {
-    LoginResult result = people.login().attempt(name, Secret.of(password), address(from));
+  private static Login told(LoginResult result, Function<LoginResult.Accepted, Login> welcome) {
     if (result instanceof LoginResult.Accepted accepted) {
       return welcome.apply(accepted);
+    } else if (result instanceof LoginResult.Challenged challenged) {
+      return new Challenged(
+          challenged.ticket().revealText(), challenged.kinds().contains(Factors.Kind.CODE));
     } else if (result instanceof LoginResult.Throttled throttled) {
       return new Unavailable("too many wrong passwords", Optional.of(throttled.delay()));
     } else if (result instanceof LoginResult.Unavailable unavailable) {

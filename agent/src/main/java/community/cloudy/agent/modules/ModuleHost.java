@@ -66,7 +66,7 @@ public final class ModuleHost implements AutoCloseable {
   private final Map<String, Instant> toldOf = new HashMap<>();
   private final AtomicBoolean looking = new AtomicBoolean();
   private final AtomicReference<InetAddress> address;
-  private volatile Optional<ServiceEndpoint> dashboard = Optional.empty();
+  private final DashboardWay dashboard = new DashboardWay();
   private volatile Supplier<Optional<ServiceEndpoint>> publicPage = Optional::empty;
   private boolean begun;
   private volatile Map<String, String> notAnnounced = Map.of();
@@ -129,7 +129,7 @@ public final class ModuleHost implements AutoCloseable {
             keys,
             archives,
             host::changed,
-            () -> host.dashboard,
+            host.dashboard,
             () -> host.publicPage.get());
     config
         .plugins()
@@ -191,9 +191,9 @@ public final class ModuleHost implements AutoCloseable {
     publicPage = endpoint;
   }
 
-  /** Tells modules where a proxy on this machine may reach the dashboard. */
-  public void dashboardAt(ServiceEndpoint endpoint) {
-    dashboard = Optional.of(endpoint);
+  /** Returns how modules reach the dashboard. */
+  public DashboardWay dashboard() {
+    return dashboard;
   }
 
   private boolean isNeeded() {

@@ -2,7 +2,10 @@ package community.cloudy.agent.people;
 
 import community.cloudy.agent.config.AuthConfig;
 import community.cloudy.auth.AuditLog;
+import community.cloudy.auth.Devices;
 import community.cloudy.auth.Directory;
+import community.cloudy.auth.FactorRules;
+import community.cloudy.auth.Factors;
 import community.cloudy.auth.Invites;
 import community.cloudy.auth.LocalUsers;
 import community.cloudy.auth.Login;
@@ -10,6 +13,7 @@ import community.cloudy.auth.OfflineCache;
 import community.cloudy.auth.PasswordHash;
 import community.cloudy.auth.Secret;
 import community.cloudy.auth.Sessions;
+import community.cloudy.auth.SignIn;
 import community.cloudy.auth.Throttle;
 import community.cloudy.auth.Tokens;
 import community.cloudy.base.SafeFile;
@@ -31,6 +35,9 @@ import java.util.Optional;
  * @param sessions who is in
  * @param tokens what lets scripts in
  * @param invites what lets people have an account
+ * @param signIn lets people have a session, with a second factor if they have one
+ * @param rules their second factors
+ * @param devices what lets their programs pass the front door
  * @param audit what people did
  */
 public record People(
@@ -41,6 +48,9 @@ public record People(
     Sessions sessions,
     Tokens tokens,
     Invites invites,
+    SignIn signIn,
+    FactorRules rules,
+    Devices devices,
     AuditLog audit)
     implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofSeconds(10);
@@ -81,14 +91,24 @@ public record People(
             folder.resolve("offline"), config.ldap(), config.roles(), hash, clock, random);
     Optional<Directory> directory =
         config.ldap().map(ldap -> Directory.open(ldap, config.roles(), running));
+    Login login = Login.of(new Throttle(running), users, directory, offline, hash, audit);
+    FactorRules rules =
+        new FactorRules(
+            folder.resolve("factor-rules"),
+            new Factors(folder.resolve("factors"), clock, running, random),
+            clock);
+    Devices devices = Devices.open(folder.resolve("devices"), users, clock, random);
     return new People(
         folder,
         users,
         directory,
-        Login.of(new Throttle(running), users, directory, offline, hash, audit),
+        login,
         Sessions.open(folder.resolve("sessions"), config.sessions(), clock, running, random),
         tokens,
         Invites.open(folder.resolve("invites"), users, clock, random),
+        new SignIn(login, users, rules, devices, audit, running, random),
+        rules,
+        devices,
         audit);
   }
 

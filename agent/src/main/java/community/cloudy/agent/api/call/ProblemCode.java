@@ -5,6 +5,7 @@ public enum ProblemCode {
   BAD_REQUEST(400, "bad-request", "The request is not right"),
   UNAUTHENTICATED(401, "unauthenticated", "Who calls is not known"),
   LOGIN_REJECTED(401, "login-rejected", "Not let in"),
+  SECOND_FACTOR(401, "second-factor", "The password is not enough"),
   FORBIDDEN(403, "forbidden", "Not allowed"),
   FOREIGN_PAGE(403, "foreign-page", "Another site's page"),
   CSRF(403, "csrf", "Not from a page of this node"),

@@ -10,6 +10,7 @@ import community.cloudy.agent.api.call.ProblemCode;
 import community.cloudy.agent.api.call.Reply;
 import community.cloudy.agent.people.FirstAdmin;
 import community.cloudy.agent.people.People;
+import community.cloudy.auth.Factors;
 import community.cloudy.auth.LoginResult;
 import community.cloudy.auth.Person;
 import community.cloudy.auth.Role;
@@ -17,6 +18,7 @@ import community.cloudy.auth.Secret;
 import community.cloudy.auth.Sessions;
 import community.cloudy.services.spi.json.Doc;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -43,6 +45,17 @@ final class LoginEndpoint {
       @Doc(min = 10) Secret password) {}
 
   record Login(String login, Secret password) {}
+
+  record SecondFactor(
+      @Doc("Of the problem second-factor; a local user's passkey needs none.")
+          Optional<Secret> ticket,
+      @Doc("What their app shows.") Optional<Secret> code,
+      @Doc("What the browser has answered, as the JSON of WebAuthn.") Optional<Secret> passkey) {}
+
+  record PasskeyChallenge(
+      @Doc("In URL-safe base64; good once, for ten minutes.") String challenge) {}
+
+  private record Asking(String ticket, List<Factors.Kind> kinds) {}
 
   record OwnPassword(Secret current, @Doc(min = 10) Secret password) {}
 
@@ -88,7 +101,35 @@ final class LoginEndpoint {
     return blocking.run(
         () ->
             answer(
-                people.login().attempt(asked.login(), asked.password(), caller.address()), caller));
+                people.signIn().byPassword(asked.login(), asked.password(), caller.address()),
+                caller));
+  }
+
+  CompletableFuture<Reply> second(Call call) {
+    SecondFactor asked = call.body().as(SecondFactor.class);
+    Caller caller = call.caller();
+    if (asked.passkey().isEmpty() && (asked.code().isEmpty() || asked.ticket().isEmpty())) {
+      throw new ApiException(ProblemCode.BAD_REQUEST, "Send a ticket and a code, or a passkey.");
+    }
+    return blocking.run(
+        () ->
+            answer(
+                asked.passkey().isPresent()
+                    ? people
+                        .signIn()
+                        .byPasskey(
+                            asked.ticket(), asked.passkey().get().revealText(), caller.from())
+                    : people
+                        .signIn()
+                        .byCode(
+                            asked.ticket().orElseThrow(),
+                            asked.code().orElseThrow().revealText(),
+                            caller.from()),
+                caller));
+  }
+
+  CompletableFuture<Reply> challenge(Call call) {
+    return Reply.now(new PasskeyChallenge(people.rules().factors().challenge()));
   }
 
   /** Lets somebody in by an invitation. There is no throttle, for nobody can guess its code. */
@@ -99,7 +140,8 @@ final class LoginEndpoint {
         () -> {
           people.welcome(asked.code(), asked.login(), asked.password());
           return answer(
-              people.login().attempt(asked.login(), asked.password(), caller.address()), caller);
+              people.signIn().byPassword(asked.login(), asked.password(), caller.address()),
+              caller);
         });
   }
 
@@ -121,6 +163,11 @@ final class LoginEndpoint {
             people.users().passwd(login, asked.password());
             people.sessions().closeAll(login);
             FirstAdmin.forget(people, login);
+            // A session has shown its second factor, and goes on with the role that it had.
+            result =
+                caller.session().isPresent()
+                    ? new LoginResult.Accepted(caller.known(), accepted.units())
+                    : people.signIn().byPassword(login, asked.password(), caller.address());
           }
           return answer(result, caller);
         });
@@ -134,6 +181,18 @@ final class LoginEndpoint {
               .openAfter(caller.session(), accepted.person(), accepted.units(), caller.from());
       return Reply.json(PersonJson.of(accepted.person(), Optional.of(opened.csrf())))
           .with("Set-Cookie", cookies(caller, opened.id().revealText(), ""));
+    }
+    return refusal(result, caller);
+  }
+
+  /** Answers what has not let somebody in. */
+  static Reply refusal(LoginResult result, Caller caller) {
+    if (result instanceof LoginResult.Challenged challenged) {
+      return Problem.of(
+              ProblemCode.SECOND_FACTOR, "This account also takes a one-time code or a passkey.")
+          .reply(
+              new Asking(
+                  challenged.ticket().revealText(), challenged.kinds().stream().sorted().toList()));
     }
     if (result instanceof LoginResult.Rejected rejected) {
       throw new ApiException(ProblemCode.LOGIN_REJECTED, rejected.message());

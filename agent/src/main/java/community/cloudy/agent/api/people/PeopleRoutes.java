@@ -21,11 +21,16 @@ public final class PeopleRoutes {
     TokensEndpoint tokens = new TokensEndpoint(people.tokens(), node.clock());
     UsersEndpoint users = new UsersEndpoint(people, blocking);
     InvitesEndpoint invites = new InvitesEndpoint(people.invites());
+    FactorsEndpoint factors =
+        new FactorsEndpoint(people, node.community().localMember().name(), blocking);
+    DevicesEndpoint devices = new DevicesEndpoint(people);
     AuditEndpoint audit = new AuditEndpoint(people.audit(), blocking);
     LdapEndpoint ldap = new LdapEndpoint(people.directory(), blocking);
     return List.of(
         // The login writes its own line into the audit log.
         Route.open("login", "POST", "/v1/login", login::login),
+        Route.open("showSecondFactor", "POST", "/v1/login/second-factor", login::second),
+        Route.open("passkeyChallenge", "POST", "/v1/login/challenge", login::challenge),
         Route.open("acceptInvitation", "POST", "/v1/welcome", login::welcome),
         Route.post("logout", VIEWER, Route.LOGOUT, Deed.of("logout"), login::logout),
         Route.get("whoami", VIEWER, "/v1/whoami", login::whoami),
@@ -47,6 +52,37 @@ public final class PeopleRoutes {
             "/v1/tokens/{owner}/{name}",
             Deed.of("token.revoke"),
             tokens::revoke),
+        Route.get("factors", VIEWER, "/v1/factors", factors::list),
+        Route.get("factorOffer", VIEWER, "/v1/factor-offer", factors::offer),
+        Route.post(
+            "addFactor", VIEWER, "/v1/factors", new Deed("factor.add", "name"), factors::add),
+        Route.delete(
+            "removeFactor",
+            VIEWER,
+            "/v1/factors/{name}",
+            Deed.of("factor.remove"),
+            factors::remove),
+        Route.put(
+            "requireFactors",
+            ADMIN,
+            "/v1/factor-rule",
+            new Deed("factor.require", "required"),
+            factors::require),
+        Route.delete(
+            "resetFactors",
+            ADMIN,
+            "/v1/users/{name}/factors",
+            Deed.of("factor.reset"),
+            factors::reset),
+        Route.get("devices", VIEWER, "/v1/devices", devices::list),
+        Route.post(
+            "addDevice", VIEWER, "/v1/devices", new Deed("device.add", "name"), devices::add),
+        Route.delete(
+            "revokeDevice",
+            VIEWER,
+            "/v1/devices/{owner}/{name}",
+            Deed.of("device.revoke"),
+            devices::revoke),
         Route.get("users", ADMIN, "/v1/users", users::list),
         Route.post("addUser", ADMIN, "/v1/users", new Deed("user.add", "name"), users::add),
         Route.delete(

@@ -12,7 +12,17 @@ public final class PeopleWords {
         .asks(LoginEndpoint.Login.class)
         .more(
             "Local users first, then the directory; while no directory server can be reached, the"
-                + " node's memory of the last days.");
+                + " node's memory of the last days. Who has a second factor gets the problem second-factor, with a `ticket` and its `kinds`.");
+    api.tells(
+            "showSecondFactor",
+            "Lets somebody in by a one-time code or a passkey.",
+            LoginEndpoint.PersonJson.class)
+        .asks(LoginEndpoint.SecondFactor.class);
+    api.tells(
+        "passkeyChallenge",
+        "Tells what a passkey is to sign.",
+        LoginEndpoint.PasskeyChallenge.class);
+    factors(api);
     api.tells(
             "acceptInvitation",
             "Lets somebody in who was invited, with the login and the password that they choose.",
@@ -80,5 +90,44 @@ public final class PeopleWords {
             "Asks every directory server for somebody and tells each step.",
             LdapEndpoint.LdapSteps.class)
         .asks(LdapEndpoint.LdapTest.class);
+  }
+
+  private static void factors(Document api) {
+    api.tells("factors", "Lists the caller's second factors.", FactorsEndpoint.OwnFactors.class);
+    api.tells(
+        "factorOffer",
+        "Tells what a new second factor is made with.",
+        FactorsEndpoint.FactorOffer.class);
+    api.tells(
+            "addFactor",
+            "Adds a passkey or an app for codes, and ends the caller's other sessions.",
+            FactorsEndpoint.OwnFactors.class)
+        .asks(FactorsEndpoint.FactorAdd.class);
+    api.tells(
+            "removeFactor",
+            "Removes a second factor of the caller.",
+            FactorsEndpoint.OwnFactors.class)
+        .asks(FactorsEndpoint.FactorRemove.class);
+    api.tells(
+            "requireFactors",
+            "Says whether admins must have a second factor.",
+            FactorsEndpoint.FactorRule.class)
+        .asks(FactorsEndpoint.FactorRule.class);
+    api.tells(
+            "resetFactors",
+            "Removes the second factors of who has lost them, and lets them add one for a day.",
+            UsersEndpoint.UserName.class)
+        .more("Also of people of the directory.");
+    api.tells(
+        "devices",
+        "Lists the caller's passwords for devices; all of them for admins.",
+        DevicesEndpoint.DeviceList.class);
+    api.tells(
+            "addDevice",
+            "Makes a password by which a device passes the front door.",
+            DevicesEndpoint.DeviceAdded.class)
+        .asks(DevicesEndpoint.DeviceAdd.class);
+    api.tells(
+        "revokeDevice", "Ends a device's password, at once.", DevicesEndpoint.DeviceList.class);
   }
 }

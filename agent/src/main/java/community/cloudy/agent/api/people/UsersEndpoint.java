@@ -79,6 +79,8 @@ final class UsersEndpoint {
     people.users().remove(name);
     people.sessions().closeAll(name);
     people.tokens().revokeAll(name);
+    people.devices().revokeAll(name);
+    people.rules().forget(name);
     FirstAdmin.forget(people, name);
     return Reply.now(new UserName(name));
   }

@@ -114,6 +114,13 @@ public interface ModuleContext {
     return Optional.empty();
   }
 
+  /**
+   * Has the node believe what a proxy at loopback says of who calls, as {@code api.trusted_proxies}
+   * would; then there is a {@link #dashboard}. Only for what the owner has chosen, and to be taken
+   * back when the module stops.
+   */
+  default void believeProxy(boolean believed) {}
+
   /** Returns where a proxy on this machine may reach the dashboard; empty if none may. */
   default Optional<ServiceEndpoint> dashboard() {
     return Optional.empty();

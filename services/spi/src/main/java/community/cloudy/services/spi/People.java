@@ -86,6 +86,15 @@ public interface People {
   }
 
   /**
+   * The password is right, and they have a second factor: see {@link #confirm} and {@link
+   * #enterByPasskey}.
+   *
+   * @param ticket stands for the password, for five minutes
+   * @param hasCodes whether they have an app that shows one-time codes
+   */
+  record Challenged(String ticket, boolean hasCodes) implements Login {}
+
+  /**
    * They are in until they leave.
    *
    * @param session what their browser is given, and nobody else
@@ -109,7 +118,7 @@ public interface People {
 
   /**
    * Logs somebody in to the whole node, as {@link #login} checks them: its dashboard takes the
-   * session, too. Answers {@link Entered}, never {@link Known}; blocks.
+   * session, too. Answers {@link Entered} or {@link Challenged}, never {@link Known}; blocks.
    */
   default Login enter(String name, String password, String from) {
     return new Unavailable("this node keeps no sessions for its modules");
@@ -134,6 +143,30 @@ public interface People {
    */
   default Login welcome(String code, String name, String password, String from) {
     return new Unavailable("this node invites nobody");
+  }
+
+  /** Logs somebody in who was {@link Challenged}, by a one-time code; else like {@link #enter}. */
+  default Login confirm(String ticket, String code, String from, Optional<String> before) {
+    return new Refused();
+  }
+
+  /** Returns what a passkey is to sign, in URL-safe base64; empty if nobody has one. */
+  default Optional<String> challenge() {
+    return Optional.empty();
+  }
+
+  /**
+   * Logs somebody in by what their browser has answered to that, as the JSON of WebAuthn.
+   *
+   * @param ticket if they were {@link Challenged}; else empty
+   */
+  default Login enterByPasskey(String ticket, String answer, String from, Optional<String> before) {
+    return new Refused();
+  }
+
+  /** Returns whose device has that password; quick, and never blocks. */
+  default Optional<Visitor> device(String password) {
+    return Optional.empty();
   }
 
   /** Returns whose session that is, and notes that it was used; empty if it has ended. */

@@ -8,6 +8,7 @@ import community.cloudy.services.spi.ServiceException.Code;
 import community.cloudy.services.web.caddy.Door;
 import community.cloudy.services.web.caddy.Door.Base;
 import community.cloudy.services.web.caddy.Guard;
+import community.cloudy.services.web.caddy.Outside;
 import community.cloudy.services.web.caddy.Site;
 import community.cloudy.services.web.certificates.NodeChain;
 import community.cloudy.services.web.login.Doorkeeper;
@@ -68,6 +69,7 @@ final class Plan {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
+                Outside.NONE,
                 List.of(),
                 80,
                 443,
@@ -117,6 +119,7 @@ final class Plan {
    * @throws ServiceException if certificates that the settings name cannot be used
    */
   Made make(WebSettings settings, OwnCertificate own) {
+    context.believeProxy(settings.trusted());
     seen = around();
     List<GivenCertificate> given = new ArrayList<>();
     List<Path> shown = new ArrayList<>();
@@ -145,6 +148,7 @@ final class Plan {
             settings.dashboard() ? Sites.dashboard(context) : Optional.empty(),
             context.publicPage(),
             guard(settings, sites, !asking.isEmpty()),
+            new PublicNames(context, folders, settings.outside()).served(sites.byId()),
             settings.listen().stream().map(InetAddress::getHostAddress).toList(),
             settings.httpPort(),
             settings.httpsPort(),

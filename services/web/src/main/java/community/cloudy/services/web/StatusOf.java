@@ -7,11 +7,13 @@ import community.cloudy.gossip.discovery.ServiceSpec;
 import community.cloudy.gossip.discovery.health.Check;
 import community.cloudy.gossip.discovery.health.CheckPlan;
 import community.cloudy.services.spi.Entrance;
+import community.cloudy.services.spi.Relays;
 import community.cloudy.services.spi.Status;
 import community.cloudy.services.spi.Workload;
 import community.cloudy.services.web.caddy.CaddyConf;
 import community.cloudy.services.web.caddy.Door;
 import community.cloudy.services.web.certificates.NodeChain;
+import community.cloudy.services.web.settings.OutsideSettings;
 import community.cloudy.services.web.settings.WebSettings;
 import java.time.Duration;
 import java.time.Instant;
@@ -101,6 +103,8 @@ record StatusOf(
     if (own.isWanted(now, settings.root())) {
       attributes.put(WebModule.KEY, Base64.getEncoder().encodeToString(own.key().getEncoded()));
     }
+    OutsideSettings outside = settings.outside();
+    attributes.putAll(Relays.asking(outside.all(), outside.relays(), outside.port()));
     if (made.signs()) {
       attributes.put(WebModule.SIGNS, "yes");
     }

@@ -94,6 +94,9 @@ record WebFiles(ManagedFolder files, CaddyProgram program, Workload workload, bo
     if (!door.certificates().isEmpty()) {
       ports.add(door.httpsPort());
     }
+    if (!door.outside().sites().isEmpty()) {
+      ports.add(door.outside().port());
+    }
     return ports;
   }
 

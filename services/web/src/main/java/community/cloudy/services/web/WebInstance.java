@@ -29,6 +29,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -61,6 +63,7 @@ public final class WebInstance implements ServiceInstance<WebSettings>, FrontDoo
   private volatile Optional<Plan.Made> tried = Optional.empty();
   private ModuleContext.Cancellable upkeep = () -> {};
   private ModuleContext.Cancellable listening = () -> {};
+  private volatile SortedMap<String, String> alerts = new TreeMap<>();
   private int ticks;
 
   private WebInstance(WebSettings settings, ModuleContext context) {
@@ -206,6 +209,7 @@ public final class WebInstance implements ServiceInstance<WebSettings>, FrontDoo
     boolean isMinute = ticks++ % TICKS_A_MINUTE == 0;
     if (isMinute) {
       doorkeeper.askAgain();
+      alerts = outside().alerts();
       if (own.isWanted(context.clock().instant(), settings.root())) {
         Published.fetch(context.catalogue(), own.key()).ifPresent(this::take);
       }
@@ -292,6 +296,15 @@ public final class WebInstance implements ServiceInstance<WebSettings>, FrontDoo
         : Map.of();
   }
 
+  PublicNames outside() {
+    return new PublicNames(context, folders, settings.outside());
+  }
+
+  @Override
+  public SortedMap<String, String> alerts() {
+    return alerts;
+  }
+
   Provider provider() {
     return provider;
   }
@@ -338,6 +351,7 @@ public final class WebInstance implements ServiceInstance<WebSettings>, FrontDoo
 
   @Override
   public void stop() {
+    context.believeProxy(false);
     upkeep.close();
     workload.stop();
     doorkeeper.end();

@@ -38,6 +38,12 @@ final class WebResources {
             "/certificate",
             "What vouches for this node, and the request for an admin to sign.",
             WebResources::certificate),
+        Resource.<WebInstance>get(
+                Access.VIEWER,
+                "/outside",
+                "The names by which people come from the Internet, and the relays there are.",
+                (web, call) -> Answer.json(web.outside().state()))
+            .answering(PublicNames.OutsideState.class),
         Resource.get(
             Access.VIEWER,
             "/requests",

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -138,7 +139,41 @@ public final class CaddyConf {
                       .put("certificate", file.toString())
                       .put("key", file.toString()));
     }
+    if (!door.outside().sites().isEmpty()) {
+      ObjectNode outside = server(door.outside().port(), outside());
+      Json.texts(
+          outside.putArray("tls_connection_policies").addObject().putObject("match"),
+          "sni",
+          door.outside().names());
+      servers.set("outside", outside);
+      door.outside().automate(apps.withObjectProperty("tls"));
+    }
     return json;
+  }
+
+  private List<ObjectNode> outside() {
+    Outside outside = door.outside();
+    List<ObjectNode> routes = new ArrayList<>(List.of(Guard.deviceInPath()));
+    door.guard()
+        .ifPresent(
+            guard ->
+                routes.add(
+                    Json.route(
+                        List.of(
+                            Json.texts(host(outside.names()), "path", List.of(Guard.OWN + "*"))),
+                        guard.proxy())));
+    outside
+        .sites()
+        .forEach(
+            (name, id) ->
+                routes.addAll(site(Objects.requireNonNull(outside.byId().get(id)), Set.of(name))));
+    outside
+        .login()
+        .ifPresent(
+            name ->
+                routes.add(Json.route(List.of(host(Set.of(name))), Json.to(Guard.OWN + "logout"))));
+    routes.add(Json.route(List.of(), Json.handler("static_response").put("status_code", 421)));
+    return routes;
   }
 
   private ObjectNode server(int port, List<ObjectNode> routes) {
@@ -211,6 +246,7 @@ public final class CaddyConf {
   private List<ObjectNode> secure() {
     List<ObjectNode> routes = new ArrayList<>();
     routes.add(mark());
+    routes.add(Guard.deviceInPath());
     door.guard()
         .ifPresent(guard -> routes.add(Json.route(List.of(path(Guard.OWN + "*")), guard.proxy())));
     List<Base> secure = door.bases().stream().filter(Base::isSecure).toList();
@@ -303,6 +339,7 @@ public final class CaddyConf {
       proxy.put("stream_close_delay", "1h");
     }
     ObjectNode request = proxy.putObject("headers").putObject("request");
+    request.putArray("delete").add(Guard.DEVICE);
     ObjectNode set = request.putObject("set");
     set.putArray("X-Real-IP").add("{http.request.remote.host}");
     // What speaks TLS itself would else be told its address by newer ones.

@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param dashboard the node's own, which stands at the names of the node themselves
  * @param publicPage what the whole community offers, for who comes by the node's address
  * @param guard who is asked about requests; none means that all pass
+ * @param outside what people open from the Internet
  * @param listen addresses; none means all
  * @param certificates files with a certificate and its key each
  * @param folder for what Caddy is controlled by
@@ -26,6 +27,7 @@ public record Door(
     Optional<Site> dashboard,
     Optional<ServiceEndpoint> publicPage,
     Optional<Guard> guard,
+    Outside outside,
     List<String> listen,
     int httpPort,
     int httpsPort,

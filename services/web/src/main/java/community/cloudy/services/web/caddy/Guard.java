@@ -36,6 +36,22 @@ public record Guard(String dial, Path notes, Set<Site> sites) {
   /** The variable of Caddy's environment with what that holds: people see its configuration. */
   public static final String SECRET = "CLOUDY_DOOR";
 
+  /** The header with a device's password; no site sees it. */
+  public static final String DEVICE = "X-Cloudy-Device";
+
+  /** The status by which a device passes with its header {@code Authorization} as it is. */
+  public static final int AS_IT_IS = 200;
+
+  /** The same without that header, which held the device's password. */
+  public static final int WITHOUT_LOGIN = 202;
+
+  /** The same with {@link #FOR_APP} in its place. */
+  public static final int WITH_LOGIN = 203;
+
+  /** The header of the answer with the app's own login. */
+  public static final String FOR_APP = "X-Cloudy-For-App";
+
+  private static final String DEVICE_PATH = "^/\\.cloudy/device/([A-Za-z0-9-]+)/?";
   private static final String KNOWN = "known";
 
   /** The login, in the answer and to the site. */
@@ -96,13 +112,42 @@ public record Guard(String dial, Path notes, Set<Site> sites) {
     ObjectNode more = (ObjectNode) ask.at("/headers/request/set");
     more.putArray("X-Forwarded-Method").add("{http.request.method}");
     more.putArray("X-Forwarded-Uri").add("{http.request.uri}");
-    ObjectNode well = ask.putArray("handle_response").addObject();
-    well.putObject("match").putArray("status_code").add(2);
+    ObjectNode without = Json.handler("headers");
+    without.putObject("request").putArray("delete").add("Authorization");
+    ObjectNode with = Json.handler("headers");
+    with.putObject("request")
+        .putObject("set")
+        .putArray("Authorization")
+        .add("{http.reverse_proxy.header." + FOR_APP + "}");
+    ask.putArray("handle_response")
+        .add(passing(WITHOUT_LOGIN, without))
+        .add(passing(WITH_LOGIN, with))
+        .add(passing(2));
+    return ask;
+  }
+
+  private static ObjectNode passing(int status, ObjectNode... more) {
+    ObjectNode well = Json.object();
+    well.putObject("match").putArray("status_code").add(status);
     // It must do something, or the answer goes to the browser.
     ObjectNode known = known();
     WHO.forEach(who -> known.put(who, "{http.reverse_proxy.header." + who + "}"));
-    well.putArray("routes").addObject().putArray("handle").add(known);
-    return ask;
+    well.putArray("routes").addObject().putArray("handle").add(known).addAll(List.of(more));
+    return well;
+  }
+
+  /**
+   * Makes {@link #DEVICE} of the beginning of a path, for programs that take an address and no
+   * more.
+   */
+  static ObjectNode deviceInPath() {
+    ObjectNode match = Json.object();
+    match.putObject("path_regexp").put("name", "device").put("pattern", DEVICE_PATH);
+    ObjectNode header = Json.handler("headers");
+    header.putObject("request").putObject("set").putArray(DEVICE).add("{http.regexp.device.1}");
+    ObjectNode rest = Json.handler("rewrite");
+    rest.putArray("path_regexp").addObject().put("find", DEVICE_PATH).put("replace", "/");
+    return Json.passing(match, header, rest);
   }
 
   /** Notes that it is known who calls; each part of {@link #WHO} may be added. */

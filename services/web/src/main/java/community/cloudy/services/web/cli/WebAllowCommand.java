@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
       "Without any, shows who may."
     })
 final class WebAllowCommand implements Runnable {
-  private static final String CONFIG = "/v1/modules/web/config";
+  static final String CONFIG = "/v1/modules/web/config";
 
   private final Terminal cloudy;
 
@@ -61,7 +61,7 @@ final class WebAllowCommand implements Runnable {
           Terminal.WRONG_USE,
           "Name logins and groups, or say --people, or --everybody: one of them.");
     }
-    JsonNode found = found();
+    JsonNode found = found(cloudy, site);
     if (some || people || everybody) {
       ObjectNode config = (ObjectNode) cloudy.client().get(CONFIG);
       ObjectNode allow = config.withObjectProperty("allow");
@@ -74,19 +74,19 @@ final class WebAllowCommand implements Runnable {
         groups.forEach(rule.putArray("groups")::add);
       }
       cloudy.client().put(CONFIG, config);
-      found = found();
+      found = found(cloudy, site);
     }
     cloudy.print(found, said(found));
     if (found.has("allow") && found.path("around").asBoolean()) {
       cloudy
           .err()
           .println(
-              "Its port is open on the network, too, where nobody is asked. Write 127.0.0.1: before"
-                  + " the port in its compose.yaml.");
+              "Its port is open on the network, too, where nobody is asked. Close it: cloudy app by-door STACK; in a compose.yaml of your own, write 127.0.0.1: before it.");
     }
   }
 
-  private JsonNode found() {
+  /** Returns the site that somebody has named. */
+  static JsonNode found(Terminal cloudy, String site) {
     List<JsonNode> found = new ArrayList<>();
     for (JsonNode one : cloudy.client().get("/v1/modules/web/sites").path("sites")) {
       boolean isNamed = one.path("id").asText().equals(site);

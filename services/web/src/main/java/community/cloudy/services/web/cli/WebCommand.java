@@ -54,6 +54,7 @@ public final class WebCommand implements Runnable {
     return new CommandLine(new WebCommand(cloudy))
         .addSubcommand(new WebAllowCommand(cloudy))
         .addSubcommand(new WebClientCommand(cloudy))
+        .addSubcommand(new WebOutsideCommand(cloudy))
         .addSubcommand(new WebRootCommand(cloudy));
   }
 

@@ -25,7 +25,7 @@ public final class Doorkeeper implements AutoCloseable {
   private final Listener server = new Listener(this::handle);
   private final Notes notes;
   private final ModuleContext.Cancellable leaving;
-  private volatile Places places = new Places(Map.of(), Set.of(), 443);
+  private volatile Places places = new Places(Map.of(), Set.of(), Set.of(), 443);
 
   /**
    * Makes one.

@@ -8,12 +8,8 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
 import java.util.function.BiFunction;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 
@@ -28,20 +24,16 @@ final class Gate {
   /** What the door takes out of a request before a site gets it begins with {@code __Host-}. */
   private static final String WAY = "__Host-cloudy-way";
 
-  private static final String FORM = "__Host-cloudy-form";
   private static final String SOON = "; Max-Age=600";
-  private static final Pattern RANDOM = Pattern.compile("[A-Za-z0-9_-]{43}");
+  static final Pattern RANDOM = Pattern.compile("[A-Za-z0-9_-]{43}");
   private static final Pattern LOCAL = Pattern.compile("/[!-~&&[^\\\\]]{0,4000}");
-
-  /** Of the threads that answer, one at least is left to judge requests while people log in. */
-  private static final int LOGINS = 3;
 
   private final People people;
   private final RandomGenerator random;
   private final Seal seal;
   private final Codes codes;
   private final BiFunction<Asked, Places, Answer> openid;
-  private final Semaphore logins = new Semaphore(LOGINS);
+  private final Forms forms;
 
   Gate(
       People people,
@@ -54,6 +46,7 @@ final class Gate {
     this.seal = seal;
     this.openid = openid;
     codes = new Codes(clock, random);
+    forms = new Forms(people, random);
   }
 
   Answer answer(Asked asked, Places places) {
@@ -65,13 +58,17 @@ final class Gate {
           // Caddy may go over to other names and rules a moment before they are known here.
           .orElseGet(() -> Pages.of(asked).says(503, "later"));
     } else if (asked.path().equals("/.cloudy/style.css")) {
-      return Pages.style();
+      return Pages.file("login.css", "text/css");
+    } else if (asked.path().equals("/.cloudy/passkey.js")) {
+      return Pages.file("passkey.js", "text/javascript");
     } else if (place.isPresent()) {
       return atSite(asked, place.get(), places);
     } else if (places.bases().contains(asked.host())) {
       return asked.path().startsWith(Guard.OPENID)
           ? openid.apply(asked, places)
           : home(asked, places);
+    } else if (places.outside().contains(asked.host())) {
+      return home(asked, places);
     }
     return Pages.of(asked).says(404, "gone");
   }
@@ -83,18 +80,35 @@ final class Gate {
             .flatMap(pass -> seal.open(pass, site.host()))
             .flatMap(people::visitor);
     if (visitor.isEmpty()) {
-      return invite(asked, site, places);
+      return DevicePassword.of(asked)
+          .flatMap(sent -> device(asked, site, sent))
+          .orElseGet(() -> invite(asked, site, places));
     }
     Visitor who = visitor.get();
     if (!site.allowed().orElseThrow().admits(who)) {
       String other =
-          places.url(site.base())
+          places.url(site.login().orElse(site.host()))
               + "/.cloudy/login?again=yes&to="
               + encoded(enter(asked, site, way(asked)));
       return Pages.of(asked).leads(403, other, "refused", who.login(), site.title());
     }
+    return passing(Answer.PASSES, who, site);
+  }
+
+  /** No note is left of a device: it is asked about each time, and so is out at once. */
+  private Optional<Answer> device(Asked asked, Place site, DevicePassword sent) {
+    return people
+        .device(sent.password())
+        .map(
+            who ->
+                site.allowed().orElseThrow().admits(who)
+                    ? passing(sent.status(), who, site).with(Guard.FOR_APP, sent.forApp())
+                    : Pages.of(asked).says(403, "refused", who.login(), site.title()));
+  }
+
+  private static Answer passing(int status, Visitor who, Place site) {
     Known known = new Known(who, site.base());
-    return new Answer(Answer.PASSES, "", "", List.of())
+    return new Answer(status, "", "", List.of())
         .with(Guard.USER, who.login())
         .with(Guard.NAME, who.name())
         .with(Guard.EMAIL, known.email())
@@ -103,12 +117,20 @@ final class Gate {
 
   /** Leads who waits for a page to the login; what a script of a page asks for is refused. */
   private Answer invite(Asked asked, Place site, Places places) {
-    if (!asked.isForPage()) {
-      String again = places.url(site.host()) + "/";
-      return Pages.of(asked).leads(401, again, "login.first", site.title());
+    if (!asked.isForPage() || site.login().isEmpty()) {
+      Answer first =
+          site.login().isEmpty()
+              ? Pages.of(asked).says(401, "devices", site.title())
+              : Pages.of(asked)
+                  .leads(401, places.url(site.host()) + "/", "login.first", site.title());
+      // A browser would open a dialog over the page whose script has asked.
+      return asked.header("Sec-Fetch-Mode").isEmpty()
+          ? first.with("WWW-Authenticate", "Basic realm=\"Cloudy\", charset=\"UTF-8\"")
+          : first;
     }
     String way = way(asked);
-    return Answer.to(places.url(site.base()) + enter(asked, site, way)).setting(WAY, way, SOON);
+    return Answer.to(places.url(site.login().get()) + enter(asked, site, way))
+        .setting(WAY, way, SOON);
   }
 
   /** Several pages may be on their way at once: what the browser has goes on. */
@@ -128,14 +150,15 @@ final class Gate {
     return URLEncoder.encode(text, StandardCharsets.UTF_8);
   }
 
-  private static String local(String path) {
+  static String local(String path) {
     return LOCAL.matcher(path).matches() ? path : "/";
   }
 
   private Answer atSite(Asked asked, Place site, Places places) {
     return switch (asked.path()) {
       case "/.cloudy/in" -> arrive(asked, site, places);
-      case "/.cloudy/logout" -> Answer.to(places.url(site.base()) + "/.cloudy/logout");
+      case "/.cloudy/logout" ->
+          Answer.to(places.url(site.login().orElse(site.base())) + "/.cloudy/logout");
       default -> Pages.of(asked).says(404, "gone");
     };
   }
@@ -153,13 +176,7 @@ final class Gate {
   }
 
   private Answer home(Asked asked, Places places) {
-    return switch (asked.path()) {
-      case "/.cloudy/enter" -> enter(asked, places);
-      case "/.cloudy/login" -> asked.isPost() ? logIn(asked) : form(asked);
-      case "/.cloudy/welcome" -> asked.isPost() ? welcome(asked) : invited(asked, "");
-      case "/.cloudy/logout" -> logout(asked);
-      default -> Pages.of(asked).says(404, "gone");
-    };
+    return asked.path().equals("/.cloudy/enter") ? enter(asked, places) : forms.answer(asked);
   }
 
   private Answer enter(Asked asked, Places places) {
@@ -176,113 +193,5 @@ final class Gate {
     String code = codes.make(session.get(), host, asked.field("way"));
     String path = encoded(local(asked.field("path")));
     return Answer.to(places.url(host) + "/.cloudy/in?code=" + code + "&path=" + path);
-  }
-
-  /** Leads on who is logged in already, unless they want to do so again. */
-  private Answer form(Asked asked) {
-    String to = target(asked);
-    boolean isKnown = asked.cookie(People.COOKIE).flatMap(people::visitor).isPresent();
-    return isKnown && asked.field("again").isEmpty() ? Answer.to(to) : form(asked, to, "");
-  }
-
-  /** Returns where a login leads: to a page of the door at this name, or to the dashboard. */
-  private static String target(Asked asked) {
-    String to = local(asked.field("to"));
-    return to.startsWith(Guard.OWN) ? to : "/";
-  }
-
-  private Answer form(Asked asked, String to, String problem, Object... values) {
-    String form = token(asked);
-    return Pages.of(asked)
-        .login(asked.host(), to, form, asked.field("login"), problem, values)
-        .setting(FORM, form, "");
-  }
-
-  /** Other sites can make a browser send a form, but neither read nor set this cookie. */
-  private String token(Asked asked) {
-    return asked
-        .cookie(FORM)
-        .filter(known -> RANDOM.matcher(known).matches())
-        .orElseGet(() -> Opaque.next(random));
-  }
-
-  private static boolean isOwnForm(Asked asked) {
-    return asked.isPost()
-        && asked.cookie(FORM).filter(known -> Opaque.same(known, asked.field("form"))).isPresent()
-        && !asked.field("form").isEmpty();
-  }
-
-  /** Has somebody try to come in, unless the form is an old one or too many do so at once. */
-  private Answer inTurn(Asked asked, Function<String, Answer> again, Supplier<Answer> entry) {
-    if (!isOwnForm(asked)) {
-      return again.apply("late");
-    } else if (!logins.tryAcquire()) {
-      return again.apply("unavailable");
-    }
-    try {
-      return entry.get();
-    } finally {
-      logins.release();
-    }
-  }
-
-  private Answer logIn(Asked asked) {
-    String to = target(asked);
-    return inTurn(asked, problem -> form(asked, to, problem), () -> enter(asked, to));
-  }
-
-  private Answer enter(Asked asked, String to) {
-    People.Login came =
-        people.enter(
-            asked.field("login"),
-            asked.field("password"),
-            asked.from(),
-            asked.cookie(People.COOKIE));
-    if (came instanceof People.Entered in) {
-      return Answer.to(to).setting(People.COOKIE, in.session(), "");
-    } else if (came instanceof People.Unavailable none && none.delay().isPresent()) {
-      return form(asked, to, "wait", none.delay().get().plusMillis(999).toSeconds());
-    }
-    return form(asked, to, came instanceof People.Refused ? "wrong" : "unavailable");
-  }
-
-  private Answer invited(Asked asked, String problem) {
-    String form = token(asked);
-    return Pages.of(asked)
-        .invited(
-            asked.host(), target(asked), form, asked.field("code"), asked.field("login"), problem)
-        .setting(FORM, form, "");
-  }
-
-  private Answer welcome(Asked asked) {
-    return inTurn(asked, problem -> invited(asked, problem), () -> accept(asked));
-  }
-
-  private Answer accept(Asked asked) {
-    People.Login came =
-        people.welcome(
-            asked.field("code"),
-            asked.field("login").strip().toLowerCase(Locale.ROOT),
-            asked.field("password"),
-            asked.from());
-    if (came instanceof People.Entered in) {
-      asked.cookie(People.COOKIE).ifPresent(people::leave);
-      return Answer.to(target(asked)).setting(People.COOKIE, in.session(), "");
-    }
-    return invited(
-        asked,
-        came instanceof People.Unwelcome no
-            ? no.part().name().toLowerCase(Locale.ROOT)
-            : "unavailable");
-  }
-
-  private Answer logout(Asked asked) {
-    boolean isKnown = asked.cookie(People.COOKIE).flatMap(people::visitor).isPresent();
-    if (isKnown && !isOwnForm(asked)) {
-      String form = token(asked);
-      return Pages.of(asked).logout(asked.host(), form).setting(FORM, form, "");
-    }
-    asked.cookie(People.COOKIE).ifPresent(people::leave);
-    return Pages.of(asked).leads(200, "/.cloudy/login", "out").taking(People.COOKIE);
   }
 }

@@ -31,17 +31,37 @@ public record Pages(ResourceBundle words) {
       <h1>%2$s</h1>
       %s
       """;
+  private static final String HIDDEN =
+"""
+<form method="post" action="/.cloudy/login">
+<input type="hidden" name="to" value="%s">
+<input type="hidden" name="form" value="%s">
+<input type="hidden" name="ticket" value="%s">
+""";
+
+  private static final String CODE =
+"""
+<label>%s<input name="otp" required autofocus inputmode="numeric" autocomplete="one-time-code"></label>
+<button>%s</button>
+</form>
+""";
+
+  private static final String PASSKEY =
+"""
+<input type="hidden" name="passkey">
+<button type="button" class="other" data-challenge="%s">%s</button>
+</form>
+<script src="/.cloudy/passkey.js"></script>
+""";
+
   private static final String LOGIN =
       """
       <p>%s</p>
-      %s<form method="post" action="/.cloudy/login">
-      <input type="hidden" name="to" value="%s">
-      <input type="hidden" name="form" value="%s">
-      <label>%s<input name="login" value="%s" required autofocus autocomplete="username" autocapitalize="none" spellcheck="false"></label>
+      %s%s<label>%s<input name="login" value="%s" required autofocus autocomplete="username" autocapitalize="none" spellcheck="false"></label>
       <label>%s<input name="password" type="password" required autocomplete="current-password"></label>
       <button>%s</button>
       </form>
-      <p><a href="/.cloudy/welcome?to=%s">%s</a></p>
+      %s<p><a href="/.cloudy/welcome?to=%s">%s</a></p>
       """;
 
   private static final String INVITED =
@@ -57,7 +77,7 @@ public record Pages(ResourceBundle words) {
       </form>
       """;
 
-  /** The only script that any of these pages has. */
+  /** The only script that stands in any of these pages. */
   static final String SEND = "document.forms[0].submit()";
 
   private static final String SENDING =
@@ -105,28 +125,61 @@ public record Pages(ResourceBundle words) {
   }
 
   /**
+   * What a form of the login carries.
+   *
+   * @param to where it leads
+   * @param token proves that the form came from here
+   * @param ticket stands for the password, once that was right
+   * @param challenge for a passkey, if anybody has one
+   */
+  record Form(String to, String token, String ticket, Optional<String> challenge) {
+    private String begin() {
+      return HIDDEN.formatted(escaped(to), escaped(token), escaped(ticket));
+    }
+  }
+
+  private String passkey(Form form) {
+    return form.challenge()
+        .map(it -> form.begin() + PASSKEY.formatted(escaped(it), text("login.passkey")))
+        .orElse("");
+  }
+
+  /** Returns the form that asks for a second factor, like that of the login. */
+  Answer second(Form form, boolean hasCodes, String problem) {
+    String content =
+        "<p>%s</p>\n%s%s%s<p><a href=\"/.cloudy/login?again=yes&amp;to=%s\">%s</a></p>\n"
+            .formatted(
+                text("second"),
+                wrong("login." + problem, problem),
+                hasCodes
+                    ? form.begin() + CODE.formatted(text("second.code"), text("login.send"))
+                    : "",
+                passkey(form),
+                URLEncoder.encode(form.to(), StandardCharsets.UTF_8),
+                text("second.back"));
+    return page(problem.isEmpty() ? 200 : 403, text("second.title"), content);
+  }
+
+  /**
    * Returns the form of the login.
    *
    * @param node its name
-   * @param to where it leads
-   * @param form proves that the form came from here
    * @param login as it was typed before
    * @param problem a text's name; empty if nothing is wrong
    * @param values those of the text
    */
-  Answer login(
-      String node, String to, String form, String login, String problem, Object... values) {
+  Answer login(String node, Form form, String login, String problem, Object... values) {
     String content =
         LOGIN.formatted(
             text("login.at", node),
             wrong("login." + problem, problem, values),
-            escaped(to),
-            escaped(form),
+            form.begin(),
             text("login.name"),
             escaped(login),
             text("login.password"),
             text("login.send"),
-            URLEncoder.encode(to, StandardCharsets.UTF_8),
+            passkey(form),
+            URLEncoder.encode(form.to(), StandardCharsets.UTF_8),
             text("invited"));
     return page(problem.isEmpty() ? 200 : 403, text("login.send"), content);
   }
@@ -194,12 +247,12 @@ public record Pages(ResourceBundle words) {
         content.formatted(text(name, values), escaped(link), text(name + ".link")));
   }
 
-  static Answer style() {
-    try (InputStream in = Pages.class.getResourceAsStream("login.css")) {
+  static Answer file(String name, String type) {
+    try (InputStream in = Pages.class.getResourceAsStream(name)) {
       if (in == null) {
-        throw new IllegalStateException("this program lacks login.css");
+        throw new IllegalStateException("this program lacks " + name);
       }
-      return Answer.text(200, "text/css", new String(in.readAllBytes(), StandardCharsets.UTF_8));
+      return Answer.text(200, type, new String(in.readAllBytes(), StandardCharsets.UTF_8));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

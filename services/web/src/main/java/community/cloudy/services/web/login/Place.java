@@ -7,7 +7,9 @@ import java.util.Optional;
  * A name at which a site stands.
  *
  * @param title of the site, for people
- * @param base the node's own name above it, where people log in
+ * @param base the node's own name above it, by which apps tell people apart
+ * @param login where people log in; from outside there may be no such name
  * @param allowed who may open it; empty for everybody
  */
-public record Place(String title, String host, String base, Optional<Allowed> allowed) {}
+public record Place(
+    String title, String host, String base, Optional<String> login, Optional<Allowed> allowed) {}

@@ -2,11 +2,13 @@ package community.cloudy.services.web.login;
 
 import community.cloudy.services.web.caddy.Door;
 import community.cloudy.services.web.caddy.Door.Base;
+import community.cloudy.services.web.caddy.Outside;
 import community.cloudy.services.web.caddy.Site;
 import community.cloudy.services.web.settings.Allowed;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -15,13 +17,16 @@ import java.util.Set;
  *
  * @param sites by name
  * @param bases the node's own names
+ * @param outside the names by which people come from outside, at the usual port; one of them may be
+ *     for the login
  * @param port for HTTPS
  */
-public record Places(Map<String, Place> sites, Set<String> bases, int port) {
+public record Places(Map<String, Place> sites, Set<String> bases, Set<String> outside, int port) {
   /** Copies the collections. */
   public Places {
     sites = Map.copyOf(sites);
     bases = Set.copyOf(bases);
+    outside = Set.copyOf(outside);
   }
 
   /**
@@ -41,12 +46,27 @@ public record Places(Map<String, Place> sites, Set<String> bases, int port) {
               for (String label : site.labels()) {
                 String host = label + "." + base.name();
                 Optional<Allowed> who = Optional.ofNullable(allowed.get(id));
-                places.put(host, new Place(site.title(), host, base.name(), who));
+                places.put(
+                    host,
+                    new Place(site.title(), host, base.name(), Optional.of(base.name()), who));
               }
             });
       }
     }
-    return new Places(places, bases, door.httpsPort());
+    Outside outside = door.outside();
+    outside
+        .sites()
+        .forEach(
+            (host, id) ->
+                places.put(
+                    host,
+                    new Place(
+                        Objects.requireNonNull(sites.get(id)).title(),
+                        host,
+                        door.first().name(),
+                        outside.login(),
+                        Optional.ofNullable(allowed.get(id)))));
+    return new Places(places, bases, outside.names(), door.httpsPort());
   }
 
   /** Returns what stands at a name. */
@@ -56,6 +76,6 @@ public record Places(Map<String, Place> sites, Set<String> bases, int port) {
 
   /** Returns the address of a name, without a slash at its end. */
   public String url(String host) {
-    return "https://" + host + (port == 443 ? "" : ":" + port);
+    return "https://" + host + (port == 443 || outside.contains(host) ? "" : ":" + port);
   }
 }

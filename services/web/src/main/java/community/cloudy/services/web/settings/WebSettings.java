@@ -41,6 +41,15 @@ public record WebSettings(
             fallback = "true")
         boolean dashboard,
     @Setting(
+            value =
+                "Open the dashboard by this node's name: the node then trusts the door on who calls",
+            ca =
+                "Obre el tauler pel nom d’aquest node: el node es refia llavors del que la porta diu de qui truca",
+            es =
+                "Abrir el panel por el nombre de este nodo: el nodo se fía entonces de lo que la puerta dice de quién llama",
+            fallback = "false")
+        boolean trusted,
+    @Setting(
             value = "Who may open which site, by its id; a site that is not here is open to all",
             ca =
                 "Qui pot obrir quin lloc web, pel seu identificador; el que no hi és està obert a"
@@ -50,6 +59,11 @@ public record WebSettings(
                     + " abierto a todos",
             max = 500)
         Map<String, Allowed> allow,
+    @Setting(
+            value = "Which sites people open from the Internet",
+            ca = "Quins llocs web s’obren des d’Internet",
+            es = "Qué sitios web se abren desde Internet")
+        OutsideSettings outside,
     @Setting(
             value = "Addresses of this node at which it answers; none means all",
             ca = "Adreces d'aquest node on respon; cap vol dir totes",
@@ -100,6 +114,9 @@ public record WebSettings(
     allow = Map.copyOf(allow);
     if (httpPort == httpsPort) {
       throw new IllegalArgumentException("must have another http_port than https_port");
+    } else if (!outside.names().isEmpty()
+        && (outside.port() == httpPort || outside.port() == httpsPort)) {
+      throw new IllegalArgumentException("must have a port of its own for outside");
     }
   }
 

@@ -78,6 +78,7 @@ final class CaddyConfIT {
         isDashboard ? Optional.of(site) : Optional.empty(),
         Optional.empty(),
         guard,
+        Outside.NONE,
         List.of("127.0.0.1"),
         isSecure ? Ports.free() : port,
         isSecure ? port : Ports.free(),

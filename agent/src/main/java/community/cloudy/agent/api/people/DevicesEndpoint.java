@@ -1,0 +1,94 @@
+package community.cloudy.agent.api.people;
+
+import community.cloudy.agent.api.call.ApiException;
+import community.cloudy.agent.api.call.Call;
+import community.cloudy.agent.api.call.Caller;
+import community.cloudy.agent.api.call.ProblemCode;
+import community.cloudy.agent.api.call.Reply;
+import community.cloudy.agent.people.People;
+import community.cloudy.auth.LoginResult;
+import community.cloudy.auth.Person;
+import community.cloudy.auth.Role;
+import community.cloudy.services.spi.json.Doc;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/** Makes, lists and ends passwords for devices: everybody their own, admins all. */
+final class DevicesEndpoint {
+  private final People people;
+
+  record DeviceList(List<DeviceLogin> devices) {}
+
+  record DeviceLogin(
+      String owner,
+      String name,
+      Instant created,
+      @Doc("When last, to the hour; missing if never.") Optional<Instant> used,
+      @Doc("Unless its owner logs in before; missing for a local user's.")
+          Optional<Instant> expires) {}
+
+  record DeviceAdd(
+      @Doc("Of the device.") String name,
+      @Doc("For admins: the local user whose it is; else the caller's.") Optional<String> owner) {}
+
+  record DeviceAdded(String owner, String name, @Doc("Shown this once.") String password) {}
+
+  DevicesEndpoint(People people) {
+    this.people = people;
+  }
+
+  private static boolean sees(Caller caller, String owner) {
+    return caller.known().role() == Role.ADMIN || caller.known().login().equals(owner);
+  }
+
+  CompletableFuture<Reply> list(Call call) {
+    return Reply.now(
+        new DeviceList(
+            people.devices().list().stream()
+                .filter(it -> sees(call.caller(), it.owner()))
+                .map(
+                    it ->
+                        new DeviceLogin(
+                            it.owner(), it.name(), it.created(), it.used(), it.expires()))
+                .toList()));
+  }
+
+  CompletableFuture<Reply> add(Call call) {
+    DeviceAdd asked = call.body().as(DeviceAdd.class);
+    LoginResult.Accepted owner = owner(call.caller(), asked.owner());
+    String name = asked.name().strip();
+    return Reply.now(
+        new DeviceAdded(
+            owner.person().login(), name, people.devices().create(owner, name).revealText()));
+  }
+
+  private LoginResult.Accepted owner(Caller caller, Optional<String> named) {
+    if (named.isPresent() && caller.known().role() == Role.ADMIN) {
+      String login = named.get();
+      return new LoginResult.Accepted(
+          new Person(login, login, people.users().get(login).role(), Person.Means.LOCAL), Set.of());
+    }
+    return caller
+        .session()
+        .filter(any -> named.isEmpty())
+        .flatMap(people.sessions()::find)
+        .map(session -> new LoginResult.Accepted(session.person(), session.units()))
+        .orElseThrow(
+            () ->
+                new ApiException(
+                    ProblemCode.FORBIDDEN,
+                    "People make their own in the dashboard; an admin makes one for a local user."));
+  }
+
+  CompletableFuture<Reply> revoke(Call call) {
+    String owner = call.at("owner");
+    if (!sees(call.caller(), owner)) {
+      throw new ApiException(ProblemCode.NOT_FOUND, "There is no such device.");
+    }
+    people.devices().revoke(owner, call.at("name"));
+    return list(call);
+  }
+}

@@ -1,0 +1,138 @@
+package community.cloudy.agent.api.people;
+
+import community.cloudy.agent.api.call.ApiException;
+import community.cloudy.agent.api.call.Blocking;
+import community.cloudy.agent.api.call.Call;
+import community.cloudy.agent.api.call.Caller;
+import community.cloudy.agent.api.call.ProblemCode;
+import community.cloudy.agent.api.call.Reply;
+import community.cloudy.agent.people.People;
+import community.cloudy.auth.Factors;
+import community.cloudy.auth.LoginResult;
+import community.cloudy.auth.OneTimeCode;
+import community.cloudy.auth.Person;
+import community.cloudy.auth.Secret;
+import community.cloudy.services.spi.json.Doc;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/** Lets people look after their own second factors, and admins help who has lost them. */
+final class FactorsEndpoint {
+  private final People people;
+  private final String node;
+  private final Blocking blocking;
+  private final SecureRandom random = new SecureRandom();
+
+  record OwnFactors(
+      List<Factors.Factor> factors,
+      @Doc("Whether admins only look until they have one.") boolean required) {}
+
+  record FactorOffer(
+      @Doc("For an app that shows codes, in base32.") String key,
+      @Doc("The same for a QR code.") String uri,
+      @Doc("For a passkey, in URL-safe base64.") String challenge) {}
+
+  record FactorAdd(
+      @Doc("Of the device.") String name,
+      @Doc("The caller's.") Secret password,
+      @Doc("That was offered for an app.") Optional<Secret> key,
+      @Doc("What the app shows with it.") Optional<Secret> code,
+      @Doc("What the browser has made, as the JSON of WebAuthn.") Optional<Secret> passkey) {}
+
+  record FactorRemove(@Doc("The caller's.") Secret password) {}
+
+  record FactorRule(@Doc("Whether admins only look until they have one.") Boolean required) {}
+
+  FactorsEndpoint(People people, String node, Blocking blocking) {
+    this.people = people;
+    this.node = node;
+    this.blocking = blocking;
+  }
+
+  private OwnFactors own(Caller caller) {
+    return new OwnFactors(
+        people.rules().factors().of(caller.known().login()), people.rules().isRequired());
+  }
+
+  CompletableFuture<Reply> list(Call call) {
+    return Reply.now(own(call.caller()));
+  }
+
+  CompletableFuture<Reply> offer(Call call) {
+    String key = OneTimeCode.newKey(random);
+    return Reply.now(
+        new FactorOffer(
+            key,
+            OneTimeCode.uri(key, node, call.caller().known().login()),
+            people.rules().factors().challenge()));
+  }
+
+  CompletableFuture<Reply> add(Call call) {
+    FactorAdd asked = call.body().as(FactorAdd.class);
+    Caller caller = call.caller();
+    return withPassword(
+        caller,
+        asked.password(),
+        owner -> {
+          if (asked.passkey().isPresent()) {
+            people
+                .rules()
+                .addPasskey(owner, asked.name().strip(), asked.passkey().get().revealText());
+          } else {
+            people
+                .rules()
+                .addCodes(owner, asked.name().strip(), text(asked.key()), text(asked.code()));
+          }
+          // Whoever else is in with the password alone is out.
+          people.sessions().closeOthers(caller.session().orElseThrow());
+        });
+  }
+
+  private static String text(Optional<Secret> secret) {
+    return secret.map(Secret::revealText).orElse("");
+  }
+
+  CompletableFuture<Reply> remove(Call call) {
+    String name = call.at("name");
+    return withPassword(
+        call.caller(),
+        call.body().as(FactorRemove.class).password(),
+        owner -> people.rules().remove(owner, name));
+  }
+
+  /** A session alone may be a computer that was left open; a token has shown no second factor. */
+  private CompletableFuture<Reply> withPassword(
+      Caller caller, Secret password, Consumer<Person> change) {
+    if (caller.session().isEmpty()) {
+      throw new ApiException(
+          ProblemCode.FORBIDDEN,
+          "People change their second factors themselves, in the dashboard.");
+    }
+    return blocking.run(
+        () -> {
+          LoginResult result =
+              people.login().attempt(caller.known().login(), password, caller.address());
+          if (!(result instanceof LoginResult.Accepted accepted)) {
+            return LoginEndpoint.refusal(result, caller);
+          }
+          change.accept(accepted.person());
+          return Reply.json(own(caller));
+        });
+  }
+
+  CompletableFuture<Reply> require(Call call) {
+    people.rules().require(call.body().as(FactorRule.class).required(), call.caller().known());
+    people.sessions().close(session -> people.rules().isLacking(session.person()));
+    return Reply.now(new FactorRule(people.rules().isRequired()));
+  }
+
+  CompletableFuture<Reply> reset(Call call) {
+    String name = call.at("name");
+    people.rules().reset(name);
+    people.sessions().closeAll(name);
+    return Reply.now(new UsersEndpoint.UserName(name));
+  }
+}

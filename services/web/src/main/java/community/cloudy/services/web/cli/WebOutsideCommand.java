@@ -1,0 +1,106 @@
+package community.cloudy.services.web.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import community.cloudy.services.spi.cli.CliException;
+import community.cloudy.services.spi.cli.Table;
+import community.cloudy.services.spi.cli.Terminal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Opens a site to the Internet. */
+@Command(
+    name = "outside",
+    description = {
+      "Has a public name lead to a web site of this node, with a certificate from Let's Encrypt, to whose terms you so agree.",
+      "Without a site, shows how far each name is."
+    })
+final class WebOutsideCommand implements Runnable {
+  private final Terminal cloudy;
+
+  @Parameters(
+      index = "0",
+      arity = "0..1",
+      paramLabel = "SITE",
+      description = "The first part of its name here, such as photos.")
+  private Optional<String> site = Optional.empty();
+
+  @Parameters(
+      index = "1",
+      arity = "0..1",
+      paramLabel = "NAME",
+      description = "Its public name, such as photos.example.org.")
+  private Optional<String> name = Optional.empty();
+
+  @Option(
+      names = "--by",
+      paramLabel = "NODE",
+      description = "A relay that is asked, for all public names. More than once for more.")
+  private List<String> relays = new ArrayList<>();
+
+  @Option(
+      names = "--login",
+      paramLabel = "NAME",
+      description = "The public name at which people log in.")
+  private Optional<String> login = Optional.empty();
+
+  @Option(names = "--off", description = "The site is opened from the Internet no more.")
+  private boolean off;
+
+  WebOutsideCommand(Terminal cloudy) {
+    this.cloudy = cloudy;
+  }
+
+  @Override
+  public void run() {
+    if (site.isPresent() != (name.isPresent() || off) || (name.isPresent() && off)) {
+      throw new CliException(Terminal.WRONG_USE, "Name a site, and its public name or --off.");
+    }
+    if (site.isPresent() || !relays.isEmpty() || login.isPresent()) {
+      change();
+    }
+    JsonNode answer = cloudy.client().get("/v1/modules/web/outside");
+    Table table = cloudy.table(answer, "NAME", "SITE", "LED BY", "CERTIFICATE");
+    for (JsonNode one : answer.path("names")) {
+      table.add(
+          one.path("name").asText(),
+          one.path("site").asText("(login)"),
+          one.path("led_by").valueStream().map(JsonNode::asText).collect(Collectors.joining(",")),
+          one.has("ends") ? "until " + one.path("ends").asText() : "none yet");
+    }
+    table.print();
+    answer
+        .path("relays")
+        .valueStream()
+        .filter(it -> it.path("asked").asBoolean())
+        .forEach(
+            it ->
+                cloudy.say(
+                    "In DNS, have the names lead to %s. Its owner agrees with: cloudy relay allow NAME"
+                        .formatted(
+                            it.path("address").asText().isEmpty()
+                                ? "the public address of " + it.path("node").asText()
+                                : it.path("address").asText()
+                                    + ", which is "
+                                    + it.path("node").asText())));
+  }
+
+  private void change() {
+    ObjectNode config = (ObjectNode) cloudy.client().get(WebAllowCommand.CONFIG);
+    ObjectNode outside = config.withObjectProperty("outside");
+    ObjectNode names = outside.withObjectProperty("names");
+    // A site that has gone is still known by its id.
+    site.map(it -> names.has(it) ? it : WebAllowCommand.found(cloudy, it).path("id").asText())
+        .ifPresent(id -> name.ifPresentOrElse(it -> names.put(id, it), () -> names.remove(id)));
+    login.ifPresent(it -> outside.put("login", it));
+    if (!relays.isEmpty()) {
+      relays.forEach(outside.putArray("relays")::add);
+    }
+    cloudy.client().put(WebAllowCommand.CONFIG, config);
+  }
+}

@@ -1,0 +1,173 @@
+package community.cloudy.services.web.login;
+
+import community.cloudy.services.spi.People;
+import community.cloudy.services.web.caddy.Guard;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+
+/** The forms by which people come in and go out. Thread-safe. */
+final class Forms {
+  private static final String FORM = "__Host-cloudy-form";
+
+  /** Of the threads that answer, one at least is left to judge requests while people log in. */
+  private static final int LOGINS = 3;
+
+  private final People people;
+  private final RandomGenerator random;
+  private final Semaphore logins = new Semaphore(LOGINS);
+
+  Forms(People people, RandomGenerator random) {
+    this.people = people;
+    this.random = random;
+  }
+
+  Answer answer(Asked asked) {
+    return switch (asked.path()) {
+      case "/.cloudy/login" -> asked.isPost() ? logIn(asked) : form(asked);
+      case "/.cloudy/welcome" -> asked.isPost() ? welcome(asked) : invited(asked, "");
+      case "/.cloudy/logout" -> logout(asked);
+      default -> Pages.of(asked).says(404, "gone");
+    };
+  }
+
+  /** Leads on who is logged in already, unless they want to do so again. */
+  private Answer form(Asked asked) {
+    String to = target(asked);
+    boolean isKnown = asked.cookie(People.COOKIE).flatMap(people::visitor).isPresent();
+    return isKnown && asked.field("again").isEmpty() ? Answer.to(to) : form(asked, to, "");
+  }
+
+  /** Returns where a login leads: to a page of the door at this name, or to the dashboard. */
+  private static String target(Asked asked) {
+    String to = Gate.local(asked.field("to"));
+    return to.startsWith(Guard.OWN) ? to : "/";
+  }
+
+  private Answer form(Asked asked, String to, String problem, Object... values) {
+    String form = token(asked);
+    return Pages.of(asked)
+        .login(
+            asked.host(),
+            new Pages.Form(to, form, "", people.challenge()),
+            asked.field("login"),
+            problem,
+            values)
+        .setting(FORM, form, "");
+  }
+
+  /** Other sites can make a browser send a form, but neither read nor set this cookie. */
+  private String token(Asked asked) {
+    return asked
+        .cookie(FORM)
+        .filter(known -> Gate.RANDOM.matcher(known).matches())
+        .orElseGet(() -> Opaque.next(random));
+  }
+
+  private static boolean isOwnForm(Asked asked) {
+    return asked.isPost()
+        && asked.cookie(FORM).filter(known -> Opaque.same(known, asked.field("form"))).isPresent()
+        && !asked.field("form").isEmpty();
+  }
+
+  /** Has somebody try to come in, unless the form is an old one or too many do so at once. */
+  private Answer inTurn(Asked asked, Function<String, Answer> again, Supplier<Answer> entry) {
+    if (!isOwnForm(asked)) {
+      return again.apply("late");
+    } else if (!logins.tryAcquire()) {
+      return again.apply("unavailable");
+    }
+    try {
+      return entry.get();
+    } finally {
+      logins.release();
+    }
+  }
+
+  private Answer logIn(Asked asked) {
+    String to = target(asked);
+    return inTurn(asked, problem -> form(asked, to, problem), () -> enter(asked, to));
+  }
+
+  private People.Login tried(Asked asked) {
+    Optional<String> before = asked.cookie(People.COOKIE);
+    String ticket = asked.field("ticket");
+    if (!asked.field("passkey").isEmpty()) {
+      return people.enterByPasskey(ticket, asked.field("passkey"), asked.from(), before);
+    }
+    return ticket.isEmpty()
+        ? people.enter(asked.field("login"), asked.field("password"), asked.from(), before)
+        : people.confirm(ticket, asked.field("otp"), asked.from(), before);
+  }
+
+  private Answer enter(Asked asked, String to) {
+    People.Login came = tried(asked);
+    if (came instanceof People.Entered in) {
+      return Answer.to(to).setting(People.COOKIE, in.session(), "");
+    } else if (came instanceof People.Challenged more) {
+      return second(asked, more, "");
+    } else if (came instanceof People.Unavailable none) {
+      return none.delay()
+          .map(delay -> form(asked, to, "wait", delay.plusMillis(999).toSeconds()))
+          .orElseGet(() -> form(asked, to, "unavailable"));
+    } else if (!asked.field("passkey").isEmpty()) {
+      return form(asked, to, "passkey.wrong");
+    }
+    return asked.field("ticket").isEmpty()
+        ? form(asked, to, "wrong")
+        : second(asked, new People.Challenged(asked.field("ticket"), true), "code.wrong");
+  }
+
+  private Answer second(Asked asked, People.Challenged more, String problem) {
+    return Pages.of(asked)
+        .second(
+            new Pages.Form(target(asked), token(asked), more.ticket(), people.challenge()),
+            more.hasCodes(),
+            problem);
+  }
+
+  private Answer invited(Asked asked, String problem) {
+    String form = token(asked);
+    return Pages.of(asked)
+        .invited(
+            asked.host(), target(asked), form, asked.field("code"), asked.field("login"), problem)
+        .setting(FORM, form, "");
+  }
+
+  private Answer welcome(Asked asked) {
+    return inTurn(asked, problem -> invited(asked, problem), () -> accept(asked));
+  }
+
+  private Answer accept(Asked asked) {
+    People.Login came =
+        people.welcome(
+            asked.field("code"),
+            asked.field("login").strip().toLowerCase(Locale.ROOT),
+            asked.field("password"),
+            asked.from());
+    if (came instanceof People.Entered in) {
+      asked.cookie(People.COOKIE).ifPresent(people::leave);
+      return Answer.to(target(asked)).setting(People.COOKIE, in.session(), "");
+    } else if (came instanceof People.Challenged more) {
+      return second(asked, more, "");
+    }
+    return invited(
+        asked,
+        came instanceof People.Unwelcome no
+            ? no.part().name().toLowerCase(Locale.ROOT)
+            : "unavailable");
+  }
+
+  private Answer logout(Asked asked) {
+    boolean isKnown = asked.cookie(People.COOKIE).flatMap(people::visitor).isPresent();
+    if (isKnown && !isOwnForm(asked)) {
+      String form = token(asked);
+      return Pages.of(asked).logout(asked.host(), form).setting(FORM, form, "");
+    }
+    asked.cookie(People.COOKIE).ifPresent(people::leave);
+    return Pages.of(asked).leads(200, "/.cloudy/login", "out").taking(People.COOKIE);
+  }
+}

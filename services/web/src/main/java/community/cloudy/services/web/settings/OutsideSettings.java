@@ -1,0 +1,89 @@
+package community.cloudy.services.web.settings;
+
+import community.cloudy.services.spi.Relays;
+import community.cloudy.services.spi.settings.Setting;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Which sites people open from the Internet. */
+public record OutsideSettings(
+    @Setting(
+            value = "The public name of each site that is opened from the Internet, by its id",
+            ca = "El nom públic de cada lloc web que s’obre des d’Internet, pel seu identificador",
+            es =
+                "El nombre público de cada sitio web que se abre desde Internet, por su identificador",
+            max = 8)
+        Map<String, DomainName> names,
+    @Setting(
+            value = "A public name at which people log in, for sites that are not for everybody",
+            ca = "Un nom públic on la gent inicia la sessió, per als llocs que no són per a tothom",
+            es =
+                "Un nombre público donde la gente inicia sesión, para los sitios que no son para todos")
+        Optional<DomainName> login,
+    @Setting(
+            value =
+                "The nodes that are asked to lead people here; none if this one has a public address",
+            ca =
+                "Els nodes als quals es demana que hi portin la gent; cap si aquest té una adreça pública",
+            es =
+                "Los nodos a los que se pide que traigan aquí a la gente; ninguno si este tiene una dirección pública",
+            max = 128)
+        List<String> relays,
+    @Setting(
+            value = "The port at which people from the Internet arrive",
+            ca = "El port on arriba la gent d’Internet",
+            es = "El puerto al que llega la gente de Internet",
+            fallback = "7443",
+            min = 1,
+            max = 65535)
+        int port,
+    @Setting(
+            value = "Who issues the certificates, by ACME",
+            ca = "Qui emet els certificats, per ACME",
+            es = "Quién emite los certificados, por ACME",
+            fallback = "https://acme-v02.api.letsencrypt.org/directory",
+            pattern = "https://[!-z]{1,250}",
+            form = "a URL of https")
+        String ca,
+    @Setting(
+            value =
+                "A file with the certificate by which that issuer is trusted, if it is no usual one",
+            ca =
+                "Un fitxer amb el certificat per a confiar en aquest emissor, si no és dels habituals",
+            es =
+                "Un archivo con el certificado para confiar en ese emisor, si no es de los habituales")
+        Optional<Path> caRoot) {
+
+  /** Checks that it can be announced, and that no name leads two ways. */
+  public OutsideSettings {
+    names = Map.copyOf(names);
+    relays = List.copyOf(relays);
+    List<String> all = all(names, login);
+    if (Set.copyOf(all).size() < all.size()) {
+      throw new IllegalArgumentException("must have another name for each site, and for the login");
+    } else if (String.join(",", all).length() > Relays.MOST
+        || String.join(",", relays).getBytes(StandardCharsets.UTF_8).length > Relays.MOST) {
+      throw new IllegalArgumentException(
+          "must have names, and relays, of at most %d characters together".formatted(Relays.MOST));
+    } else if (!all.stream().allMatch(Relays::isName)) {
+      throw new IllegalArgumentException("must have whole names, such as photos.example.org");
+    }
+  }
+
+  private static List<String> all(Map<String, DomainName> names, Optional<DomainName> login) {
+    return Stream.concat(names.values().stream(), login.stream())
+        .map(DomainName::text)
+        .sorted()
+        .toList();
+  }
+
+  /** Returns all public names; none, not even that of the login, while no site has one. */
+  public List<String> all() {
+    return names.isEmpty() ? List.of() : all(names, login);
+  }
+}
