@@ -11,7 +11,7 @@ export const SIZES = {
   desk: { width: 1440, height: 900 },
 };
 
-export async function launch() {
+export async function launch(more = []) {
   return chromium.launch({
     executablePath: process.env.CLOUDY_CHROMIUM ?? '/usr/bin/chromium-headless-shell',
     args: [
@@ -19,6 +19,7 @@ export async function launch() {
       // A camera that shows a clock, and may be used.
       '--use-fake-device-for-media-stream',
       '--use-fake-ui-for-media-stream',
+      ...more,
     ],
   });
 }

@@ -6,7 +6,7 @@ import { begin, end, leave } from './stage.mjs';
 const SUITES = {
   community: ['services', 'network', 'away'],
   people: ['signing', 'people', 'node'],
-  modules: ['modules', 'dns', 'graphs', 'padlock'],
+  modules: ['modules', 'dns', 'graphs', 'padlock', 'door'],
   sharing: ['sync', 'video', 'copies'],
   stacks: ['stacks', 'engine'],
   apps: ['apps', 'backups', 'keyboard'],

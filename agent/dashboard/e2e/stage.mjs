@@ -82,6 +82,7 @@ export async function begin(suite) {
       catalogues: { trusted_keys: [key], allowed_hosts: ['127.0.0.1'] },
     },
     ...people(),
+
     services: { ...(await services(0)), ...(await servicesOfAttic()) },
   });
   stage.cellar = agent(2, 'cellar', { gossip: gossip(0), containers: { engine: '' } });
@@ -135,7 +136,8 @@ async function services(node, enabled = false) {
 async function servicesOfAttic() {
   const [proxy, dns, control, statistics, snpservices, near, engine, door, secure] =
     await freePorts(9);
-  Object.assign(stage, { proxy, dns });
+  const [outside, nobody, relay, time] = await freePorts(4);
+  Object.assign(stage, { proxy, dns, secure });
   return {
     squid: {
       port: proxy,
@@ -147,7 +149,14 @@ async function servicesOfAttic() {
     // Without recursion it asks nobody on the internet.
     bind: { port: dns, control_port: control, statistics_port: statistics, recursion: false },
     images: { port: near, engine_port: engine },
-    web: { http_port: door, https_port: secure, listen: ['127.0.0.1'] },
+    web: {
+      http_port: door,
+      https_port: secure,
+      listen: ['127.0.0.1'],
+      outside: { port: outside, ca: `https://127.0.0.1:${nobody}/` },
+    },
+    relay: { port: relay, listen: ['127.0.0.1'], address: '203.0.113.5' },
+    time: { port: time, internet: false, battery: true },
     graphs: {
       interval: '10s',
       credentials: [{ name: 'lab', port: stage.device.port, community_file: stage.device.secret }],

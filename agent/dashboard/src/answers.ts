@@ -380,6 +380,27 @@ export interface Containers {
   containers: Container[];
 }
 
+export interface DeviceAdded {
+  owner: string;
+  name: string;
+  /** Shown this once. */
+  password: string;
+}
+
+export interface DeviceList {
+  devices: DeviceLogin[];
+}
+
+export interface DeviceLogin {
+  owner: string;
+  name: string;
+  created: string;
+  /** When last, to the hour; missing if never. */
+  used?: string;
+  /** Unless its owner logs in before; missing for a local user's. */
+  expires?: string;
+}
+
 export interface Doctor {
   checks: DoctorCheck[];
 }
@@ -424,6 +445,23 @@ export interface EngineUsage {
   containers: number;
   build_cache: number;
   volumes: Record<string, number>;
+}
+
+export interface Factor {
+  owner: string;
+  name: string;
+  kind: 'code' | 'passkey';
+  created: string;
+  used?: string;
+}
+
+export interface FactorOffer {
+  /** For an app that shows codes, in base32. */
+  key: string;
+  /** The same for a QR code. */
+  uri: string;
+  /** For a passkey, in URL-safe base64. */
+  challenge: string;
 }
 
 export interface Fault {
@@ -603,6 +641,12 @@ export interface Modules {
   /** The folder of plug-ins, whose commands `cloudy` finds there. */
   plugins?: string;
   refused_plugins: RefusedPlugin[];
+}
+
+export interface OwnFactors {
+  factors: Factor[];
+  /** Whether admins only look until they have one. */
+  required: boolean;
 }
 
 /** RFC 9457. */

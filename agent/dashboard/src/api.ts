@@ -8,6 +8,8 @@ export class Problem extends Error {
     readonly type: string,
     readonly detail: string,
     readonly said?: Said,
+    /** What this type of problem tells besides. */
+    readonly more: Record<string, unknown> = {},
   ) {
     super(detail);
   }
@@ -115,14 +117,21 @@ async function send(
   if (response.ok || response.status === 304) return response;
   const problem = await problemOf(response);
   // A wrong password, also where one is asked for again, says nothing of the session.
-  if (response.status === 401 && !problem.type.endsWith(':login-rejected')) signedOut();
+  if (response.status === 401 && !/:(login-rejected|second-factor)$/.test(problem.type))
+    signedOut();
   throw problem;
 }
 
 async function problemOf(response: Response): Promise<Problem> {
   try {
     const body = await response.json();
-    return new Problem(response.status, String(body.type), String(body.detail), body.detail_said);
+    return new Problem(
+      response.status,
+      String(body.type),
+      String(body.detail),
+      body.detail_said,
+      body,
+    );
   } catch {
     return new Problem(response.status, '', `${response.status} ${response.statusText}`);
   }

@@ -5,6 +5,7 @@ import { LanguageChoice } from './app';
 import { app } from './app.lang';
 import type { Language } from './i18n';
 import { usePlace } from './router';
+import { askedBy, PasskeyButton, Second } from './second';
 import type { Person } from './session';
 import { Failure, Field } from './ui';
 import { Welcome } from './welcome';
@@ -36,6 +37,14 @@ export function Login({
       password.current!.select();
     }
   };
+  const asked = askedBy(state.error);
+  if (asked) {
+    return (
+      <main class="login">
+        <Second asked={asked} enter={enter} back={() => setState({ busy: false })} />
+      </main>
+    );
+  }
   if (wants ?? parts[0] === 'welcome') {
     return (
       <main class="login">
@@ -44,6 +53,10 @@ export function Login({
           login={parts[2] ?? ''}
           enter={enter}
           back={() => setWants(false)}
+          more={(error) => {
+            setWants(false);
+            setState({ busy: false, error });
+          }}
         />
       </main>
     );
@@ -71,6 +84,7 @@ export function Login({
         <button type="submit" class="button primary" disabled={state.busy}>
           {app().signIn}
         </button>
+        <PasskeyButton enter={enter} fail={(error) => setState({ busy: false, error })} />
         <button type="button" class="button" onClick={() => setWants(true)}>
           {app().haveInvitation}
         </button>

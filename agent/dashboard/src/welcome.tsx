@@ -2,6 +2,7 @@
 import { useRef, useState } from 'preact/hooks';
 import { call } from './api';
 import { app } from './app.lang';
+import { askedBy } from './second';
 import type { Person } from './session';
 import { Failure, Field } from './ui';
 
@@ -10,11 +11,14 @@ export function Welcome({
   login,
   enter,
   back,
+  more,
 }: {
   code: string;
   login: string;
   enter: (person: Person) => void;
   back: () => void;
+  /** Hears that the password was taken, and that the account has a second factor. */
+  more: (error: unknown) => void;
 }) {
   const t = app();
   const form = useRef<HTMLFormElement>(null);
@@ -29,6 +33,10 @@ export function Welcome({
       location.hash = '';
       enter(person);
     } catch (error) {
+      if (askedBy(error)) {
+        location.hash = '';
+        more(error);
+      }
       setState({ busy: false, error });
     }
   };

@@ -2,6 +2,7 @@
 import { useState } from 'preact/hooks';
 import { call } from 'cloudy/api';
 import { Button, Card, Facts } from 'cloudy/ui';
+import { Code } from 'cloudy/ui/qr';
 import { copies } from './copies.lang';
 
 interface Recovery {
@@ -52,27 +53,5 @@ function Paper({ sheet }: { sheet: Recovery }) {
       <p>{t.steps}</p>
       <pre>{`apt install ./cloudy_*_all.deb restic\ncloudy restore --from ${first}`}</pre>
     </div>
-  );
-}
-
-/** A QR code; around it is the light margin that cameras need. */
-function Code({ squares, label }: { squares: string[]; label: string }) {
-  const size = squares.length + 8;
-  const dark = squares.flatMap((row, y) =>
-    [...row].flatMap((square, x) => (square === '#' ? [`M${x + 4} ${y + 4}h1v1h-1z`] : [])),
-  );
-  return (
-    <figure class="qr">
-      <svg
-        viewBox={`0 0 ${size} ${size}`}
-        role="img"
-        aria-label={label}
-        shape-rendering="crispEdges"
-      >
-        <rect width={size} height={size} fill="#fff" />
-        <path d={dark.join('')} fill="#000" />
-      </svg>
-      <figcaption>{label}</figcaption>
-    </figure>
   );
 }

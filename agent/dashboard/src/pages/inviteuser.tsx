@@ -7,6 +7,7 @@ import { link } from '../router';
 import type { Role } from '../session';
 import type { UserInvitation, UserInvited } from '../types';
 import { Ago, Button, Card, Copy, Field } from '../ui';
+import { CodeOf } from '../ui/qr';
 import { people } from './people.lang';
 
 export const invite = (body: { login?: string; role?: Role }) =>
@@ -30,6 +31,7 @@ export function Invited({ invited }: { invited: UserInvited }) {
             <code class="wrap">{url}</code>
             <Copy text={url} />
           </p>
+          <CodeOf text={url} label={t.scan} />
         </>
       ) : (
         <p>{t.goodOnce(until)}</p>

@@ -23,6 +23,8 @@ import {
   Tabs,
   toast,
 } from '../ui';
+import { Devices } from './devices';
+import { FactorRules, Factors } from './factors';
 import { invite, Invited, InviteUser } from './inviteuser';
 import { people } from './people.lang';
 
@@ -70,6 +72,8 @@ function Me() {
         </div>
       </Card>
       <Password />
+      <Factors />
+      <Devices />
       <Tokens />
     </div>
   );
@@ -269,6 +273,7 @@ function Users() {
           </Button>
         </form>
       </Card>
+      <FactorRules />
     </div>
   );
 }

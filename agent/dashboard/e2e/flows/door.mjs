@@ -1,0 +1,190 @@
+// Behind the padlock: passkeys and codes, passwords for devices, a name on the Internet.
+import assert from 'node:assert/strict';
+import { existsSync } from 'node:fs';
+import { after, before, describe, it } from 'node:test';
+import { button, card, field, goTo, launch, row, signIn, sure, visit } from '../browser.mjs';
+import { run, until } from '../community.mjs';
+import { apply, openSettings, settings, titled, turnOn } from '../forms.mjs';
+import { closed, looked, open, stage } from '../stage.mjs';
+import { words } from '../words.mjs';
+
+const NAME = 'attic.cloudy.internal';
+const PASSWORD = 'a long enough password 4';
+const PROGRAMS = ['/usr/bin/caddy', '/usr/bin/oathtool', '/usr/sbin/haproxy'];
+const lacking = PROGRAMS.find((one) => !existsSync(one));
+const { app, factors: t, outside, people, relay } = words('en');
+
+describe('The front door', { skip: lacking ? `needs ${lacking}` : false }, () => {
+  let browser;
+  let url;
+  before(async () => {
+    // FrontDoorIT has browsers check the certificates.
+    browser = await launch([
+      `--host-resolver-rules=MAP ${NAME} 127.0.0.1`,
+      '--ignore-certificate-errors',
+    ]);
+    url = `https://${NAME}:${stage.secure}`;
+    const page = await open();
+    await goTo(page, 'modules/web');
+    await openSettings(page, words('en'));
+    await page.getByLabel(titled((await settings('web')).trusted)).check();
+    await apply(page, words('en'));
+    await closed(page, /409|503/);
+  });
+  after(() => browser.close());
+
+  async function newcomer(name, size) {
+    await stage.attic.call('POST', '/v1/users', { name, role: 'viewer', password: PASSWORD });
+    const state = { cookies: [], origins: [] };
+    const page = (stage.last = await visit(browser, { url }, { size, state }));
+    await signIn(page, name, PASSWORD);
+    await goTo(page, 'people/me');
+    return page;
+  }
+
+  async function add(page, device) {
+    await field(page, t.where).fill(device);
+    await field(page, t.yours).fill(PASSWORD);
+    await button(page, t.add).click();
+    await row(page, device).waitFor();
+  }
+
+  async function anew(page, path, login) {
+    await page.context().clearCookies();
+    await page.goto(url + path);
+    if (!login) return;
+    await page.fill('input[name=login]', login);
+    await page.fill('input[name=password]', PASSWORD);
+    await page.keyboard.press('Enter');
+  }
+
+  const isIn = (page) => page.waitForSelector('#menu', { state: 'attached' });
+
+  it('lets in by a passkey, and by the password alone no more', async () => {
+    const page = await newcomer('nuria', 'desk');
+    const cdp = await page.context().newCDPSession(page);
+    await cdp.send('WebAuthn.enable');
+    const { authenticatorId } = await cdp.send('WebAuthn.addVirtualAuthenticator', {
+      options: {
+        protocol: 'ctap2',
+        transport: 'internal',
+        hasResidentKey: true,
+        hasUserVerification: true,
+        isUserVerified: true,
+      },
+    });
+    await button(page, t.addPasskey).click();
+    await add(page, 'laptop');
+    await looked(page, 'people/me-passkey', 'desk');
+    for (const path of ['/', '/.cloudy/login']) {
+      for (const login of ['', 'nuria']) {
+        await anew(page, path, login);
+        await page
+          .locator('input[name=password]')
+          .waitFor({ state: login ? 'detached' : 'visible' });
+        assert.equal(await page.evaluate(async () => (await fetch('/v1/members')).status), 401);
+        await looked(page, `signing${path}${login}`, 'desk');
+        await button(page, app.usePasskey).click();
+        await isIn(page);
+      }
+    }
+    await cdp.send('WebAuthn.setResponseOverrideBits', { authenticatorId, isBogusSignature: true });
+    await anew(page, '/');
+    await button(page, app.usePasskey).click();
+    await page.getByRole('alert').getByText('does not open an account').waitFor();
+    await closed(page, /401/);
+  });
+
+  it('asks for the code of an app, until an admin resets that', async () => {
+    const page = await newcomer('pau', 'phone');
+    await button(page, t.addCode).click();
+    const key = await card(page, t.title).locator('code').textContent();
+    // Each is good once, so they are those of a phone that runs ahead.
+    const code = async (ahead) =>
+      (await run('oathtool', ['--totp', '-b', key, '-N', `${ahead} seconds`])).stdout.trim();
+    await field(page, t.shows).fill(await code(0));
+    await looked(page, 'people/me-code', 'phone');
+    await add(page, 'telephone');
+    for (const [path, ahead] of [
+      ['/', 30],
+      ['/.cloudy/login', 60],
+    ]) {
+      await anew(page, path, 'pau');
+      await page.fill('input[name=otp]', await code(600));
+      await page.keyboard.press('Enter');
+      await page.getByRole('alert').getByText('The code is wrong').waitFor();
+      await looked(page, `signing${path}code`, 'phone');
+      await page.fill('input[name=otp]', await code(ahead));
+      await page.keyboard.press('Enter');
+      await isIn(page);
+    }
+    const admin = await open({ size: 'phone' });
+    await goTo(admin, 'people/users');
+    await admin.getByLabel(t.require).click();
+    await admin.getByRole('alert').getByText('your own account first').waitFor();
+    await field(admin, t.lost).fill('pau');
+    await looked(admin, 'people/users-factors', 'phone');
+    await sure(admin, button(admin, t.reset), t.reset, t.resetLoses('pau'));
+    await admin.getByRole('status').getByText(t.resetLoses('pau')).waitFor();
+    await anew(page, '/', 'pau');
+    await isIn(page);
+    await closed(admin, /409/);
+    await closed(page, /401/);
+  });
+
+  it('has a password for each device, shown once', async () => {
+    const page = await newcomer('laia', 'phone');
+    const devices = card(page, t.devices);
+    await field(devices, t.device).fill('Laia’s TV');
+    await button(devices, t.make).click();
+    assert.match(await devices.locator('code').first().textContent(), /^\w{5}(-\w{5}){3}$/);
+    const made = row(page, 'Laia’s TV');
+    await made.waitFor();
+    await looked(page, 'people/me-device', 'phone');
+    await sure(page, button(made, people.revoke), people.revoke, t.revokeLoses('Laia’s TV'));
+    await made.waitFor({ state: 'detached' });
+    await closed(page, /401/);
+  });
+
+  it('asks a relay for a public name, which agrees, and one press ends it', async () => {
+    await stage.attic.announce('Shop', stage.web.port);
+    const page = await open({ size: 'phone' });
+    await turnOn(page, 'relay', words('en'));
+    await goTo(page, 'modules/web');
+    const names = card(page, outside.title);
+    await names.locator('summary').click();
+    await field(names, outside.name).fill('Shop.example.org');
+    await names.getByLabel(outside.by('attic')).check();
+    await looked(page, 'modules/web-outside', 'phone');
+    await button(names, outside.open).click();
+    await names.getByText(outside.waits).waitFor();
+    await goTo(page, '');
+    await page.getByText(relay.wish('attic')).waitFor();
+    await goTo(page, 'modules/relay');
+    await button(page, relay.allow).waitFor();
+    await looked(page, 'modules/relay', 'phone');
+    await button(page, relay.allow).click();
+    await row(page, 'shop.example.org').getByText(relay.led, { exact: true }).waitFor();
+    await goTo(page, 'modules/web');
+    // The issuer of this stage never answers; RelayIT has one that does.
+    await names.getByText(outside.uncertified).waitFor();
+    await page.setViewportSize({ width: 1440, height: 900 });
+    await looked(page, 'modules/web-outside', 'desk');
+    await button(names, outside.off).click();
+    await until(
+      'the relay leads it no more',
+      async () => (await stage.attic.get('/v1/modules/relay/names')).names[0].state === 'away',
+    );
+    await closed(page, /409|503/);
+  });
+});
+
+describe('The time', { skip: existsSync('/usr/sbin/chronyd') ? false : 'needs chrony' }, () => {
+  it('is compared, and the page says how this clock goes', async () => {
+    const page = await open({ size: 'phone' });
+    await turnOn(page, 'time', words('en'));
+    await page.getByText('It is right.').waitFor();
+    await looked(page, 'modules/time', 'phone');
+    await closed(page, /409|503/);
+  });
+});
