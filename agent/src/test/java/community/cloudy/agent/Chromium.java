@@ -10,17 +10,10 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.net.http.WebSocket;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /** A real browser with one page, driven over the Chrome DevTools Protocol. */
 public final class Chromium implements AutoCloseable {
@@ -30,13 +23,11 @@ public final class Chromium implements AutoCloseable {
   private static final long SECONDS = 30;
 
   private final Process process;
-  private final Answers answers = new Answers();
-  private final AtomicInteger ids = new AtomicInteger();
-  private final WebSocket socket;
+  private final Remote remote;
 
   private Chromium(Process process, URI page) {
     this.process = process;
-    socket = HttpClient.newHttpClient().newWebSocketBuilder().buildAsync(page, answers).join();
+    remote = new Remote(page);
   }
 
   /**
@@ -88,12 +79,7 @@ public final class Chromium implements AutoCloseable {
   }
 
   private JsonNode call(String method, ObjectNode parameters) {
-    int id = ids.incrementAndGet();
-    ObjectNode message = Json.object().put("id", id).put("method", method);
-    message.set("params", parameters);
-    CompletableFuture<JsonNode> answer = answers.expect(id);
-    socket.sendText(new String(Json.write(message), StandardCharsets.UTF_8), true).join();
-    return answer.orTimeout(SECONDS, TimeUnit.SECONDS).join();
+    return remote.call(method, parameters);
   }
 
   /** Lets scripts of ours do in every page what the page's own policy forbids its scripts. */
@@ -150,37 +136,12 @@ public final class Chromium implements AutoCloseable {
 
   @Override
   public void close() {
-    socket.abort();
+    remote.close();
     // Debian's command is a script that starts the browser, which outlives it. One that is only
     // asked to end goes on tidying its profile while the test removes that.
     process.descendants().toList().forEach(ProcessHandle::destroyForcibly);
     process.destroy();
     process.onExit().completeOnTimeout(process, 10, TimeUnit.SECONDS).join();
     process.destroyForcibly();
-  }
-
-  /** What the browser says, by the question. */
-  private static final class Answers implements WebSocket.Listener {
-    private final Map<Integer, CompletableFuture<JsonNode>> open = new ConcurrentHashMap<>();
-    private final StringBuilder text = new StringBuilder();
-
-    CompletableFuture<JsonNode> expect(int id) {
-      return open.computeIfAbsent(id, any -> new CompletableFuture<>());
-    }
-
-    @Override
-    public CompletionStage<?> onText(WebSocket from, CharSequence data, boolean last) {
-      text.append(data);
-      if (last) {
-        JsonNode message = Json.read(text.toString().getBytes(StandardCharsets.UTF_8));
-        text.setLength(0);
-        CompletableFuture<JsonNode> answer = open.remove(message.path("id").asInt());
-        if (answer != null) {
-          answer.complete(message);
-        }
-      }
-      from.request(1);
-      return CompletableFuture.completedFuture(null);
-    }
   }
 }

@@ -49,6 +49,7 @@ final class FrontDoorIT {
             "/usr/bin/caddy",
             "/usr/sbin/named",
             "/usr/bin/certutil",
+            Firefox.PROGRAM,
             "/usr/bin/chromium-headless-shell")) {
       assumeTrue(Files.isExecutable(Path.of(program)), "needs " + program);
     }
@@ -173,6 +174,27 @@ final class FrontDoorIT {
                 "curl -sS --resolve '*:%d:127.0.0.1' -w '%%{redirect_url}' '%s'"
                     .formatted(port, plain)))
         .startsWith("https://" + SHOP);
+    comeWithFirefox(plain, secure);
+  }
+
+  private void comeWithFirefox(String plain, String secure) throws Exception {
+    try (Firefox browser = new Firefox(Files.createDirectory(folder.resolve("firefox")))) {
+      browser.open(plain);
+      await()
+          .atMost(SOON)
+          .untilAsserted(
+              () ->
+                  assertThat(browser.run("document.body.innerText"))
+                      .contains("Firefox")
+                      .doesNotContain("Safari"));
+      assertThat(said("certutil -d sql:firefox -A -t C,, -n valley -i fetched.crt")).isEmpty();
+      await("the page goes on by itself")
+          .atMost(SOON)
+          .untilAsserted(
+              () ->
+                  assertThat(browser.run("isSecureContext && location.href + document.title"))
+                      .isEqualTo(secure + "The shop"));
+    }
   }
 
   private void browse() throws Exception {
