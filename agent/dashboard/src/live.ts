@@ -198,7 +198,7 @@ export function useLive<T>(path: string | undefined, types: string[] = []): Live
   return {
     value: current ? state.value : undefined,
     error: current ? state.error : undefined,
-    reload: read,
+    reload: () => read(),
   };
 }
 
