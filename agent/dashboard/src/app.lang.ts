@@ -12,7 +12,7 @@ export const app = texts(
     login: 'Username',
     password: 'Password',
     haveInvitation: 'I have an invitation',
-    secondLead: 'Your account takes more than its password.',
+    secondLead: 'Now confirm that it’s you.',
     code: 'Code from your app',
     usePasskey: 'Use a passkey',
     passkeyElsewhere: 'Your passkey works where you open this page by its name, with a padlock.',
@@ -67,7 +67,7 @@ export const app = texts(
     login: 'Nom d’usuari',
     password: 'Contrasenya',
     haveInvitation: 'Tinc una invitació',
-    secondLead: 'El teu compte demana alguna cosa més que la contrasenya.',
+    secondLead: 'Ara confirma que ets tu.',
     code: 'Codi de la teva aplicació',
     usePasskey: 'Fes servir una clau d’accés',
     passkeyElsewhere:
@@ -125,7 +125,7 @@ export const app = texts(
     login: 'Nombre de usuario',
     password: 'Contraseña',
     haveInvitation: 'Tengo una invitación',
-    secondLead: 'Tu cuenta pide algo más que la contraseña.',
+    secondLead: 'Ahora confirma que eres tú.',
     code: 'Código de tu aplicación',
     usePasskey: 'Usar una llave de acceso',
     passkeyElsewhere:

@@ -26,9 +26,9 @@ export function RelayPanel() {
             <ul class="list">
               {names.map((one) => (
                 <li key={`${one.name} ${one.node}`}>
-                  <span class="grow">
-                    <strong>{one.name}</strong>{' '}
-                    <State state={TONES[one.state]} word={t[one.state]} />{' '}
+                  <span class="grow row">
+                    <strong>{one.name}</strong>
+                    <State state={TONES[one.state]} word={t[one.state]} />
                     <span class="dim">
                       {plain(one.node)}
                       {isAgreed(one) && `; ${t.used(bytes(one.bytes), bytes(monthly))}`}

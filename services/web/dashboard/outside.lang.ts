@@ -17,7 +17,7 @@ export const outside = texts(
     waits: 'Waiting for the neighbour to agree',
     uncertified: 'No certificate yet',
     ready: 'Open',
-    point: (to: string) => `At your domain’s provider, have the names lead to ${to}.`,
+    point: (to: string) => `At your domain’s provider, point the names to ${to}.`,
     everybody: 'Anybody on the Internet can open it.',
   },
   {

@@ -71,9 +71,9 @@ export function Outside() {
               <ul class="list">
                 {told.names.map((one) => (
                   <li key={one.name}>
-                    <span class="grow">
-                      <a href={`https://${one.name}/`}>{one.name}</a>{' '}
-                      <State state={word(one) === t.ready ? 'ok' : 'waiting'} word={word(one)} />{' '}
+                    <span class="grow row">
+                      <a href={`https://${one.name}/`}>{one.name}</a>
+                      <State state={word(one) === t.ready ? 'ok' : 'waiting'} word={word(one)} />
                       {sites.some((site) => site.id === one.site && !site.allow) && (
                         <span class="dim">{t.everybody}</span>
                       )}

@@ -30,6 +30,9 @@ describe('The front door', { skip: lacking ? `needs ${lacking}` : false }, () =>
     await page.getByLabel(titled((await settings('web')).trusted)).check();
     await apply(page, words('en'));
     await closed(page, /409|503/);
+    // The door has a login of its own while a site is not for everybody.
+    await stage.attic.announce('Shop', stage.web.port);
+    await until('it is closed', () => stage.attic.cloudy('web', 'allow', 'shop', '--people'));
   });
   after(() => browser.close());
 
@@ -82,7 +85,7 @@ describe('The front door', { skip: lacking ? `needs ${lacking}` : false }, () =>
         await page
           .locator('input[name=password]')
           .waitFor({ state: login ? 'detached' : 'visible' });
-        assert.equal(await page.evaluate(async () => (await fetch('/v1/members')).status), 401);
+        assert.ok(!(await page.context().cookies()).some((one) => /cloudy$/.test(one.name)));
         await looked(page, `signing${path}${login}`, 'desk');
         await button(page, app.usePasskey).click();
         await isIn(page);
@@ -147,7 +150,6 @@ describe('The front door', { skip: lacking ? `needs ${lacking}` : false }, () =>
   });
 
   it('asks a relay for a public name, which agrees, and one press ends it', async () => {
-    await stage.attic.announce('Shop', stage.web.port);
     const page = await open({ size: 'phone' });
     await turnOn(page, 'relay', words('en'));
     await goTo(page, 'modules/web');

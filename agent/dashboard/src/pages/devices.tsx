@@ -3,7 +3,8 @@ import { useRef, useState } from 'preact/hooks';
 import type { DeviceAdded, DeviceList, DeviceLogin } from '../types';
 import { call, path } from '../api';
 import { useLive } from '../live';
-import { Ago, ask, Button, Card, Copy, Field } from '../ui';
+import { ask, Button, Card, Copy, Field } from '../ui';
+import { Used } from './factors';
 import { factors } from './factors.lang';
 import { people } from './people.lang';
 
@@ -34,7 +35,7 @@ export function Devices() {
             <span class="grow">
               <strong>{one.name}</strong>{' '}
               <span class="dim">
-                {one.owner}; {t.used} {one.used ? <Ago time={one.used} /> : t.never}
+                {one.owner}; <Used time={one.used} />
               </span>
             </span>
             <Button kind="danger" onClick={() => revoke(one)}>

@@ -8,6 +8,7 @@ export const factors = texts(
       'On this node, admins can only look until they have one. Sign in again after adding it.',
     passkey: 'Passkey',
     code: 'App with codes',
+    unused: 'not used yet',
     addPasskey: 'Add a passkey',
     addCode: 'Add an app with codes',
     needsName:
@@ -41,6 +42,7 @@ export const factors = texts(
       'En aquest node, els administradors només poden mirar fins que en tenen una. Torna a iniciar la sessió després d’afegir-la.',
     passkey: 'Clau d’accés',
     code: 'Aplicació de codis',
+    unused: 'encara no s’ha fet servir',
     addPasskey: 'Afegeix una clau d’accés',
     addCode: 'Afegeix una aplicació de codis',
     needsName:
@@ -73,6 +75,7 @@ export const factors = texts(
       'En este nodo, los administradores solo pueden mirar hasta que tienen una. Vuelve a iniciar sesión después de añadirla.',
     passkey: 'Llave de acceso',
     code: 'Aplicación de códigos',
+    unused: 'aún no se ha usado',
     addPasskey: 'Añadir una llave de acceso',
     addCode: 'Añadir una aplicación de códigos',
     needsName:

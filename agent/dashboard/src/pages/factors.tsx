@@ -17,6 +17,15 @@ const PATH = '/v1/factors';
 type Typed = Record<string, string>;
 type Step = { add: 'passkey' } | { add: 'code'; offer: FactorOffer } | { remove: Factor };
 
+export const Used = ({ time }: { time: string | undefined }) =>
+  time ? (
+    <>
+      {people().used} <Ago time={time} />
+    </>
+  ) : (
+    <>{factors().unused}</>
+  );
+
 export function Factors() {
   const t = factors();
   const live = useLive<OwnFactors>(PATH);
@@ -38,8 +47,7 @@ export function Factors() {
                   <span class="grow">
                     <strong>{one.name}</strong>{' '}
                     <span class="dim">
-                      {t[one.kind]}; {people().used}{' '}
-                      {one.used ? <Ago time={one.used} /> : people().never}
+                      {t[one.kind]}; <Used time={one.used} />
                     </span>
                   </span>
                   <Button onClick={() => setStep({ remove: one })}>{t.remove}</Button>

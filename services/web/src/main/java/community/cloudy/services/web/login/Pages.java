@@ -28,8 +28,9 @@ public record Pages(ResourceBundle words) {
       <meta name="viewport" content="width=device-width, initial-scale=1">
       <title>%s</title>
       <link rel="stylesheet" href="/.cloudy/style.css">
+      <main>
       <h1>%2$s</h1>
-      %s
+      %s</main>
       """;
   private static final String HIDDEN =
 """
