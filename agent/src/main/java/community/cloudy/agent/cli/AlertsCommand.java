@@ -1,10 +1,14 @@
 package community.cloudy.agent.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import community.cloudy.services.spi.cli.CliException;
+import community.cloudy.services.spi.cli.Questions;
 import community.cloudy.services.spi.cli.Table;
 import community.cloudy.services.spi.json.Json;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
@@ -26,8 +30,16 @@ final class AlertsCommand implements Runnable {
     throw new ParameterException(spec.commandLine(), "Say what: cloudy alerts test");
   }
 
-  @Command(name = "test", description = "Sends one to each address in alerts.to.")
-  int test() {
+  @Command(
+      name = "test",
+      description =
+          "Sends one to each address in alerts.to, and asks for the code in it: a server that takes a mail may still lose it.")
+  int test(
+      @Option(
+              names = "--ask",
+              negatable = true,
+              description = "Asks for the codes (default: in a terminal).")
+          Optional<Boolean> ask) {
     JsonNode answer = cloudy.client().post("/v1/alerts/test", Json.object());
     boolean all = true;
     Table table = cloudy.table(answer, "TO", "SENT", "REASON", "ANSWER");
@@ -41,6 +53,35 @@ final class AlertsCommand implements Runnable {
           one.path("answer").asText());
     }
     table.print();
+    if (ask.orElseGet(
+        () -> Optional.ofNullable(System.console()).isPresent() && !cloudy.wantsJson())) {
+      for (JsonNode one : answer.path("alerts")) {
+        all &=
+            one.path("sent").asBoolean()
+                && hasCome(one.path("to").asText(), one.path("code").asText());
+      }
+    }
     return all ? 0 : Cloudy.FAILED;
+  }
+
+  private boolean hasCome(String to, String code) {
+    boolean hasCome =
+        new Questions(cloudy, false)
+            .text(
+                "--ask",
+                Optional.empty(),
+                "The code that came to %s, or nothing".formatted(to),
+                "",
+                typed -> {
+                  if (!typed.isEmpty() && !typed.equals(code)) {
+                    throw new CliException(Cloudy.FAILED, "That is not the code of this message.");
+                  }
+                  return !typed.isEmpty();
+                });
+    cloudy.say(
+        hasCome
+            ? "Alerts reach you there."
+            : "Alerts do not reach you there. Look among the spam, and at alerts.mail_from.");
+    return hasCome;
   }
 }

@@ -2,11 +2,13 @@ package community.cloudy.agent.cli;
 
 import community.cloudy.agent.config.ConfigFiles;
 import java.io.ByteArrayInputStream;
+import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /**
  * Runs commands against the agent at a socket, and keeps what they print: in this process, for Java
@@ -16,7 +18,7 @@ public final class Shell {
   private final Path socket;
   private final StringWriter out = new StringWriter();
   private final StringWriter err = new StringWriter();
-  private String in = "";
+  private Supplier<InputStream> in = InputStream::nullInputStream;
 
   /** Makes one for the agent that listens there. */
   public Shell(Path socket) {
@@ -39,7 +41,11 @@ public final class Shell {
 
   /** Sets what the next commands read. */
   void types(String text) {
-    in = text;
+    in = () -> new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8));
+  }
+
+  void types(InputStream keys) {
+    in = () -> keys;
   }
 
   /** Returns the exit code. */
@@ -52,7 +58,7 @@ public final class Shell {
             "unix:" + socket,
             "XDG_CONFIG_HOME",
             socket.resolveSibling("config").toString()),
-        new ByteArrayInputStream(in.getBytes(StandardCharsets.UTF_8)),
+        in.get(),
         new PrintWriter(out, true),
         new PrintWriter(err, true),
         arguments);

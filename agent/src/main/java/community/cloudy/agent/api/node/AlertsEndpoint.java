@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
 
 /** Tries whether alerts arrive. */
 final class AlertsEndpoint {
@@ -31,7 +32,8 @@ final class AlertsEndpoint {
       @Doc("Whether a server took it. One for mail passes it on, and may still fail to.")
           boolean sent,
       @Doc("Why it was not.") Optional<String> reason,
-      @Doc("The server that took it, and what it answered.") Optional<String> answer) {}
+      @Doc("The server that took it, and what it answered.") Optional<String> answer,
+      @Doc("What the message says, for whoever looks whether it has come.") String code) {}
 
   AlertsEndpoint(Node node, Blocking blocking) {
     this.node = node;
@@ -51,22 +53,24 @@ final class AlertsEndpoint {
 
   private TriedAlerts tried(List<URI> to) {
     Courier courier = new Courier(node.config().alerts(), node.clock());
+
+    return new TriedAlerts(to.stream().map(place -> tried(courier, place)).toList());
+  }
+
+  private TriedAlert tried(Courier courier, URI place) {
+    String code = Integer.toString(ThreadLocalRandom.current().nextInt(1000, 10_000));
     Alert alert =
         new Alert(
             node.community().localMember().name(),
-            new TreeMap<>(Map.of("test", "this is a test; all is well.")),
+            new TreeMap<>(Map.of("test", "this is a test; all is well. Its code is " + code + ".")),
             new TreeSet<>());
-    return new TriedAlerts(to.stream().map(place -> tried(courier, place, alert)).toList());
-  }
-
-  private static TriedAlert tried(Courier courier, URI place, Alert alert) {
     String to = Printable.of(place.toString());
     try {
       String answer = Printable.of(courier.send(place, alert));
-      return new TriedAlert(to, true, Optional.empty(), Optional.of(answer));
+      return new TriedAlert(to, true, Optional.empty(), Optional.of(answer), code);
     } catch (IOException e) {
       String reason = Printable.of(String.valueOf(e.getMessage()));
-      return new TriedAlert(to, false, Optional.of(reason), Optional.empty());
+      return new TriedAlert(to, false, Optional.of(reason), Optional.empty(), code);
     }
   }
 }
