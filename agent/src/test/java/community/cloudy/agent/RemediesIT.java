@@ -1,0 +1,131 @@
+package community.cloudy.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import community.cloudy.containers.Dockerd;
+import community.cloudy.services.spi.json.Json;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A node with many troubles, whose owner types each command that the doctor advises. */
+@Timeout(600)
+final class RemediesIT {
+  private static final Duration SOON = Duration.ofMinutes(3);
+  private static final Pattern COMMAND =
+      Pattern.compile("cloudy ([a-z].*?)(?:[.:](?: |$)|$| to | and | reports )");
+  private static final String TROUBLES =
+      """
+      auth: {ldap: {servers: ['ldaps://127.0.0.1:9'], base: 'dc=x'}, roles: {viewer: ['*']}}
+      services: {relay: {enabled: true, program: /nowhere/haproxy}}
+      """;
+
+  @TempDir private Path folder;
+  private RunningAgent node;
+
+  private Optional<String> remedy(String code) {
+    return Json.read(node.run("doctor", "-o", "json").output().getBytes(StandardCharsets.UTF_8))
+        .path("checks")
+        .valueStream()
+        .filter(check -> check.path("code").asText().equals(code))
+        .map(check -> check.path("remedy").asText())
+        .findFirst();
+  }
+
+  /** Waits for the trouble, and types the command of that place in its remedy. */
+  private String type(String code, int place, String... more) {
+    String remedy =
+        await(code).atMost(SOON).until(() -> remedy(code), Optional::isPresent).orElseThrow();
+    String words = COMMAND.matcher(remedy).results().toList().get(place).group(1);
+    return node.run(
+            Stream.concat(Stream.of(words.split(" ")), Stream.of(more)).toArray(String[]::new))
+        .output();
+  }
+
+  private void mends(String code, int place, String... more) {
+    String said = type(code, place, more);
+    assertThat(remedy(code)).as(said).isEmpty();
+  }
+
+  private void does(String command) {
+    RunningAgent.Result result = node.run(command.split(" ", -1));
+    assertThat(result.exit()).as(result.output()).isZero();
+  }
+
+  @Test
+  void whatIsAdvisedMendsOrNamesTheCause() throws Exception {
+    Dockerd.needed();
+    assumeTrue(Files.isExecutable(Path.of("/usr/bin/docker-compose")), "needs docker-compose");
+    try (Dockerd engine = Dockerd.start(Files.createDirectory(folder.resolve("engine")));
+        RunningAgent agent = RunningAgent.beside(engine, "10.9.8.7", "", folder, TROUBLES)) {
+      node = agent;
+      ofTheNode();
+      ofAStack();
+    }
+  }
+
+  private void ofTheNode() throws Exception {
+    Path word = Files.writeString(folder.resolve("word"), "bread and honey\n");
+    mends("config-first-password", 0, "--password-file=" + word);
+    assertThat(type("config-open-gossip", 0).strip()).isBase64().hasSize(44);
+    assertThat(type("ldap-unused", 0)).contains("refuses connections");
+    assertThat(type("module-ill", 0)).contains("/nowhere/haproxy");
+    does("announce --type website --name gone --scheme http --port 9");
+    assertThat(type("service-ill", 0)).containsIgnoringCase("refused");
+
+    Bash bash = new Bash(folder);
+    bash.said("chmod go+rx state/auth");
+    assertThat(remedy("secrets-open").orElseThrow()).contains("chmod go-rwx");
+    bash.said("chmod go-rwx state/auth");
+    assertThat(remedy("secrets-open")).isEmpty();
+    bash.said("cp cloudy.yaml good; echo 'gosip: {}' >> cloudy.yaml");
+    assertThat(type("config-unreadable", 0, "--config", folder + "/cloudy.yaml")).contains("gosip");
+    bash.said("cp good cloudy.yaml");
+    assertThat(remedy("config-unreadable")).isEmpty();
+  }
+
+  private void ofAStack() throws Exception {
+    Path file =
+        Files.writeString(
+            Files.createDirectory(folder.resolve("notes")).resolve("compose.yaml"),
+            """
+        services:
+          app:
+            image: %s
+            init: true
+            network_mode: none
+            command: [sh, -c, "echo out of bread; exec sleep 1000"]
+            healthcheck: {test: [CMD, test, "!", -e, /data/ill], interval: 1s, retries: 1}
+            volumes: ["data:/data"]
+        volumes: {data: {}}
+        """
+                .formatted(Dockerd.BUSYBOX));
+    does("stack create notes -f " + file);
+    does("backup unschedule notes");
+    mends("backups-off", 0);
+    does(
+        "backup schedule notes --at "
+            + LocalTime.now(ZoneId.systemDefault())
+                .plusSeconds(70)
+                .truncatedTo(ChronoUnit.MINUTES));
+    await().atMost(SOON).until(() -> remedy("backups-well").isPresent());
+    does("backup rm " + node.run("backup", "ls").output().replaceAll("(?s).*(notes_\\S+).*", "$1"));
+    mends("backup-gone", 0);
+
+    does("container exec notes_app_1 touch /data/ill");
+    assertThat(type("stack-ill", 0)).contains("out of bread");
+    does("stack rm --data --no-backup notes");
+  }
+}

@@ -1,0 +1,40 @@
+package community.cloudy.agent.api.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+
+import community.cloudy.agent.IdleAgent;
+import community.cloudy.agent.cli.Cloudy;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** What the doctor advises is there: each command, and each key of the configuration. */
+final class RemediesTest {
+  @ParameterizedTest
+  @EnumSource(Diagnosis.class)
+  void namesWhatThereIs(Diagnosis diagnosis) throws IOException {
+    String remedy = diagnosis.remedy(Map.of("stack", "notes", "module", "web", "service", "shop"));
+
+    Pattern.compile("cloudy ([a-z].*?)(?:[.:](?: |$)|$| to | and | reports )")
+        .matcher(remedy)
+        .results()
+        .forEach(
+            found ->
+                assertThatCode(
+                        () ->
+                            Cloudy.commands(new IdleAgent())
+                                .parseArgs(found.group(1).split(" ", -1)))
+                    .as(found.group())
+                    .doesNotThrowAnyException());
+    String reference = Files.readString(Path.of("../docs/reference/configuration.md"));
+    Pattern.compile("\\b(?:node|gossip|api|auth)(?:\\.[a-z_]+)+")
+        .matcher(remedy)
+        .results()
+        .forEach(key -> assertThat(reference).contains("`" + key.group()));
+  }
+}
