@@ -5,6 +5,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 
 import community.cloudy.gossip.discovery.DiscoveryException.Code;
 import community.cloudy.gossip.discovery.catalogue.Dads;
+import community.cloudy.gossip.discovery.catalogue.Statements;
 import community.cloudy.gossip.discovery.health.HealthMonitor;
 import community.cloudy.gossip.discovery.health.Probe;
 import community.cloudy.gossip.discovery.health.Report;
@@ -253,6 +254,40 @@ public final class Discovery implements AutoCloseable {
     return witnessing.past(id);
   }
 
+  /**
+   * Tells the community, signed, how this node's programs run, until the next start. It is listed
+   * as no service, but by nodes that know nothing of it.
+   *
+   * @param lines as the attributes of an announcement; none takes it back
+   * @throws DiscoveryException if there is no room for it
+   */
+  public void tellRuns(Map<String, String> lines) {
+    TreeMap<String, String> attributes = new TreeMap<>(lines);
+    attributes.put("guests", "no");
+    Announcement.Offer offer =
+        new Announcement.Offer(
+            Statements.RUNS,
+            "Versions that run here",
+            "",
+            List.of(new ServiceEndpoint("tcp", "", 7946, "")),
+            attributes,
+            Health.unchecked());
+    call(
+        () ->
+            lines.isEmpty()
+                ? dads.withdraw(Statements.RUNS)
+                : dads.announce(Statements.RUNS, offer));
+  }
+
+  /** Returns what each other node tells so. */
+  public List<Map<String, String>> runs() {
+    return call(() -> dads.known(Statements.RUNS)).stream()
+        .map(Dads.Known::announcement)
+        .filter(said -> Statements.isRuns(said) && !said.node().equals(config.node()))
+        .<Map<String, String>>map(said -> said.offer().orElseThrow().attributes())
+        .toList();
+  }
+
   /** Returns which own services legacy nodes are not told of, for want of room in the tag. */
   public List<String> unseenByLegacyNodes() {
     return mirror.leftOut();
@@ -274,6 +309,9 @@ public final class Discovery implements AutoCloseable {
     }
     call(
         () -> {
+          if (!specs.containsKey(spec.id()) && dads.own().size() >= Dads.PER_NODE) {
+            dads.withdraw(Statements.RUNS); // A service comes first.
+          }
           dads.check(spec.id(), spec.offer());
           return true;
         });

@@ -46,6 +46,9 @@ public final class Dads {
    */
   public static final String RELEASE_TAG = "cloudy-release";
 
+  /** Announcements of one node at most. */
+  public static final int PER_NODE = Catalogue.PER_NODE;
+
   private static final long HOUSEKEEPING = SECONDS.toNanos(10);
   private static final long TAG_DELAY = MILLISECONDS.toNanos(500);
   private static final int UNSCALED_MEMBERS = 32;

@@ -10,10 +10,19 @@ public final class Statements {
   /** The type of that. */
   public static final String TYPE = "cloudy-witness";
 
+  /** The id and type under which a node announces how its programs run. */
+  public static final String RUNS = "cloudy-runs";
+
   /** Nodes whose statements are kept, beside as many services as there may be. */
   static final int MOST = 1000;
 
   private Statements() {}
+
+  /** Tells whether {@code said} tells how a node's programs run, or withdraws that. */
+  public static boolean isRuns(Announcement said) {
+    return said.id().equals(RUNS)
+        && said.offer().map(offer -> offer.type().equals(RUNS)).orElse(true);
+  }
 
   /** Tells whether {@code said} is one, or withdraws one. */
   public static boolean isOne(Announcement said) {
