@@ -135,6 +135,15 @@ export interface AppSummary {
   asks: StackAsk[];
 }
 
+export interface AppUpdates {
+  stack: string;
+  version: string;
+  /** What its catalogue has; only if it is another version. */
+  newest?: string;
+  when: 'ask' | 'tried' | 'now';
+  trial: Trial;
+}
+
 export interface Apps {
   /** How many there are in all that were asked for. */
   total: number;
@@ -273,6 +282,13 @@ export interface Check {
   down?: number;
   /** Successes in a row until it is ok again. */
   up?: number;
+}
+
+export interface CloudyUpdates {
+  version: string;
+  /** The newest that a member runs; only if it is newer. */
+  newest?: string;
+  trial: Trial;
 }
 
 export interface Container {
@@ -908,10 +924,24 @@ export interface Tokens {
   tokens: Token[];
 }
 
+export interface Trial {
+  /** Other nodes that run it, or did until a later one, without trouble. */
+  well: number;
+  /** Those of them that have for a week or more. */
+  week: number;
+  /** Other nodes that went back, or where it fails. */
+  failed: number;
+}
+
 export interface Unshared {
   id: string;
   type: string;
   name: string;
+}
+
+export interface UpdateList {
+  cloudy: CloudyUpdates;
+  apps: AppUpdates[];
 }
 
 export interface UsbDisk {

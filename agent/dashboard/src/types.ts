@@ -48,6 +48,8 @@ export type {
   StackFile,
   StackVersion,
   Token,
+  Trial,
+  UpdateList,
   UsbDisk,
   User,
   UserInvitation,

@@ -47,7 +47,7 @@ export function Attention({
     (check) =>
       ![...ADVICE, ...OWN_LINES].includes(check.code) && !idle.includes(check.seen.module ?? ''),
   );
-  const newer = found.filter((check) => check.code === 'release-old');
+  const newer = found.filter((check) => /^release-(old|tried)$/.test(check.code));
   const lines: Line[] = [
     ...apps.flatMap((app) => ofApp(app, operator)),
     ...faults.map(ofCheck),

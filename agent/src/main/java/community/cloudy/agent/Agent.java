@@ -7,6 +7,7 @@ import community.cloudy.agent.api.call.Node;
 import community.cloudy.agent.backup.HostArchives;
 import community.cloudy.agent.community.Changes;
 import community.cloudy.agent.community.Community;
+import community.cloudy.agent.community.NeighbourTime;
 import community.cloudy.agent.community.SerfCommunity;
 import community.cloudy.agent.config.AgentConfig;
 import community.cloudy.agent.config.ApiConfig;
@@ -28,6 +29,7 @@ import community.cloudy.agent.pages.PublicPage;
 import community.cloudy.agent.people.FirstAdmin;
 import community.cloudy.agent.people.People;
 import community.cloudy.agent.setup.FirstConfig;
+import community.cloudy.agent.updates.Updates;
 import community.cloudy.containers.apps.FrontDoor;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.gossip.serf.MemberStatus;
@@ -60,6 +62,7 @@ final class Agent implements AutoCloseable {
   private final Community community;
   private final People people;
   private final ModuleHost modules;
+  private final Updates updates;
   private final ApiServer api;
 
   private Agent(
@@ -70,8 +73,10 @@ final class Agent implements AutoCloseable {
       Community community,
       People people,
       ModuleHost modules,
+      Updates updates,
       ApiServer api) {
     this.config = config;
+    this.updates = updates;
     this.parts = parts;
     this.stop = stop;
     this.again = again;
@@ -172,6 +177,17 @@ final class Agent implements AutoCloseable {
           host.engine().listen(new EngineEvents(events));
           host.apps().doorBy(() -> modules.atWork(FrontDoor.class).orElse(FrontDoor.NONE));
         });
+    Updates updates =
+        parts.add(
+            new Updates(
+                state.file("updates.json"),
+                version,
+                community.services(),
+                config.discovery().tellRuns(),
+                containers,
+                clock));
+    updates.begin();
+    parts.add(NeighbourTime.start(community, clock, identity));
     DropIns dropIns = new DropIns(files);
     dropIns.renew(config.modules());
     Node node =
@@ -186,6 +202,7 @@ final class Agent implements AutoCloseable {
             parts.add(new Invitations(clock.running(), new SecureRandom())),
             containers,
             modules,
+            updates,
             dropIns,
             clock,
             clock.instant(),
@@ -228,7 +245,7 @@ final class Agent implements AutoCloseable {
         community.localMember().endpoint(),
         !config.gossip().keys().isEmpty(),
         identity.fingerprint());
-    return new Agent(config, parts, stop, again, community, people, modules, api);
+    return new Agent(config, parts, stop, again, community, people, modules, updates, api);
   }
 
   /** Lets the owner set the node up in a browser, if its pages can be shown. */
@@ -273,6 +290,10 @@ final class Agent implements AutoCloseable {
 
   ModuleHost modules() {
     return modules;
+  }
+
+  Updates updates() {
+    return updates;
   }
 
   ApiServer api() {

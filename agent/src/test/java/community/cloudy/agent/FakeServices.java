@@ -108,6 +108,22 @@ public final class FakeServices implements Services {
     reports.put(id, new Report(health, health, 1_000_000, 1));
   }
 
+  /** What neighbours tell of how their programs run. */
+  public final List<Map<String, String>> runs = new CopyOnWriteArrayList<>();
+
+  /** What this node tells. */
+  public volatile Map<String, String> told = Map.of();
+
+  @Override
+  public void tellRuns(Map<String, String> lines) {
+    told = lines;
+  }
+
+  @Override
+  public List<Map<String, String>> runs() {
+    return runs;
+  }
+
   @Override
   public List<Discovery.Pin> pins() {
     return List.copyOf(pins);

@@ -156,6 +156,7 @@ final class Commands {
         new StatusCommand(cloudy),
         new DoctorCommand(cloudy),
         new AlertsCommand(cloudy),
+        new UpdatesCommand(cloudy),
         new ConfigCommand(cloudy),
         new VersionCommand(cloudy),
         new CompletionCommand(),

@@ -5,6 +5,7 @@ import community.cloudy.gossip.serf.Member;
 import community.cloudy.gossip.serf.OwnAddress;
 import community.cloudy.gossip.serf.QueryListener;
 import community.cloudy.gossip.serf.QueryRequest;
+import community.cloudy.gossip.serf.SerfEvent;
 import community.cloudy.gossip.serf.transport.Endpoint;
 import community.cloudy.gossip.serf.wire.Bytes;
 import java.net.InetAddress;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /**
  * What the agent asks of the gossip community. Every method may be called from any thread; futures
@@ -91,6 +93,9 @@ public interface Community extends AutoCloseable {
    * @throws community.cloudy.gossip.serf.SerfException if its time is over or the answer too long
    */
   boolean answer(String query, Bytes payload);
+
+  /** Names who hears the questions for the time, on the gossip loop; they are in no log. */
+  default void onTimeQuery(Consumer<SerfEvent.Query> listener) {}
 
   /** Asks all members which keys they have. */
   CompletableFuture<KeyReport> listKeys();

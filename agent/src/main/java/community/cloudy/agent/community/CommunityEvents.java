@@ -35,7 +35,8 @@ final class CommunityEvents implements SerfListener {
           .put("coalesce", user.coalesce())
           .put("lamport_time", user.lamportTime());
       log.publish(EventType.USER, data);
-    } else if (event instanceof SerfEvent.Query query) {
+    } else if (event instanceof SerfEvent.Query query
+        && !query.name().equals(NeighbourTime.QUERY)) {
       ObjectNode data =
           Json.object()
               .put("id", queries.add(query))

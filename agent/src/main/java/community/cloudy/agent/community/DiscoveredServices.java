@@ -64,6 +64,16 @@ record DiscoveredServices(Discovery discovery, OtherNetworks others) implements 
   }
 
   @Override
+  public void tellRuns(Map<String, String> lines) {
+    discovery.tellRuns(lines);
+  }
+
+  @Override
+  public List<Map<String, String>> runs() {
+    return discovery.runs();
+  }
+
+  @Override
   public List<Discovery.Pin> pins() {
     return discovery.pins();
   }

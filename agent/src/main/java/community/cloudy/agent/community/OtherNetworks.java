@@ -1,5 +1,6 @@
 package community.cloudy.agent.community;
 
+import community.cloudy.agent.config.DiscoveryConfig;
 import community.cloudy.gossip.discovery.Service;
 import community.cloudy.gossip.serf.DaemonThreads;
 import community.cloudy.services.spi.web.Download;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,8 +39,9 @@ final class OtherNetworks {
   }
 
   Stream<Service> each() {
-    boolean isDue = lists.stream().anyMatch(OtherNetworks::isThere);
-    if (isDue && System.nanoTime() - readAt >= MINUTE && reading.compareAndSet(false, true)) {
+    if (System.nanoTime() - readAt >= MINUTE
+        && lists.stream().anyMatch(OtherNetworks::isThere)
+        && reading.compareAndSet(false, true)) {
       DaemonThreads.start("other-networks", this::read);
     }
     return found.stream();
@@ -48,8 +51,24 @@ final class OtherNetworks {
     return each().filter(one -> one.node().equals(node) && one.id().equals(id)).findFirst();
   }
 
+  /**
+   * An AREDN router gives its network's domain to the machines behind it; elsewhere nobody is
+   * asked.
+   */
+  static boolean isBehindAredn(Path resolver) {
+    try {
+      return Pattern.compile("(?im)^(?:search|domain)(?:\\h+\\S+)*?\\h+local\\.mesh\\.?(?:\\s|$)")
+          .matcher(TextFile.read(resolver, MOST_BYTES))
+          .find();
+    } catch (IllegalArgumentException e) {
+      return false;
+    }
+  }
+
   private static boolean isThere(String list) {
-    return !list.startsWith("/") || Files.exists(Path.of(list));
+    return list.equals(DiscoveryConfig.AREDN)
+        ? isBehindAredn(Path.of("/etc/resolv.conf"))
+        : !list.startsWith("/") || Files.exists(Path.of(list));
   }
 
   private void read() {

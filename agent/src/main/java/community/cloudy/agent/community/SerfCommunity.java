@@ -12,6 +12,7 @@ import community.cloudy.gossip.serf.QueryListener;
 import community.cloudy.gossip.serf.QueryRequest;
 import community.cloudy.gossip.serf.Serf;
 import community.cloudy.gossip.serf.SerfConfig;
+import community.cloudy.gossip.serf.SerfEvent;
 import community.cloudy.gossip.serf.SerfException;
 import community.cloudy.gossip.serf.rpc.RpcServer;
 import community.cloudy.gossip.serf.transport.Endpoint;
@@ -28,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /** The community as the Serf library knows it. */
 public final class SerfCommunity implements Community {
@@ -235,6 +237,18 @@ public final class SerfCommunity implements Community {
   @Override
   public boolean answer(String query, Bytes payload) {
     return queries.answer(query, payload);
+  }
+
+  @Override
+  public void onTimeQuery(Consumer<SerfEvent.Query> listener) {
+    var unused =
+        serf.listen(
+            event -> {
+              if (event instanceof SerfEvent.Query query
+                  && query.name().equals(NeighbourTime.QUERY)) {
+                listener.accept(query);
+              }
+            });
   }
 
   @Override

@@ -46,6 +46,14 @@ public interface Services {
   /** Takes what somebody has found of an own service. */
   void push(String id, Health health);
 
+  /**
+   * Tells the community how this node's programs run, until the next start; no lines take it back.
+   */
+  void tellRuns(Map<String, String> lines);
+
+  /** Returns what each other node tells so. */
+  List<Map<String, String>> runs();
+
   /** Returns whose key each known name belongs to. */
   List<Discovery.Pin> pins();
 

@@ -120,7 +120,9 @@ final class Binding {
             Set.copyOf(discovery.list("trusted_keys", Binding::fingerprint)),
             discovery.valueOr("hide_after", "2h", Values::time),
             discovery.flag("witness", true),
-            discovery.listOr("lists", List.of("/var/run/services_olsr"), Binding::list));
+            discovery.flag("tell_runs", true),
+            discovery.listOr(
+                "lists", List.of("/var/run/services_olsr", DiscoveryConfig.AREDN), Binding::list));
     discovery.end();
     return config;
   }

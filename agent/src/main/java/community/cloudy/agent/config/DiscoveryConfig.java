@@ -13,6 +13,7 @@ import java.util.Set;
  * @param trustedKeys fingerprints of the node keys whose services are marked as verified
  * @param hideAfter how long the services of a failed node are still listed
  * @param witness whether this node looks at services of others, to tell whether it reaches them
+ * @param tellRuns whether it tells how long its versions of Cloudy and of apps have run
  * @param lists what routers of other networks list: URLs, and files that need not be there
  */
 public record DiscoveryConfig(
@@ -21,7 +22,12 @@ public record DiscoveryConfig(
     Set<String> trustedKeys,
     Duration hideAfter,
     boolean witness,
+    boolean tellRuns,
     List<String> lists) {
+  /** The list of an AREDN router, which is read only behind one. */
+  public static final String AREDN =
+      "http://localnode.local.mesh/cgi-bin/sysinfo.json?services=1&hosts=1";
+
   /** Copies the collections. */
   public DiscoveryConfig {
     trustedKeys = Set.copyOf(trustedKeys);

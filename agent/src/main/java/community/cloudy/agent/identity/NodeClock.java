@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -30,6 +31,9 @@ import org.slf4j.LoggerFactory;
  * time this returns may be wrong and may go back: refuse by it, but destroy nothing that must be
  * there when it is right again.
  *
+ * <p>Where no time service vouches, what neighbours agree on goes before all that: see {@link
+ * #hear}.
+ *
  * <p>Both bounds survive a restart. Thread-safe; {@link #instant} touches no disk but {@code /run}.
  */
 public final class NodeClock implements InstantSource, AutoCloseable {
@@ -39,7 +43,10 @@ public final class NodeClock implements InstantSource, AutoCloseable {
   private static final Instant WRITTEN = Instant.parse("2026-11-01T00:00:00Z");
 
   private static final Duration LONGEST_OFF = Duration.ofDays(366);
-  private static final Duration SLACK = Duration.ofMinutes(2);
+
+  /** By which clocks may differ and still agree. */
+  public static final Duration SLACK = Duration.ofMinutes(2);
+
   private static final Duration ASKED_EVERY = Duration.ofMinutes(1);
   private static final int MAX_BYTES = 1024;
 
@@ -62,6 +69,12 @@ public final class NodeClock implements InstantSource, AutoCloseable {
   private long asked;
   private boolean vouched;
   private boolean closed;
+
+  /** By how much the clock is behind what neighbours have said. */
+  private Optional<Duration> told = Optional.empty();
+
+  /** What the clock shows if nobody sets it. */
+  private Instant expected = Instant.EPOCH;
 
   /**
    * Goes on from what {@code file} says, which need not exist.
@@ -109,7 +122,9 @@ public final class NodeClock implements InstantSource, AutoCloseable {
     /** The clock shows a time that is over; the last known one goes on. */
     BEHIND,
     /** The clock is more than a year ahead of the last known time, which goes on. */
-    AHEAD
+    AHEAD,
+    /** Neighbours agree on another time than the clock shows, and that goes on. */
+    NEIGHBOURS
   }
 
   /**
@@ -140,7 +155,16 @@ public final class NodeClock implements InstantSource, AutoCloseable {
       earliest = vouched ? shown : earliest;
       latest = vouched ? shown : latest;
     }
-    Judge judge = judge(shown);
+    if (vouched || Duration.between(expected.plus(ran), shown).abs().compareTo(SLACK) > 0) {
+      told = Optional.empty();
+    }
+    expected = shown;
+    Judge judge =
+        told.map(off -> off.abs().compareTo(SLACK) > 0 ? Judge.NEIGHBOURS : Judge.CLOCK)
+            .orElseGet(() -> judge(shown));
+    if (judge == Judge.NEIGHBOURS) {
+      latest = shown.plus(told.orElseThrow());
+    }
     boolean counts = judge == Judge.SERVICE || judge == Judge.CLOCK;
     if (counts) {
       latest = shown;
@@ -151,6 +175,18 @@ public final class NodeClock implements InstantSource, AutoCloseable {
       log.info("The clock counts={} shows={} time={}", counts, shown, latest);
     }
     return new Look(latest, shown, judge);
+  }
+
+  /**
+   * Hears by how much neighbours say that the clock is behind. That counts until the clock is set,
+   * and only for a time that it can be: not before the earliest, nor ten years after the latest.
+   */
+  public synchronized void hear(Duration behind) {
+    Instant time = look().shown().plus(behind);
+    if (!time.isBefore(earliest.minus(SLACK))
+        && time.isBefore(latest.plus(LONGEST_OFF.multipliedBy(10)))) {
+      told = Optional.of(behind);
+    }
   }
 
   private Judge judge(Instant shown) {

@@ -19,6 +19,7 @@ import community.cloudy.agent.invite.Invitations;
 import community.cloudy.agent.modules.ModuleEvents;
 import community.cloudy.agent.modules.ModuleHost;
 import community.cloudy.agent.people.People;
+import community.cloudy.agent.updates.Updates;
 import community.cloudy.auth.Person;
 import community.cloudy.auth.Role;
 import community.cloudy.services.spi.json.Json;
@@ -31,6 +32,8 @@ import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.EnumMap;
 import java.util.List;
@@ -47,6 +50,7 @@ public final class ApiRig implements AutoCloseable {
   private final People people;
   private final Optional<ContainerHost> containers;
   private final ModuleHost modules;
+  private final Updates updates;
   private final Map<Role, String> tokens = new EnumMap<>(Role.class);
   private ApiServer server;
 
@@ -66,7 +70,19 @@ public final class ApiRig implements AutoCloseable {
     people = people(config, folder, clock);
     containers = containers(config, folder, community);
     modules = modules(config, community, changes, people, folder);
+    updates = updates(community, containers, folder);
     server = start();
+  }
+
+  /** Returns what looks after updates; it is always night for it. */
+  public Updates updates() {
+    return updates;
+  }
+
+  static Updates updates(FakeCommunity community, Optional<ContainerHost> containers, Path folder) {
+    Instant night = LocalDateTime.of(2026, 12, 1, 3, 0).atZone(ZoneId.systemDefault()).toInstant();
+    return new Updates(
+        folder.resolve("updates.json"), "1", community.services(), true, containers, () -> night);
   }
 
   private static AgentConfig config(Path folder, String api, String... sections)
@@ -108,6 +124,7 @@ public final class ApiRig implements AutoCloseable {
         new Invitations(InstantSource.system(), new SecureRandom()),
         Optional.empty(),
         modules(config, community, changes, people, folder),
+        updates(community, Optional.empty(), folder),
         dropIns(folder),
         clock(folder, clock),
         clock.instant(),
@@ -192,6 +209,7 @@ public final class ApiRig implements AutoCloseable {
         new Invitations(InstantSource.system(), new SecureRandom()),
         containers,
         modules,
+        updates,
         dropIns(folder),
         clock(folder, clock),
         clock.instant(),

@@ -78,6 +78,7 @@ final class ApiServerTest {
         new Invitations(InstantSource.system(), new SecureRandom()),
         Optional.empty(),
         ApiRig.modules(config, community, changes, people, folder),
+        ApiRig.updates(community, Optional.empty(), folder),
         ApiRig.dropIns(folder),
         ApiRig.clock(folder, () -> STARTED.plusSeconds(90)),
         STARTED,

@@ -60,6 +60,7 @@ final class TypesReferenceTest {
           "StackVersions",
           "Stacks",
           "Tokens",
+          "UpdateList",
           "UsbDisks",
           "UserInvitations",
           "UserInvited",

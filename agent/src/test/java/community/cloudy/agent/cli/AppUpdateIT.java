@@ -4,15 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import community.cloudy.agent.FakeServices;
 import community.cloudy.agent.api.ApiRig;
 import community.cloudy.agent.api.RawHttp;
 import community.cloudy.auth.Role;
 import community.cloudy.containers.Dockerd;
+import community.cloudy.gossip.discovery.store.Sha256;
 import community.cloudy.services.spi.json.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -258,5 +262,45 @@ final class AppUpdateIT {
 
     assertThat(app("plain").isMissingNode()).isTrue();
     assertThat(refused("app", "update", "plain")).contains("it was not installed as an app");
+  }
+
+  @Test
+  void isUpdatedByItselfAsItsOwnerChoseAndTellsWhatCameBack() throws IOException {
+    FakeServices neighbours = rig.community().services();
+    publish("own", "lists", "1.0", "", WELL);
+    done("app", "install", "lists", "--catalogue", "own", "--set", "OWNER=Anna");
+    publish("own", "lists", "1.1", "", WELL);
+    rig.updates().look();
+    done("updates", "set", "lists", "tried");
+    String mark = Sha256.of("own/lists 1.1".getBytes(StandardCharsets.UTF_8)).substring(0, 8);
+    neighbours.runs.addAll(
+        List.of(
+            Map.of("runs0", mark + ":7"),
+            Map.of("runs0", mark + ":9"),
+            Map.of("runs0", mark + "!")));
+    rig.updates().look();
+    assertThat(done("updates"))
+        .containsPattern("lists +1.0 +1.1 +tried +well at 2, for a week at 2, trouble at 1");
+
+    neighbours.runs.remove(2);
+    rig.updates().look();
+    assertThat(said("lists")).contains("1.1 of Anna", "sown by 1.0");
+    assertThat(done("backup", "ls")).contains("lists_");
+
+    done("updates", "set", "lists", "now");
+    publish("own", "lists", "1.2", "", "[CMD, \"false\"]");
+    rig.updates().look();
+    String versions = done("stack", "versions", "lists");
+    rig.updates().look();
+    assertThat(done("stack", "versions", "lists"))
+        .as("it is not tried again")
+        .hasLineCount((int) versions.lines().count());
+    assertThat(said("lists")).contains("1.1 of Anna");
+    assertThat(neighbours.told.toString())
+        .contains(
+            mark + ":0",
+            Sha256.of("own/lists 1.2".getBytes(StandardCharsets.UTF_8)).substring(0, 8) + "!");
+    assertThat(refused("updates", "set", "nothing", "now")).contains("no such app");
+    done("stack", "rm", "--data", "--no-backup", "lists");
   }
 }

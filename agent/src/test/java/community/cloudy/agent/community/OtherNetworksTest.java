@@ -15,6 +15,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class OtherNetworksTest {
   private static List<String> shown(List<Service> services) {
@@ -121,5 +123,20 @@ final class OtherNetworksTest {
     } finally {
       router.stop(0);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "search local.mesh,true",
+    "search lan LOCAL.MESH. home,true",
+    "domain local.mesh,true",
+    ";search local.mesh,false",
+    "search notlocal.mesh local.mesh.example,false"
+  })
+  void anArednRouterIsKnownByTheDomainThatItGives(String line, boolean is, @TempDir Path etc)
+      throws IOException {
+    Path resolver = Files.write(etc.resolve("resolv.conf"), List.of("nameserver 10.1.2.1", line));
+
+    assertThat(OtherNetworks.isBehindAredn(resolver)).isEqualTo(is);
   }
 }

@@ -95,7 +95,8 @@ final class ConfigFilesTest {
                 Set.of(),
                 Duration.ofHours(2),
                 true,
-                List.of("/var/run/services_olsr")));
+                true,
+                List.of("/var/run/services_olsr", DiscoveryConfig.AREDN)));
     assertThat(config.api())
         .isEqualTo(
             new ApiConfig(
@@ -219,7 +220,13 @@ final class ConfigFilesTest {
                     List.of("10.0.0.0/8", "fd00::/8"),
                     Duration.ofDays(30)),
                 new DiscoveryConfig(
-                    false, false, Set.of(FINGERPRINT), Duration.ofMinutes(30), false, List.of()),
+                    false,
+                    false,
+                    Set.of(FINGERPRINT),
+                    Duration.ofMinutes(30),
+                    false,
+                    true,
+                    List.of()),
                 new ApiConfig(
                     Optional.of(new HostPort("::1", 7001)),
                     Optional.of(folder.resolve("sock")),

@@ -48,6 +48,34 @@ final class NodeClockTest {
   }
 
   @Test
+  void goesByNeighboursUntilTheClockIsSet() {
+    restart(DAY, Duration.ofDays(-9000));
+    clock.hear(Duration.ofDays(9000));
+    real = real.plus(DAY);
+    assertThat(clock.look())
+        .isEqualTo(new NodeClock.Look(now(), now().plus(wrong), Judge.NEIGHBOURS));
+
+    wrong = Duration.ZERO;
+    assertThat(clock.look()).isEqualTo(new NodeClock.Look(now(), now(), Judge.CLOCK));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {-9000, 4000})
+  void believesNoNeighboursATimeThatItCannotBe(int days) {
+    clock.hear(Duration.ofDays(days));
+
+    assertThat(clock.instant()).isEqualTo(now());
+  }
+
+  @Test
+  void countsAClockAfterYearsOffIfNeighboursAgree() {
+    restart(Duration.ofDays(800), Duration.ZERO);
+    clock.hear(Duration.ofSeconds(1));
+
+    assertThat(clock.look()).isEqualTo(new NodeClock.Look(now(), now(), Judge.CLOCK));
+  }
+
+  @Test
   void followsAClockThatIsRight() {
     assertThat(clock.instant()).isEqualTo(now());
     restart(Duration.ofDays(200), Duration.ZERO);

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.IntPredicate;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
@@ -29,6 +30,7 @@ public final class AppInstaller {
   private final ObjLongConsumer<String> room;
   private final RandomGenerator random;
   private final Supplier<FrontDoor> door;
+  private volatile BiConsumer<String, AppShelf.Offer> unwell = (stack, offer) -> {};
 
   /**
    * Installs apps of {@code shelf}.
@@ -251,8 +253,20 @@ public final class AppInstaller {
     Installation made = loggingIn(stack, offer.app(), filled, now);
     checkMachine("update " + stack, offer.app());
     Wanted wanted = new Wanted(files(offer, made, now), Map.of(), allow);
-    stacks.update(stack, wanted, Optional.of(hash), by, saving, progress);
+    try {
+      stacks.update(stack, wanted, Optional.of(hash), by, saving, progress);
+    } catch (StackException e) {
+      if (e.isUnwell()) {
+        unwell.accept(stack, offer);
+      }
+      throw e;
+    }
     return offer.app().version();
+  }
+
+  /** Names who hears of each stack whose update did not become well, and was taken back. */
+  public void onUnwell(BiConsumer<String, AppShelf.Offer> listener) {
+    unwell = listener;
   }
 
   /**

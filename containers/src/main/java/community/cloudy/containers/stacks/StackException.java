@@ -6,6 +6,8 @@ import community.cloudy.base.RefusedException;
 public final class StackException extends RefusedException {
   private static final long serialVersionUID = 1;
 
+  private boolean isUnwell;
+
   /** Creates one; {@code message} is for people. */
   public StackException(Code code, String message) {
     super(code, message, null);
@@ -14,5 +16,15 @@ public final class StackException extends RefusedException {
   /** Creates one with the failure that caused it. */
   public StackException(Code code, String message, Throwable cause) {
     super(code, message, cause);
+  }
+
+  StackException unwell(boolean hasRun) {
+    isUnwell = hasRun;
+    return this;
+  }
+
+  /** Tells whether a version was started, did not become well, and was taken back. */
+  public boolean isUnwell() {
+    return isUnwell;
   }
 }

@@ -334,10 +334,11 @@ final class Updates {
       return reason;
     }
     return new StackException(
-        Code.FAILED,
-        "%s Version %d is back; the files of the failed one are kept as version %d."
-            .formatted(said, before, failed),
-        reason);
+            Code.FAILED,
+            "%s Version %d is back; the files of the failed one are kept as version %d."
+                .formatted(said, before, failed),
+            reason)
+        .unwell(ran);
   }
 
   /** The old version must not meet data that the new one has changed, unless somebody says so. */

@@ -10,6 +10,7 @@ import community.cloudy.agent.identity.NodeClock;
 import community.cloudy.agent.invite.Invitations;
 import community.cloudy.agent.modules.ModuleHost;
 import community.cloudy.agent.people.People;
+import community.cloudy.agent.updates.Updates;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -26,6 +27,7 @@ import java.util.Optional;
  * @param invitations of new nodes
  * @param containers what runs containers, if this node does
  * @param modules what manages services
+ * @param updates how versions have run, and when apps are updated
  * @param dropIns writes what is changed of the configuration
  * @param clock the time of day, as far as it is known
  * @param started when the agent started
@@ -42,6 +44,7 @@ public record Node(
     Invitations invitations,
     Optional<ContainerHost> containers,
     ModuleHost modules,
+    Updates updates,
     DropIns dropIns,
     NodeClock clock,
     Instant started,

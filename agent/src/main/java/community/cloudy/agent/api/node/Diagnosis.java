@@ -20,6 +20,10 @@ enum Diagnosis {
       State.FAILING,
       "it shows {time}, a year or more after the last known time; the node uses {known} instead",
       "Set the clock. If it is right, delete {file} while the agent is stopped."),
+  CLOCK_TOLD(
+      State.FAILING,
+      "it shows {time}, but neighbours say {known}; the node goes by them, its apps do not",
+      Words.SET_CLOCK),
   DISK_ROOM(State.OK, "{free} MiB are free for {folder}", ""),
   DISK_FULL(
       State.FAILING,
@@ -59,6 +63,10 @@ enum Diagnosis {
       State.OK,
       "{node} runs Cloudy {newer}, this node {version}; with its package, upgrade by apt install"
           + " ./cloudy_{newer}_all.deb",
+      ""),
+  RELEASE_TRIED(
+      State.OK,
+      "{node} runs Cloudy {newer}, this node {version}. Neighbours: well at {well}, for a week at {week}, trouble at {failed}. With its package, upgrade by apt install ./cloudy_{newer}_all.deb",
       ""),
   ADDRESS_CONFIGURED(State.OK, "others are told {address}, as configured", ""),
   ADDRESS_GONE(

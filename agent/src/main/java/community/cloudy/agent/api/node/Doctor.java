@@ -9,6 +9,7 @@ import community.cloudy.agent.identity.NodeClock;
 import community.cloudy.agent.identity.StateFolder;
 import community.cloudy.agent.modules.ModuleState;
 import community.cloudy.agent.people.FirstAdmin;
+import community.cloudy.agent.updates.Trial;
 import community.cloudy.auth.Directory;
 import community.cloudy.auth.LdapConfig;
 import community.cloudy.base.Printable;
@@ -144,6 +145,7 @@ public final class Doctor {
           case CLOCK -> Diagnosis.CLOCK_RUNS;
           case BEHIND -> Diagnosis.CLOCK_BEHIND;
           case AHEAD -> Diagnosis.CLOCK_AHEAD;
+          case NEIGHBOURS -> Diagnosis.CLOCK_TOLD;
         };
     return new Finding(
         "clock",
@@ -240,13 +242,25 @@ public final class Doctor {
 
   private Finding release() {
     Optional<Release> newer = Release.newerThan(node.version(), node.community().members());
+    Trial trial = node.updates().ofCloudy(newer.map(Release::version).orElse(""));
+    Diagnosis old =
+        trial.well() + trial.failed() > 0 ? Diagnosis.RELEASE_TRIED : Diagnosis.RELEASE_OLD;
     return new Finding(
         "release",
-        newer.isPresent() ? Diagnosis.RELEASE_OLD : Diagnosis.RELEASE_NEWEST,
+        newer.isPresent() ? old : Diagnosis.RELEASE_NEWEST,
         Map.of(
-            "version", node.version(),
-            "node", newer.map(Release::node).orElse(""),
-            "newer", newer.map(Release::version).orElse("")));
+            "well",
+            Integer.toString(trial.well()),
+            "week",
+            Integer.toString(trial.week()),
+            "failed",
+            Integer.toString(trial.failed()),
+            "version",
+            node.version(),
+            "node",
+            newer.map(Release::node).orElse(""),
+            "newer",
+            newer.map(Release::version).orElse("")));
   }
 
   private static Finding ldap(Directory.ServerState server) {

@@ -21,6 +21,7 @@ public final class NodeRoutes {
   public static List<Route> of(Node node, Waiting waiting, Blocking blocking, Jobs jobs) {
     Metrics metrics = new Metrics(node);
     DoctorEndpoint doctor = new DoctorEndpoint(node, blocking);
+    UpdatesEndpoint updates = new UpdatesEndpoint(node, blocking);
     JobsEndpoint work = new JobsEndpoint(jobs, waiting.jobs());
     return List.of(
         Route.get("agent", VIEWER, "/v1/agent", call -> Reply.now(AgentEndpoint.answer(node))),
@@ -39,6 +40,13 @@ public final class NodeRoutes {
             "/v1/alerts/test",
             Deed.of("alerts.test"),
             new AlertsEndpoint(node, blocking)::test),
+        Route.get("updates", VIEWER, "/v1/updates", updates::list),
+        Route.put(
+            "chooseUpdates",
+            OPERATOR,
+            "/v1/updates/{stack}",
+            new Deed("app.auto-update", "when"),
+            updates::choose),
         Route.get("disks", OPERATOR, "/v1/disks", new DisksEndpoint(node, blocking)::list),
         Route.get("doctor", OPERATOR, "/v1/doctor", doctor::answer),
         Route.get("supportBundle", ADMIN, "/v1/doctor/bundle", doctor::bundle));

@@ -34,6 +34,15 @@ public final class NodeWords {
         "Sends an alert to each address in alerts.to, and tells whether it was taken.",
         AlertsEndpoint.TriedAlerts.class);
     api.tells(
+        "updates",
+        "Lists the versions of Cloudy and of installed apps, with what neighbours have found of the newest.",
+        UpdatesEndpoint.UpdateList.class);
+    api.tells(
+            "chooseUpdates",
+            "Says when the app of a stack is updated.",
+            UpdatesEndpoint.UpdateChoice.class)
+        .asks(UpdatesEndpoint.UpdateChoice.class);
+    api.tells(
         "disks",
         "Lists disks on USB that are plugged in, and could have copies of backups.",
         DisksEndpoint.UsbDiskList.class);

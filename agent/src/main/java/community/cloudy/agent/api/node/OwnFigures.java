@@ -1,9 +1,9 @@
 package community.cloudy.agent.api.node;
 
 import community.cloudy.agent.api.call.Node;
-import community.cloudy.agent.api.stacks.StackJson;
 import community.cloudy.agent.community.Services;
 import community.cloudy.agent.containers.ContainerHost;
+import community.cloudy.agent.containers.StackState;
 import community.cloudy.agent.modules.ModuleState;
 import community.cloudy.containers.backup.Schedules;
 import community.cloudy.containers.stacks.Stack;
@@ -55,9 +55,9 @@ final class OwnFigures {
   Map<String, Long> failingStacks() {
     Map<String, Long> all = new TreeMap<>();
     for (Stack stack : node.containers().map(host -> host.stacks().list()).orElse(List.of())) {
-      StackJson.State state = StackJson.State.of(stack);
-      boolean isLost = state == StackJson.State.UNKNOWN && stack.services().isEmpty() && stack.up();
-      all.put(stack.name(), flag(state == StackJson.State.FAILING || isLost));
+      StackState state = StackState.of(stack);
+      boolean isLost = state == StackState.UNKNOWN && stack.services().isEmpty() && stack.up();
+      all.put(stack.name(), flag(state == StackState.FAILING || isLost));
     }
     return all;
   }

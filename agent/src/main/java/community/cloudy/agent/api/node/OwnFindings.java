@@ -1,9 +1,9 @@
 package community.cloudy.agent.api.node;
 
 import community.cloudy.agent.api.call.Node;
-import community.cloudy.agent.api.stacks.StackJson;
 import community.cloudy.agent.community.Services;
 import community.cloudy.agent.containers.ContainerHost;
+import community.cloudy.agent.containers.StackState;
 import community.cloudy.base.Printable;
 import community.cloudy.containers.activation.Activation;
 import community.cloudy.containers.stacks.ServiceState;
@@ -98,7 +98,7 @@ final class OwnFindings {
     }
     return orWell(
         all.stream()
-            .filter(stack -> StackJson.State.of(stack) == StackJson.State.FAILING)
+            .filter(stack -> StackState.of(stack) == StackState.FAILING)
             .map(OwnFindings::ill)
             .toList(),
         "stack",

@@ -1,6 +1,7 @@
 package community.cloudy.agent.api.stacks;
 
 import community.cloudy.agent.api.containers.ContainerJson;
+import community.cloudy.agent.containers.StackState;
 import community.cloudy.base.Printable;
 import community.cloudy.containers.apps.App;
 import community.cloudy.containers.apps.AppInstaller;
@@ -15,8 +16,6 @@ import community.cloudy.services.spi.json.Flat;
 import community.cloudy.services.spi.json.Sentence;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /** A stack as the API tells of it. */
 public record StackJson(
@@ -52,41 +51,13 @@ public record StackJson(
       @Doc("The stack's name.") String name,
       @Doc("Whether this node keeps it; others made the rest.") boolean managed,
       ContainerJson.Desired desired,
-      State state) {
+      StackState state) {
     public static Standing of(Stack stack) {
       return new Standing(
           Printable.of(stack.name()),
           stack.managed(),
           ContainerJson.Desired.of(stack.up()),
-          State.of(stack));
-    }
-  }
-
-  public enum State {
-    OK,
-    STARTING,
-    SAVING,
-    FAILING,
-    STOPPED,
-    DOWN,
-    UNKNOWN;
-
-    /** Nothing is well without evidence: while no engine answers it is unknown. */
-    public static State of(Stack stack) {
-      if (stack.services().isEmpty()) {
-        return UNKNOWN;
-      }
-      Set<ServiceState.State> states =
-          stack.services().get().stream().map(ServiceState::state).collect(Collectors.toSet());
-      if (!stack.up()) {
-        return Set.of(ServiceState.State.ABSENT).containsAll(states) ? DOWN : STOPPED;
-      }
-      boolean failing =
-          states.isEmpty()
-              || states.contains(ServiceState.State.FAILING)
-              || states.contains(ServiceState.State.ABSENT);
-      boolean starting = states.contains(ServiceState.State.STARTING);
-      return failing ? stack.saving() ? SAVING : FAILING : starting ? STARTING : OK;
+          StackState.of(stack));
     }
   }
 

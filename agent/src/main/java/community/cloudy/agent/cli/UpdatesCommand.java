@@ -1,0 +1,64 @@
+package community.cloudy.agent.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import community.cloudy.services.spi.cli.RequestPath;
+import community.cloudy.services.spi.cli.Table;
+import community.cloudy.services.spi.json.Json;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** Tells how versions run at neighbours, and sets when apps are updated. */
+@Command(
+    name = "updates",
+    description = "Shows newer versions of Cloudy and of apps, and how they run at neighbours.",
+    synopsisSubcommandLabel = "[set]")
+final class UpdatesCommand implements Runnable {
+  static final String PATH = "/v1/updates";
+
+  private final Cloudy cloudy;
+
+  UpdatesCommand(Cloudy cloudy) {
+    this.cloudy = cloudy;
+  }
+
+  @Override
+  public void run() {
+    JsonNode answer = cloudy.client().get(PATH);
+    Table table = cloudy.table(answer, "WHAT", "VERSION", "NEWEST", "UPDATED", "AT NEIGHBOURS");
+    Stream.concat(Stream.of(answer.path("cloudy")), answer.path("apps").valueStream())
+        .forEach(
+            one ->
+                table.add(
+                    one.path("stack").asText("Cloudy"),
+                    one.path("version").asText(),
+                    one.path("newest").asText(),
+                    one.path("when").asText("by apt"),
+                    told(one.path("trial"))));
+    table.print();
+  }
+
+  static String told(JsonNode trial) {
+    int well = trial.path("well").asInt();
+    int failed = trial.path("failed").asInt();
+    return well + failed == 0
+        ? "nobody has tried it"
+        : "well at %d, for a week at %d, trouble at %d"
+            .formatted(well, trial.path("week").asInt(), failed);
+  }
+
+  @Command(name = "set", description = "Says when the app of a stack is updated.")
+  void set(
+      @Parameters(index = "0", paramLabel = "STACK") String stack,
+      @Parameters(
+              index = "1",
+              paramLabel = "ask|tried|now",
+              description = "When you say so, at night when neighbours have tried it, or at once.")
+          String when) {
+    cloudy.print(
+        cloudy
+            .client()
+            .put(new RequestPath(PATH).at(stack).toString(), Json.object().put("when", when)),
+        "Saved. See: cloudy updates");
+  }
+}
