@@ -124,7 +124,9 @@ final class RemediesIT {
     does("backup rm " + node.run("backup", "ls").output().replaceAll("(?s).*(notes_\\S+).*", "$1"));
     mends("backup-gone", 0);
 
-    does("container exec notes_app_1 touch /data/ill");
+    does(
+        "exec %s touch /data/ill"
+            .formatted(node.run("ps").output().replaceAll("(?s).*(notes.app.1).*", "$1")));
     assertThat(type("stack-ill", 0)).contains("out of bread");
     does("stack rm --data --no-backup notes");
   }
