@@ -14,7 +14,8 @@ describe('the doctor', () => {
     await page.locator('.needs li').first().waitFor();
     const answer = page.waitForResponse('**/v1/doctor');
     await button(page, t.again).click();
-    assert.equal((await answer).status(), 200);
+    // Within the same second it may find just the same.
+    assert.ok([200, 304].includes((await answer).status()));
     const download = page.waitForEvent('download');
     await card(page, t.bundle).getByRole('link', { name: t.download }).click();
     const file = await download;

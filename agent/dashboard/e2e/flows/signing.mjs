@@ -112,7 +112,7 @@ describe('the directory', { skip: LDAP ? false : 'needs a directory' }, () => {
       const offered = await page
         .locator('main .button.danger, main .button.primary')
         .allTextContents();
-      const free = [t.services.open, t.people.make, 'Syncthing', t.video.play];
+      const free = [t.services.open, t.people.make, t.factors.make, 'Syncthing', t.video.play];
       assert.deepEqual(
         offered.filter((text) => !free.includes(text)),
         [],
