@@ -1,9 +1,9 @@
 // Apps: from a signed catalogue to a stack, its backups and its schedule.
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { button, card, goTo, row, sure } from '../browser.mjs';
+import { button, card, goTo, row, SIZES, sure } from '../browser.mjs';
 import { until } from '../community.mjs';
-import { closed, IMAGE, open, publish, stage, workOver } from '../stage.mjs';
+import { closed, IMAGE, looked, open, publish, stage, workOver } from '../stage.mjs';
 import { words } from '../words.mjs';
 
 describe('apps', { skip: IMAGE ? false : 'needs a container engine' }, () => {
@@ -132,6 +132,13 @@ describe('apps', { skip: IMAGE ? false : 'needs a container engine' }, () => {
     await tile.getByText(t.apps.available('1.1')).waitFor();
     await tile.getByRole('link', { name: 'recipes' }).click();
     const app = card(page, t.apps.app);
+    await app.getByText('No neighbour has tried this version yet.').waitFor();
+    await app.getByLabel('Update it').selectOption('tried');
+    await app.getByText('once two neighbours have run').waitFor();
+    await looked(page, 'stacks/update', 'phone');
+    await page.setViewportSize(SIZES.desk);
+    await looked(page, 'stacks/update', 'desk');
+    await page.setViewportSize(SIZES.phone);
     const press = button(app, t.apps.updateTo('1.1'));
     await press.click();
     assert.ok(await app.getByLabel('Email').evaluate((input) => input.validity.valueMissing));
