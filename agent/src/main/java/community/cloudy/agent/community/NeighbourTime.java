@@ -67,8 +67,12 @@ public final class NeighbourTime implements AutoCloseable {
   private long due = FIRST;
   private int tries;
 
-  /** By how much this clock is behind a neighbour's. */
-  record Vote(Duration behind, boolean vouched) {}
+  /** By how much a clock is behind a neighbour's. */
+  record Vote(Duration behind, boolean vouched) {
+    Vote plus(Duration more) {
+      return new Vote(behind.plus(more), vouched);
+    }
+  }
 
   private NeighbourTime(Community community, NodeClock clock, Identity identity) {
     this.community = community;
@@ -168,7 +172,12 @@ public final class NeighbourTime implements AutoCloseable {
             timer.execute(
                 () -> {
                   asking.set(false);
-                  agreed(List.copyOf(votes.values()), counts(clock.look())).ifPresent(clock::hear);
+                  // The clock may have been set since they answered: they were held against one
+                  // that is not.
+                  NodeClock.Look look = clock.look();
+                  Duration set = Duration.between(look.shown(), clock.running().instant());
+                  agreed(votes.values().stream().map(vote -> vote.plus(set)).toList(), counts(look))
+                      .ifPresent(clock::hear);
                 });
           }
         };
@@ -208,7 +217,7 @@ public final class NeighbourTime implements AutoCloseable {
           ? Optional.of(
               new Vote(
                   Duration.between(
-                      clock.look().shown(),
+                      clock.running().instant(),
                       Instant.ofEpochMilli(ByteBuffer.wrap(answer).getLong())),
                   answer[Long.BYTES] == 1))
           : Optional.empty();
