@@ -189,18 +189,7 @@ final class AppCommand implements Runnable {
     ObjectNode body =
         allowing(Json.object().put("backup", !noBackup).put("force", force), exceptions);
     values.put(body, cloudy.in());
-    cloudy
-        .client()
-        .get(UpdatesCommand.PATH)
-        .path("apps")
-        .valueStream()
-        .filter(it -> it.path("stack").asText().equals(stack) && it.has("newest"))
-        .forEach(
-            it ->
-                cloudy.say(
-                    "%s at neighbours: %s."
-                        .formatted(
-                            it.path("newest").asText(), UpdatesCommand.told(it.path("trial")))));
+    new UpdatesCommand(cloudy).tellOf(stack);
     RequestPath path = new RequestPath(StackCommand.PATH).at(stack);
     JsonNode job = new FollowedJob(cloudy).await(cloudy.client().post(path + "/update", body));
     String version = job.path("result").path("version").asText();

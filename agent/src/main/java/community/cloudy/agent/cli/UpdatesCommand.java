@@ -1,6 +1,7 @@
 package community.cloudy.agent.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import community.cloudy.services.spi.cli.CliException;
 import community.cloudy.services.spi.cli.RequestPath;
 import community.cloudy.services.spi.cli.Table;
 import community.cloudy.services.spi.json.Json;
@@ -14,7 +15,7 @@ import picocli.CommandLine.Parameters;
     description = "Shows newer versions of Cloudy and of apps, and how they run at neighbours.",
     synopsisSubcommandLabel = "[set]")
 final class UpdatesCommand implements Runnable {
-  static final String PATH = "/v1/updates";
+  private static final String PATH = "/v1/updates";
 
   private final Cloudy cloudy;
 
@@ -38,7 +39,26 @@ final class UpdatesCommand implements Runnable {
     table.print();
   }
 
-  static String told(JsonNode trial) {
+  /** Says what is known of the version to which a stack would be updated. */
+  void tellOf(String stack) {
+    try {
+      cloudy
+          .client()
+          .get(PATH)
+          .path("apps")
+          .valueStream()
+          .filter(it -> it.path("stack").asText().equals(stack) && it.has("newest"))
+          .forEach(
+              it ->
+                  cloudy.say(
+                      "%s at neighbours: %s."
+                          .formatted(it.path("newest").asText(), told(it.path("trial")))));
+    } catch (CliException e) {
+      // An older agent knows nothing of it; any other trouble is told by the update.
+    }
+  }
+
+  private static String told(JsonNode trial) {
     int well = trial.path("well").asInt();
     int failed = trial.path("failed").asInt();
     return well + failed == 0

@@ -172,7 +172,9 @@ final class AppUpdateIT {
     assertThat(refused("app", "update", "notes")).contains("EMAIL: must be filled in");
 
     assertThat(done("app", "update", "notes", "--set", "EMAIL=anna@example.org"))
-        .contains("The app of the stack notes is at version 1.1.");
+        .contains(
+            "1.1 at neighbours: nobody has tried it.",
+            "The app of the stack notes is at version 1.1.");
     assertThat(said("notes")).contains("1.1 of Anna's, anna@example.org, sown by 1.0, " + secret);
     assertThat(app("notes").path("version").asText()).isEqualTo("1.1");
     assertThat(app("notes").has("newest")).isFalse();
