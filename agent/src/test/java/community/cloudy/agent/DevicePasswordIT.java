@@ -142,7 +142,7 @@ final class DevicePasswordIT {
       for (String way : ways) {
         assertThat(status(way)).as(way).isEqualTo("401");
       }
-      assertThat(node.log() + node.run("module", "log", "web").output()).doesNotContain(phone);
+      assertThat(node.log() + node.run("module", "logs", "web").output()).doesNotContain(phone);
       node.run("module", "disable", "web");
     }
   }
