@@ -1,6 +1,6 @@
 package community.cloudy.services.images;
 
-import community.cloudy.services.images.cli.ImagesCommand;
+import community.cloudy.services.images.cli.SharedCommand;
 import community.cloudy.services.images.fetch.Neighbours;
 import community.cloudy.services.images.settings.ImagesSettings;
 import community.cloudy.services.spi.Access;
@@ -13,6 +13,8 @@ import community.cloudy.services.spi.cli.Terminal;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
 
 /** Images and packages that the community fetches from outside only once. */
 public final class ImagesModule implements ServiceModule<ImagesSettings, Images> {
@@ -64,6 +66,8 @@ public final class ImagesModule implements ServiceModule<ImagesSettings, Images>
 
   @Override
   public List<Object> commands(Terminal cloudy) {
-    return List.of(new ImagesCommand(cloudy));
+    return List.of(
+        new CommandLine(CommandSpec.create().name("images"))
+            .addSubcommand(new SharedCommand(cloudy)));
   }
 }

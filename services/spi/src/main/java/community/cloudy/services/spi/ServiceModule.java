@@ -59,8 +59,9 @@ public interface ServiceModule<C extends Record, I extends ServiceInstance<C>> {
 
   /**
    * Returns its commands: objects with picocli's {@code @Command}, or a {@code CommandLine} each.
-   * One that has the name of another command adds what is below it to that. They run in the process
-   * of who typed them, where this module has not started.
+   * One that has the name of another command adds what is below it to that, which must be objects:
+   * picocli would call a method on the other command. They run in the process of who typed them,
+   * where this module has not started.
    */
   default List<Object> commands(Terminal cloudy) {
     return List.of();

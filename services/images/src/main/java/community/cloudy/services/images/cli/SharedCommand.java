@@ -7,19 +7,19 @@ import community.cloudy.services.spi.cli.Terminal;
 import community.cloudy.services.spi.settings.Size;
 import picocli.CommandLine.Command;
 
-/** What this module adds to the agent's command of that name. */
-@Command(name = "images")
-public final class ImagesCommand {
+/** What this module adds below the agent's command {@code images}. */
+@Command(
+    name = "shared",
+    description = "Shows what came from neighbours and went to them, by month.")
+public final class SharedCommand implements Runnable {
   private final Terminal cloudy;
 
-  public ImagesCommand(Terminal cloudy) {
+  public SharedCommand(Terminal cloudy) {
     this.cloudy = cloudy;
   }
 
-  @Command(
-      name = "shared",
-      description = "Shows what came from neighbours and went to them, by month.")
-  void shared() {
+  @Override
+  public void run() {
     JsonNode answer = cloudy.client().get("/v1/modules/images/shared");
     Table table = cloudy.table(answer, "MONTH", "NODE", "GIVEN", "TAKEN", "FROM REGISTRIES");
     for (JsonNode month : answer.path("months")) {
