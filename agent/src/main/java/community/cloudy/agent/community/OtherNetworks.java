@@ -28,10 +28,16 @@ final class OtherNetworks {
   private static final int MOST_BYTES = 4 << 20;
   private static final long MINUTE = TimeUnit.MINUTES.toNanos(1);
 
+  private static final Pattern AREDN_DOMAIN =
+      Pattern.compile("(?im)^(?:search|domain)(?:\\h+\\S+)*?\\h+local\\.mesh\\.?(?:\\s|$)");
+
   private final List<String> lists;
   private final AtomicBoolean reading = new AtomicBoolean();
   private volatile List<Service> found = List.of();
   private volatile long readAt = System.nanoTime() - MINUTE;
+
+  private long askedAt = readAt;
+  private boolean hasAredn;
 
   /** Returns what reads {@code lists}: URLs, and files that need not be there. */
   OtherNetworks(List<String> lists) {
@@ -40,7 +46,7 @@ final class OtherNetworks {
 
   Stream<Service> each() {
     if (System.nanoTime() - readAt >= MINUTE
-        && lists.stream().anyMatch(OtherNetworks::isThere)
+        && lists.stream().anyMatch(this::isThere)
         && reading.compareAndSet(false, true)) {
       DaemonThreads.start("other-networks", this::read);
     }
@@ -57,17 +63,24 @@ final class OtherNetworks {
    */
   static boolean isBehindAredn(Path resolver) {
     try {
-      return Pattern.compile("(?im)^(?:search|domain)(?:\\h+\\S+)*?\\h+local\\.mesh\\.?(?:\\s|$)")
-          .matcher(TextFile.read(resolver, MOST_BYTES))
-          .find();
+      return AREDN_DOMAIN.matcher(TextFile.read(resolver, MOST_BYTES)).find();
     } catch (IllegalArgumentException e) {
       return false;
     }
   }
 
-  private static boolean isThere(String list) {
+  /** Every list of services comes by here, so the resolver's file is read once a minute. */
+  private synchronized boolean hasAredn() {
+    if (System.nanoTime() - askedAt >= MINUTE) {
+      askedAt = System.nanoTime();
+      hasAredn = isBehindAredn(Path.of("/etc/resolv.conf"));
+    }
+    return hasAredn;
+  }
+
+  private boolean isThere(String list) {
     return list.equals(DiscoveryConfig.AREDN)
-        ? isBehindAredn(Path.of("/etc/resolv.conf"))
+        ? hasAredn()
         : !list.startsWith("/") || Files.exists(Path.of(list));
   }
 
