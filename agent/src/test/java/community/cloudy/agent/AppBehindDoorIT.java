@@ -161,12 +161,18 @@ final class AppBehindDoorIT {
       assertThat(maria.token(given, pad + "callback")).contains(" 200 ", "\"id_token\"");
       node.run("stack", "rm", "--data", "--no-backup", "pad");
 
-      assertThat(node.run("app", "install", "pad", "--catalogue", "near").exit()).isZero();
+      // The first port is not free again yet.
+      assertThat(
+              node.run("app", "install", "pad", "--catalogue", "near", "--set", "HTTP_PORT=18090")
+                  .exit())
+          .isZero();
       await()
           .atMost(SOON)
-          .until(() -> maria.get("http://" + OUTSIDE + ":18080/").contains("app-pad"));
+          .untilAsserted(
+              () -> assertThat(maria.get("http://" + OUTSIDE + ":18090/")).contains("app-pad"));
+
       assertThat(node.run("app", "by-door", "pad").output()).contains("by the front door alone");
-      assertThat(maria.get("http://" + OUTSIDE + ":18080/")).contains("Failed to connect");
+      assertThat(maria.get("http://" + OUTSIDE + ":18090/")).contains("Failed to connect");
       await().atMost(SOON).until(() -> maria.get(pad).contains("app-pad"));
       node.run("stack", "rm", "--data", "--no-backup", "pad");
       node.run("module", "disable", "web");
