@@ -2,6 +2,7 @@ package community.cloudy.packaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import community.cloudy.agent.Main;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,14 +14,17 @@ final class PagesTest {
   @TempDir private Path folder;
 
   private String page(String name) throws Exception {
-    Pages.main(new String[] {folder.toString(), "1.2", "2026-11-23T00:00:00Z"});
+    Pages.main(new String[] {folder.toString(), "2026-11-23T00:00:00Z"});
     return Files.readString(folder.resolve(name));
   }
 
   @Test
   void writesAManualForEachCommand() throws Exception {
     assertThat(page("cloudy.1"))
-        .startsWith(".TH CLOUDY 1 2026-11-23 \"cloudy 1.2\" \"Cloudy\"\n.SH NAME\ncloudy \\- ")
+        .startsWith(
+            ".TH CLOUDY 1 2026-11-23 \"cloudy "
+                + Main.version()
+                + "\" \"Cloudy\"\n.SH NAME\ncloudy \\- ")
         .contains(".SH OPTIONS", "\\fB\\-o\\fR, \\fB\\-\\-output\\fR", "\\fBcloudy\\-members\\fR")
         .contains(".SH EXIT STATUS", "the agent cannot be reached")
         .doesNotContain("class\\-archive");
