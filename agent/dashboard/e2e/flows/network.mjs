@@ -55,7 +55,8 @@ describe('the network', () => {
     await members.getByRole('combobox').selectOption('failed');
     await members.getByText(t.shown(0)).waitFor();
     await members.getByRole('combobox').selectOption('alive');
-    await row(members, 'cellar').getByText('Cloudy 1, Serf 5').waitFor();
+    const { version } = await stage.cellar.get('/v1/agent');
+    await row(members, 'cellar').getByText(`Cloudy ${version}`).waitFor();
     await members.getByRole('link', { name: 'cellar' }).click();
     await page.getByRole('heading', { level: 1, name: 'cellar' }).waitFor();
     await closed(page);
