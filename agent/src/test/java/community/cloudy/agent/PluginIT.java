@@ -163,14 +163,16 @@ final class PluginIT {
 
   private void hasAPage(RunningAgent agent) throws IOException {
     assumeTrue(Files.isExecutable(Chromium.PROGRAM), "needs Chromium");
-    String password = Files.readString(folder.resolve("data/auth/first-admin-password")).strip();
+    String password = agent.password();
     try (Chromium browser =
         Chromium.start(Files.createDirectories(folder.resolve("browser")), "")) {
-      browser.open(agent.url() + "/");
+      browser.open(agent.url() + "/#/modules/share");
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .until(() -> browser.run("!!document.forms[0]").asBoolean());
       browser.run(
-          "fetch('/v1/login', {method: 'POST', headers: {'Content-Type': 'application/json'}, body: JSON.stringify({login: 'admin', password: '%s'})}).then(it => it.status)"
+          "{ const form = document.forms[0]; form.login.value = 'admin'; form.password.value = '%s'; form.requestSubmit(); }"
               .formatted(password));
-      browser.open(agent.url() + "/?again#/modules/share");
       await()
           .atMost(Duration.ofMinutes(1))
           .untilAsserted(
