@@ -42,9 +42,10 @@ final class Announcer {
   /**
    * Makes what is announced be what {@code states} offer.
    *
+   * @param areAll whether they say all that there will be; if not, nothing is withdrawn
    * @return why services are not announced, by id
    */
-  Map<String, String> update(Collection<ModuleState> states) {
+  Map<String, String> update(Collection<ModuleState> states, boolean areAll) {
     Map<String, String> problems = new TreeMap<>();
     Map<String, ServiceSpec> wanted = new TreeMap<>();
     Map<String, Health> healths = new TreeMap<>();
@@ -59,7 +60,9 @@ final class Announcer {
         }
       }
     }
-    withdraw(wanted.keySet());
+    if (areAll) {
+      withdraw(wanted.keySet());
+    }
     wanted.forEach((id, spec) -> announce(spec, problems));
     healths.forEach((id, health) -> push(id, health, wanted));
     return problems;

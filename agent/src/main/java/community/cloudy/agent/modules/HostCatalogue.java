@@ -51,7 +51,8 @@ final class HostCatalogue implements Catalogue {
     return community
         .services()
         .each()
-        .filter(service -> !service.hidden())
+        // A node that has left, as each does before it stops, still runs its own.
+        .filter(service -> !service.hidden() || service.trust() == Service.Trust.OWN)
         .map(service -> new Seen(service, distance(service.node()).orElse(FAR)))
         .sorted(
             Comparator.comparing(Seen::distance)

@@ -43,6 +43,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -66,6 +67,10 @@ public final class ModuleHost implements AutoCloseable {
   private final Map<String, Instant> toldOf = new HashMap<>();
   private final AtomicBoolean looking = new AtomicBoolean();
   private final AtomicReference<InetAddress> address;
+
+  /** Modules that have yet to find what they ran before the agent started: it is still offered. */
+  private final AtomicInteger starting = new AtomicInteger();
+
   private final DashboardWay dashboard = new DashboardWay();
   private volatile Supplier<Optional<ServiceEndpoint>> publicPage = Optional::empty;
   private boolean begun;
@@ -210,6 +215,7 @@ public final class ModuleHost implements AutoCloseable {
           .forEach(
               (id, wanted) -> {
                 if (wanted.enabled()) {
+                  starting.incrementAndGet();
                   timer.execute(() -> applied(id, wanted));
                 }
               });
@@ -220,9 +226,11 @@ public final class ModuleHost implements AutoCloseable {
   private void applied(String id, ModuleConfig wanted) {
     try {
       one(id).apply(Optional.of(wanted));
-      lookSoon();
     } catch (RuntimeException e) {
       log.error("Module not started module={}", id, e);
+    } finally {
+      starting.decrementAndGet();
+      lookSoon();
     }
   }
 
@@ -262,8 +270,9 @@ public final class ModuleHost implements AutoCloseable {
   }
 
   private synchronized void look() {
+    boolean areAll = starting.get() == 0;
     List<ModuleState> states = states();
-    notAnnounced = announcer.update(states);
+    notAnnounced = announcer.update(states, areAll);
     for (ModuleState state : states) {
       Instant before = toldOf.put(state.descriptor().id(), state.since());
       boolean isNews =

@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /** What the community offers, as this node knows it. */
 public interface Catalogue {
-  /** Returns all services that are not hidden, the nearest first. */
+  /** Returns the node's own services and all that are not hidden, the nearest first. */
   List<Service> services();
 
   /** Returns the estimated round trip to a node; empty if nobody knows. */
