@@ -192,6 +192,30 @@ record Ffmpeg(Path program) {
     return command;
   }
 
+  /**
+   * Returns what writes a recording as an MP4 that plays while it comes, in the folder it runs in.
+   */
+  List<String> mp4(String recording, String film) {
+    List<String> command = begin(false);
+    command.addAll(
+        List.of("-protocol_whitelist", "file", "-f", "mpegts", "-i", "file:" + recording));
+    command.addAll(
+        List.of(
+            "-map",
+            "0:v?",
+            "-map",
+            "0:a?",
+            "-c",
+            "copy",
+            "-movflags",
+            "+faststart",
+            "-f",
+            "mp4",
+            "-y",
+            "file:" + film));
+    return command;
+  }
+
   private static List<String> playlist(int kept) {
     List<String> command = new ArrayList<>(List.of("-f", "hls"));
     command.addAll(List.of("-hls_time", "2", "-hls_list_size", String.valueOf(kept)));

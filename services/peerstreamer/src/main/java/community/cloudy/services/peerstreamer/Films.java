@@ -64,18 +64,21 @@ record Films(Path own, List<Path> others) {
     }
   }
 
-  /** Deletes a film of the node's own folder. */
+  /** Returns a film of the node's own folder. */
+  Film own(String name) {
+    return list().stream()
+        .filter(one -> one.mine() && String.valueOf(one.path().getFileName()).equals(name))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new ServiceException(
+                    Code.NOT_FOUND, "There is no film %s in %s.".formatted(name, own)));
+  }
+
+  /** Deletes one. */
   void delete(String name) {
-    Film film =
-        list().stream()
-            .filter(one -> one.mine() && String.valueOf(one.path().getFileName()).equals(name))
-            .findFirst()
-            .orElseThrow(
-                () ->
-                    new ServiceException(
-                        Code.NOT_FOUND, "There is no film %s in %s.".formatted(name, own)));
     try {
-      Files.delete(film.path());
+      Files.delete(own(name).path());
     } catch (IOException e) {
       throw new ServiceException(Code.FAILED, "Could not delete %s: %s".formatted(name, e), e);
     }

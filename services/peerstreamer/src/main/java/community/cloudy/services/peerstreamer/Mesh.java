@@ -19,10 +19,12 @@ final class Mesh implements AutoCloseable {
   private final ModuleContext context;
   private final Supplier<Tools> tools;
   private final Listing listing;
+  private final FilmLinks films;
   private Optional<Door> door = Optional.empty();
 
   /** Makes one without channels; {@code tools} as the settings have them now. */
-  Mesh(ModuleContext context, Supplier<Tools> tools, Listing listing) {
+  Mesh(ModuleContext context, Supplier<Tools> tools, Listing listing, FilmLinks films) {
+    this.films = films;
     this.context = context;
     this.tools = tools;
     this.listing = listing;
@@ -37,7 +39,8 @@ final class Mesh implements AutoCloseable {
     return new Carried(channel.id(), folder, context, work);
   }
 
-  private synchronized Door door() {
+  /** Returns the door, which is open from now on. */
+  synchronized Door door() {
     if (door.isEmpty()) {
       PeerstreamerSettings settings = tools.get().settings();
       try {
@@ -49,6 +52,7 @@ final class Mesh implements AutoCloseable {
                     settings.maxChannels(),
                     context.catalogue()::address,
                     context.clock()));
+        door.get().films(films);
       } catch (IOException e) {
         throw new ServiceException(
             Code.UNAVAILABLE,

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -41,6 +42,7 @@ final class Peerstreamer implements ServiceInstance<PeerstreamerSettings> {
   private final Listing listing;
   private final Mesh mesh;
   private final Recordings recordings;
+  private final Cinema cinema;
   private final SortedMap<String, Held> held = new ConcurrentSkipListMap<>();
   private final ModuleContext.Cancellable listening;
   private final ModuleContext.Cancellable looking;
@@ -57,7 +59,9 @@ final class Peerstreamer implements ServiceInstance<PeerstreamerSettings> {
     this.settings = settings;
     file = new ChannelFile(context.folder().resolve("channels.json"));
     listing = new Listing(context.catalogue());
-    mesh = new Mesh(context, this::tools, listing);
+    FilmLinks links = new FilmLinks(context.folder().resolve("links"), media(), new SecureRandom());
+    mesh = new Mesh(context, this::tools, listing, links);
+    cinema = new Cinema(this, links, mesh);
     daemon = new NgDaemon(settings.address());
     try {
       SafeFile.createFolder(media());
@@ -78,6 +82,7 @@ final class Peerstreamer implements ServiceInstance<PeerstreamerSettings> {
       external = Optional.of(context.external(this::lookAtDaemon));
       external.get().start();
     }
+    cinema.open();
     listening = context.catalogue().onChange(this::heard);
     looking = context.every(LOOKS, this::look);
   }
@@ -113,7 +118,7 @@ final class Peerstreamer implements ServiceInstance<PeerstreamerSettings> {
     return context.mode() == RunMode.PROCESS;
   }
 
-  private Tools tools() {
+  Tools tools() {
     return new Tools(settings, context.address(), media());
   }
 
@@ -153,6 +158,10 @@ final class Peerstreamer implements ServiceInstance<PeerstreamerSettings> {
 
   Recordings recordings() {
     return recordings;
+  }
+
+  Cinema cinema() {
+    return cinema;
   }
 
   Films films() {
@@ -279,7 +288,7 @@ final class Peerstreamer implements ServiceInstance<PeerstreamerSettings> {
     Held ended = channel(id);
     file.write(file.read().stream().filter(channel -> !channel.id().equals(id)).toList());
     held.remove(id);
-    recordings.end(id, ended.run());
+    recordings.end(id, ended.run()).ifPresent(cinema::finishSoon);
     ended.run().end();
     context.changed();
   }
@@ -299,6 +308,7 @@ final class Peerstreamer implements ServiceInstance<PeerstreamerSettings> {
     }
     channels().stream().map(Held::run).filter(Carried.class::isInstance).forEach(Run::halt);
     mesh.close();
+    cinema.open();
     daemon = new NgDaemon(wanted.address());
     for (Held one : channels()) {
       if (one.run() instanceof Live live) {

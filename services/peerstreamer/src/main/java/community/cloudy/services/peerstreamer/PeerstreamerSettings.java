@@ -124,7 +124,7 @@ public record PeerstreamerSettings(
     @Setting(
             value = "Folder below which files may be published, beside the node's own",
             ca = "Carpetes amb fitxers que es poden publicar",
-            es = "Carpetas con ficheros que se pueden publicar")
+            es = "Carpetas con archivos que se pueden publicar")
         List<Path> paths,
     @Setting(
             value = "Camera or capture card that may be published, such as /dev/video0",

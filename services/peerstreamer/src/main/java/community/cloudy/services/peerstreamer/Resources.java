@@ -25,6 +25,7 @@ import community.cloudy.settings.Values;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
 /** What live video answers by REST. */
@@ -109,10 +110,11 @@ final class Resources {
                 OPERATOR,
                 RECORDING,
                 "recording.end",
-                "Ends a recording, which becomes a film.",
+                "Ends a recording, which becomes a film: an MP4, where ffmpeg can make one.",
                 (p, call) -> {
                   Held held = p.channel(call.at("channel"));
-                  Optional<String> film = p.recordings().end(held.channel().id(), held.run());
+                  Optional<String> film =
+                      p.recordings().end(held.channel().id(), held.run()).map(p.cinema()::finished);
                   return Answer.json(json(p, held).put("film", film.orElse("")));
                 })
             .taking(),
@@ -129,6 +131,27 @@ final class Resources {
                 "Deletes a film of the node's own folder.",
                 (p, call) -> {
                   p.films().delete(call.at("film"));
+                  p.cinema().unshare(call.at("film"));
+                  return films(p);
+                })
+            .taking(),
+        change(
+            "/films/{film}/link",
+            "film.share",
+            "Gives a film of the node's own folder a `link`, by which everybody may watch it; a recording becomes an MP4 first.",
+            (p, call) ->
+                Answer.json(
+                    JsonNodeFactory.instance
+                        .objectNode()
+                        .put("link", p.cinema().share(call.at("film"))))),
+        Resource.<Peerstreamer>change(
+                "DELETE",
+                OPERATOR,
+                "/films/{film}/link",
+                "film.unshare",
+                "Ends the link of a film.",
+                (p, call) -> {
+                  p.cinema().unshare(call.at("film"));
                   return films(p);
                 })
             .taking());
@@ -234,6 +257,7 @@ final class Resources {
   private static Answer films(Peerstreamer peerstreamer) {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     ArrayNode films = json.putArray("films");
+    Map<String, String> links = peerstreamer.cinema().links();
     for (Films.Film film : peerstreamer.films().list()) {
       films
           .addObject()
@@ -241,7 +265,10 @@ final class Resources {
           .put("source", "file:" + film.path())
           .put("bytes", film.bytes())
           .put("made", film.made().toString())
-          .put("own", film.mine());
+          .put("own", film.mine())
+          .put(
+              "link",
+              film.mine() ? links.getOrDefault(String.valueOf(film.path().getFileName()), "") : "");
     }
     return Answer.json(json);
   }

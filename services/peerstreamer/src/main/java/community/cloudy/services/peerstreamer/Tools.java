@@ -1,5 +1,6 @@
 package community.cloudy.services.peerstreamer;
 
+import community.cloudy.base.SafeFile;
 import community.cloudy.containers.process.Command;
 import community.cloudy.services.peerstreamer.PeerstreamerSettings.Engine;
 import community.cloudy.services.spi.ServiceException;
@@ -141,6 +142,54 @@ record Tools(PeerstreamerSettings settings, InetAddress address, Path media) {
           .anyMatch(line -> line.startsWith("0,"));
     } catch (IOException e) {
       return false;
+    }
+  }
+
+  /**
+   * Puts an MP4 in the place of a recording, and returns it.
+   *
+   * @throws ServiceException if none can be made; the recording stays
+   */
+  Path mp4(Path recording) {
+    String name = String.valueOf(recording.getFileName()).replaceFirst("\\.ts$", "");
+    Path part = recording.resolveSibling("." + name + ".part");
+    try {
+      try {
+        if (Files.getFileStore(recording).getUsableSpace() < Files.size(recording) * 2) {
+          throw new IOException("there is no room for it beside the recording");
+        }
+        SafeFile.write(part, new byte[0], "rw-r--r--");
+        if (settings.user().isPresent()) {
+          Files.setOwner(
+              part,
+              part.getFileSystem()
+                  .getUserPrincipalLookupService()
+                  .lookupPrincipalByName(settings.user().get()));
+        }
+        Command.Result said =
+            run(
+                new Ffmpeg(settings.ffmpeg()).mp4(name + ".ts", "." + name + ".part"),
+                recording.resolveSibling(""),
+                Duration.ofHours(1));
+        if (!said.succeeded() || Files.size(part) == 0) {
+          throw new IOException(said.errors().strip());
+        }
+        SafeFile.sync(part);
+        Path film = recording.resolveSibling(name + ".mp4");
+        for (int i = 2; Files.exists(film); i++) {
+          film = recording.resolveSibling(name + "-" + i + ".mp4");
+        }
+        Files.move(part, film);
+        Files.delete(recording);
+        return film;
+      } finally {
+        Files.deleteIfExists(part);
+      }
+    } catch (IOException e) {
+      throw new ServiceException(
+          Code.FAILED,
+          "Could not make an MP4 of %s: %s".formatted(recording.getFileName(), e.getMessage()),
+          e);
     }
   }
 

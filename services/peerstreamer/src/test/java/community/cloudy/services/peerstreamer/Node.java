@@ -103,6 +103,12 @@ final class Node implements AutoCloseable {
         "{'content': '%s'}".formatted(Base64.getEncoder().encodeToString(content)));
   }
 
+  String link(String film) throws IOException {
+    return JSON.readTree(answer("POST", "/films/{film}/link", Map.of("film", film), "{}").content())
+        .path("link")
+        .asText();
+  }
+
   JsonNode list() throws IOException {
     return JSON.readTree(answer("GET", "/channels", Map.of(), "{}").content());
   }

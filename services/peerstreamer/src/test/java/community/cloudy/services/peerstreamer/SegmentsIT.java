@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import community.cloudy.containers.process.Command;
 import community.cloudy.gossip.discovery.Service;
 import community.cloudy.services.peerstreamer.segments.Playlist;
 import community.cloudy.services.spi.RunMode;
@@ -19,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -252,14 +254,30 @@ final class SegmentsIT {
     assertThat(before).isPositive();
     awaitRecording(before + 100_000);
     String film = attic.endRecording("garden");
-    assertThat(film).matches("garden-[0-9]{4}-[0-9]{2}-[0-9]{2}-[0-9]{4}\\.ts");
+    assertThat(film).matches("garden-[0-9]{4}-[0-9]{2}-[0-9]{2}-[0-9]{4}\\.mp4");
+    String link = attic.link(film);
+    Command.Result seen =
+        Command.run(
+            List.of(
+                "/usr/bin/ffprobe", "-show_entries", "format=format_name:stream=codec_name", link),
+            Map.of(),
+            temp,
+            Duration.ofMinutes(1),
+            1 << 16);
+    assertThat(seen.output()).contains("mp4", "h264");
     assertThat(attic.films().findValuesAsText("film")).contains(film, "film.mp4");
     assertThat(attic.get("garden").has("recording")).isFalse();
 
     attic.record("garden");
     awaitRecording(1);
     attic.delete("garden");
-    assertThat(attic.films()).hasSize(3);
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .untilAsserted(
+            () ->
+                assertThat(attic.films().findValuesAsText("film"))
+                    .hasSize(3)
+                    .allMatch(name -> name.endsWith(".mp4")));
     publish("again", attic.media().resolve(film));
     attic.awaitState("again", "flowing");
   }

@@ -1,6 +1,7 @@
 package community.cloudy.services.peerstreamer.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.services.spi.cli.CliException;
 import community.cloudy.services.spi.cli.RequestPath;
@@ -210,6 +211,18 @@ public final class VideoCommand implements Runnable {
           one.path("source").asText().replaceFirst("file:", ""));
     }
     table.print();
+  }
+
+  @Command(name = "link", description = "Prints the link by which everybody may watch a film.")
+  void link(
+      @Parameters(paramLabel = "FILM", description = "Its file's name.") String film,
+      @Option(names = "--end", description = "Ends the link.") boolean end) {
+    String path = new RequestPath(PATH + "/films").at(film) + "/link";
+    JsonNode answer =
+        end
+            ? cloudy.client().delete(path)
+            : cloudy.client().post(path, JsonNodeFactory.instance.objectNode());
+    cloudy.print(answer, end ? "The link leads nowhere now." : answer.path("link").asText());
   }
 
   @Command(name = "stop", description = "Stops a channel of this node.")

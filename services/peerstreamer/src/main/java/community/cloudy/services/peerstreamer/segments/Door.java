@@ -28,6 +28,9 @@ public final class Door implements AutoCloseable {
   /** How long a node waits here for the next segment. */
   static final Duration WAIT = Duration.ofMillis(1500);
 
+  /** Where films are, which are not for nodes alone. */
+  public static final String FILMS = "/films/";
+
   static final String SEGMENT = "Cloudy-Segment";
   static final String VIA = "Cloudy-Via";
   static final String NEWEST = "Cloudy-Newest";
@@ -41,6 +44,7 @@ public final class Door implements AutoCloseable {
   private final Map<String, Offer> offers = new ConcurrentHashMap<>();
   private final AtomicLong sent = new AtomicLong();
   private final Listener server;
+  private volatile Listener.Handler films = exchange -> exchange.answer(404);
 
   /** A channel that others get here. */
   public static final class Offer {
@@ -89,6 +93,11 @@ public final class Door implements AutoCloseable {
             new InetSocketAddress(self.port()), SPARE_THREADS + copies * channels, this::answer);
   }
 
+  /** Says who answers below {@link #FILMS}. */
+  public void films(Listener.Handler handler) {
+    films = handler;
+  }
+
   /** Returns this node as others find it. */
   public Neighbour self() {
     return self;
@@ -112,6 +121,10 @@ public final class Door implements AutoCloseable {
   }
 
   private void answer(Exchange exchange) throws IOException {
+    if (exchange.path().startsWith(FILMS)) {
+      films.answer(exchange);
+      return;
+    }
     try {
       String channel = exchange.target().replaceFirst("\\?.*", "").replaceFirst("^/", "");
       Question question;
