@@ -101,6 +101,55 @@ final class Copies {
     } else {
       wanted.put(call.text("file"), call.text("version"));
     }
+    bringBack(syncthing, folder, wanted);
+    return versions(syncthing, folder);
+  }
+
+  record BroughtBack(int files) {}
+
+  static Answer asOf(Syncthing syncthing, Call call) {
+    ObjectNode folder = folder(syncthing, call);
+    if (folder.path("versioning").path("type").asText().isEmpty()) {
+      throw new ServiceException(Code.CONFLICT, "This folder keeps no old versions.");
+    }
+    ObjectNode wanted;
+    try {
+      wanted =
+          asOf(
+              syncthing.api().get(request(VERSIONS, folder)),
+              OffsetDateTime.parse(call.text("time")).toInstant());
+    } catch (DateTimeParseException e) {
+      throw Sharing.invalid("time must be like 2026-12-24T18:00:00Z");
+    }
+    if (!wanted.isEmpty()) {
+      bringBack(syncthing, folder, wanted);
+    }
+    return Answer.json(new BroughtBack(wanted.size()));
+  }
+
+  /**
+   * Of each file the version that was replaced first after {@code time}, if it was there by then.
+   */
+  static ObjectNode asOf(JsonNode versions, Instant time) {
+    ObjectNode wanted = Syncthing.json();
+    versions
+        .properties()
+        .forEach(
+            file ->
+                file.getValue()
+                    .valueStream()
+                    .filter(one -> time(one, "versionTime").isAfter(time))
+                    .min(Comparator.comparing(one -> time(one, "versionTime")))
+                    .filter(one -> !time(one, "modTime").isAfter(time))
+                    .ifPresent(one -> wanted.set(file.getKey(), one.path("versionTime"))));
+    return wanted;
+  }
+
+  private static Instant time(JsonNode version, String which) {
+    return OffsetDateTime.parse(version.path(which).asText()).toInstant();
+  }
+
+  private static void bringBack(Syncthing syncthing, JsonNode folder, ObjectNode wanted) {
     wanted.forEach(version -> awaitNextSecond(version.asText()));
     JsonNode refused = syncthing.api().answer(request(VERSIONS, folder), wanted);
     if (!refused.isEmpty()) {
@@ -108,7 +157,6 @@ final class Copies {
           Code.FAILED,
           "Could not bring the file back: " + refused.iterator().next().asText() + ".");
     }
-    return versions(syncthing, folder);
   }
 
   private static void missing(
@@ -135,7 +183,7 @@ final class Copies {
 
   private static String newest(JsonNode versions) {
     return StreamSupport.stream(versions.spliterator(), false)
-        .max(Comparator.comparing(one -> OffsetDateTime.parse(one.path("versionTime").asText())))
+        .max(Comparator.comparing(one -> time(one, "versionTime")))
         .orElseThrow()
         .path("versionTime")
         .asText();

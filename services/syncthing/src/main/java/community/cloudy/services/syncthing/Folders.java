@@ -237,6 +237,11 @@ final class Folders {
     api.put(LIST + "/" + SyncthingApi.part(folder.path("id").asText()), folder);
   }
 
+  /** Has a folder keep what other devices delete, or follow them again. */
+  void keep(String called, boolean keeps) {
+    put(there(called).put("ignoreDelete", keeps));
+  }
+
   /** Forgets a folder; its files stay. */
   void forget(String called) {
     api.delete(LIST + "/" + part(called));

@@ -33,6 +33,7 @@ final class Resources {
       String label,
       String path,
       String type,
+      @Doc("Whether what other devices delete stays here.") boolean keeps,
       boolean paused,
       String state,
       String error,
@@ -54,6 +55,7 @@ final class Resources {
           folder.label(),
           folder.path(),
           folder.type(),
+          folder.keeps(),
           folder.paused(),
           folder.state(),
           folder.error(),
@@ -153,6 +155,23 @@ final class Resources {
                 "Goes on with a folder. One that runs and only receives sends from now on.",
                 (s, call) -> paused(s, call, false))
             .answering(FolderList.class),
+        post(
+                FOLDER + "/keep",
+                "folder.keep",
+                "Has a folder keep what other devices delete, if `keep` is true, or follow them again.",
+                (s, call) -> {
+                  s.folders().keep(call.at("folder"), call.body().path("keep").asBoolean());
+                  return folders(s);
+                },
+                "keep")
+            .answering(FolderList.class),
+        post(
+                FOLDER + "/as-of",
+                "version.restore",
+                "Brings back each file that was changed or deleted since a `time`, as it was then. Newer files stay, and what is replaced becomes an old version.",
+                Copies::asOf,
+                "time")
+            .answering(Copies.BroughtBack.class),
         post(
                 FOLDER + "/scan",
                 "folder.scan",

@@ -73,7 +73,7 @@ public record SyncthingSettings(
     @Setting(
             value = "File with the password of the user cloudy on its own page",
             ca = "Fitxer amb la contrasenya de l'usuari cloudy",
-            es = "Fichero con la contraseña del usuario cloudy")
+            es = "Archivo con la contraseña del usuario cloudy")
         Optional<Path> guiPasswordFile,
     @Setting(
             value = "The program",
@@ -99,5 +99,5 @@ public record SyncthingSettings(
     @Setting(
             value = "File that holds the API key of an instance that runs by itself",
             ca = "Fitxer amb la clau de l'API d'una instància externa",
-            es = "Fichero con la clave de la API de una instancia externa")
+            es = "Archivo con la clave de la API de una instancia externa")
         Optional<Path> apiKeyFile) {}

@@ -31,6 +31,7 @@ record View(
   /**
    * A shared folder.
    *
+   * @param keeps whether what other devices delete stays here
    * @param state Syncthing's word: idle, scanning, syncing, error, …
    * @param needBytes what is still to come
    * @param errors how many files cannot be synchronised
@@ -40,6 +41,7 @@ record View(
       String label,
       String path,
       String type,
+      boolean keeps,
       boolean paused,
       List<String> devices,
       String state,
@@ -118,6 +120,7 @@ record View(
         folder.path("label").asText(),
         folder.path("path").asText(),
         folder.path("type").asText(),
+        folder.path("ignoreDelete").asBoolean(),
         paused,
         devices,
         paused ? "paused" : status.path("state").asText(),
