@@ -5,12 +5,34 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
 /** The apps that come with Cloudy: as trusted as the program itself, so they need no signature. */
 public final class ShippedApps {
+  /**
+   * What people ask for first: photos, files, passwords, documents, a wiki, recipes, a game, a
+   * calendar.
+   */
+  private static final List<String> FIRST =
+      List.of(
+          "immich",
+          "nextcloud",
+          "vaultwarden",
+          "paperless",
+          "dokuwiki",
+          "mealie",
+          "minecraft",
+          "baikal");
+
   private ShippedApps() {}
+
+  /** Returns the place of an app among those; all others come after them. */
+  public static int rank(AppId id) {
+    int place = FIRST.indexOf(id.value());
+    return place < 0 ? FIRST.size() : place;
+  }
 
   /** Read by the first who asks. */
   private static final class Loaded {

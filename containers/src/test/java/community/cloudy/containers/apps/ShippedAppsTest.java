@@ -32,8 +32,8 @@ final class ShippedAppsTest {
   }
 
   @Test
-  void areTwelve() {
-    assertThat(APPS).hasSize(12);
+  void haveWhatPeopleAskForFirst() {
+    assertThat(APPS.keySet()).filteredOn(id -> ShippedApps.rank(id) < 8).hasSize(8);
   }
 
   @Test
