@@ -9,6 +9,7 @@ import community.cloudy.services.spi.cli.RequestPath;
 import community.cloudy.services.spi.cli.Table;
 import community.cloudy.services.spi.json.Json;
 import community.cloudy.services.spi.settings.Size;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -208,6 +209,17 @@ final class StackCommand implements Runnable {
   @Command(name = "restart", description = "Stops and starts a stack's containers.")
   void restart(@Parameters(paramLabel = "NAME") String name) {
     act(name, "restart", "The stack %s was restarted, and is up.");
+  }
+
+  @Command(name = "move", description = "Moves a stack's volumes to another disk.")
+  void move(
+      @Parameters(paramLabel = "NAME") String name,
+      @Option(names = "--to", required = true, paramLabel = "FOLDER", description = "On that disk.")
+          Path to) {
+    ObjectNode body = Json.object().put("to", to.toAbsolutePath().toString());
+    follow(
+        cloudy.client().post(path(name) + "/move", body),
+        "The volumes of " + name + " are in " + to + " now.");
   }
 
   @Command(name = "pull", description = "Pulls a stack's images again.")

@@ -84,17 +84,33 @@ public record StackData(List<Place> own, List<Place> others) {
           carrier.empty(i);
         }
       } catch (IOException e) {
-        throw new EngineException(
-            EngineException.Code.FAILED,
-            "Could not remove the data in " + folders + ": " + e.getMessage(),
-            e);
+        throw notRemoved(folders, e);
       }
     }
     for (Place place : own) {
       if (place.kind() == Place.Kind.VOLUME) {
+        Optional<Path> moved =
+            engine.volumes().list().stream()
+                .filter(it -> it.name().equals(place.source()))
+                .findFirst()
+                .flatMap(Moved::folder);
         Sizes.removeVolume(engine, place.source());
+        try {
+          if (moved.isPresent()) {
+            Moved.delete(engine, moved.get());
+          }
+        } catch (IOException e) {
+          throw notRemoved(List.of(place), e);
+        }
       }
     }
+  }
+
+  private static EngineException notRemoved(List<Place> places, IOException e) {
+    return new EngineException(
+        EngineException.Code.FAILED,
+        "Could not remove the data in " + places + ": " + e.getMessage(),
+        e);
   }
 
   private static List<Mount> mounts(Engine engine, Container container) {

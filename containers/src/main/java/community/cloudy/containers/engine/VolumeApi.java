@@ -42,10 +42,21 @@ public final class VolumeApi {
 
   /** Makes one in the engine's own folder; does nothing if it is there. */
   public Volume create(String name, Map<String, String> labels) {
+    return create(name, labels, Map.of());
+  }
+
+  /** Makes one like the other, with options of the local driver. */
+  public Volume create(String name, Map<String, String> labels, Map<String, String> options) {
     Names.volume(name);
     connection.change(
         "create the volume " + name,
-        client -> client.createVolumeCmd().withName(name).withLabels(labels).exec());
+        client ->
+            client
+                .createVolumeCmd()
+                .withName(name)
+                .withLabels(labels)
+                .withDriverOpts(options)
+                .exec());
     return inspect(name);
   }
 

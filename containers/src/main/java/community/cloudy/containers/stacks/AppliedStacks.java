@@ -4,6 +4,7 @@ import community.cloudy.base.RefusedException.Code;
 import community.cloudy.containers.Links;
 import community.cloudy.containers.Mounted;
 import community.cloudy.containers.Progress;
+import community.cloudy.containers.data.Moved;
 import community.cloudy.containers.data.StackData;
 import community.cloudy.containers.engine.Container;
 import community.cloudy.containers.engine.Engine;
@@ -31,6 +32,7 @@ final class AppliedStacks {
   private final Engine engine;
   private final StackImages images;
   private final Disks disks;
+  private final Moves moves;
   private final Swarm swarm;
   private final Supplier<Optional<Compose>> compose;
   private final Function<Compose, Deployment> deployments;
@@ -47,6 +49,7 @@ final class AppliedStacks {
     this.engine = engine;
     images = new StackImages(engine);
     disks = new Disks(store, Mounted::all);
+    moves = new Moves(store, engine);
     this.swarm = swarm;
     this.compose = compose;
     this.deployments = deployments;
@@ -175,6 +178,7 @@ final class AppliedStacks {
       int version,
       boolean build,
       Progress progress) {
+    finishMove(name);
     Versions versions = store.versions(name);
     StackFiles files = versions.files(version);
     Scope scope = scope(name, journal);
@@ -190,7 +194,8 @@ final class AppliedStacks {
       store.writeRun(name, run);
       deployment.build(project(name, journal), run, progress);
     }
-    Yaml.Fields named = deployment.named(name, run, before);
+    Yaml.Fields named = Moved.placed(engine, name, deployment.named(name, run, before));
+    disks.check(name, named);
     store.writeRun(name, named);
     if (journal.swarm()) {
       Path folder = scope.folder().orElseThrow();
@@ -212,6 +217,16 @@ final class AppliedStacks {
             progress);
     disks.note(name, named);
     return ended;
+  }
+
+  /** Returns what moves volumes. */
+  Moves moves() {
+    return moves;
+  }
+
+  /** Ends a move of its volumes, if one was begun. */
+  void finishMove(String name) {
+    moves.finish(name, () -> down(name, store.journal(name)));
   }
 
   /** Returns the disks of what stacks mount. */

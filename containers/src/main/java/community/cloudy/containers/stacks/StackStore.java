@@ -127,6 +127,11 @@ final class StackStore {
     return state(name).resolve("disks");
   }
 
+  /** Returns the note of volumes that were copied to another disk, and are yet to be exchanged. */
+  Path moving(String name) {
+    return state(name).resolve("moving");
+  }
+
   /** Returns what Compose was given last; an object of nothing if nothing was. */
   Yaml.Fields lastRun(String name) {
     try {

@@ -353,6 +353,23 @@ public final class Stacks {
         });
   }
 
+  /**
+   * Moves its volumes into a folder on another disk, which it is allowed to have; it stands still
+   * while they are copied.
+   *
+   * @param disk any folder there
+   */
+  public void move(String name, Path disk, String by, Progress progress) {
+    change(
+        name,
+        () ->
+            updates.move(
+                name,
+                Disks.real(disk),
+                folder -> grant(name, new Grant(Grant.Kind.BIND, folder.toString()), by),
+                progress));
+  }
+
   /** Stops and starts all its containers. */
   public void restart(String name, Progress progress) {
     change(name, () -> applied.restart(name, locks.yielding(name, progress)));

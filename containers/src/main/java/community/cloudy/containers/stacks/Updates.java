@@ -2,6 +2,8 @@ package community.cloudy.containers.stacks;
 
 import community.cloudy.base.RefusedException.Code;
 import community.cloudy.containers.Progress;
+import community.cloudy.containers.data.Moved;
+import community.cloudy.containers.data.Place;
 import community.cloudy.containers.data.StackData;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.policy.Exceptions;
@@ -18,9 +20,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -377,6 +381,35 @@ final class Updates {
     }
   }
 
+  /** Moves its volumes to a disk; {@code allow} lets the stack have their folder there. */
+  void move(String name, Path disk, Consumer<Path> allow, Progress progress) {
+    Journal journal = store.journal(name);
+    if (journal.swarm() || journal.applied() == 0) {
+      throw Moves.refusal(name, "only what this node itself has brought up can be moved");
+    }
+    stacks.disks().check(name, stacks.run(name, journal));
+    StackData data = stacks.data(name, journal);
+    List<Place> volumes = stacks.moves().volumes(name, data, disk);
+    Path folder = Moves.folder(disk, name, clock.instant());
+    allow.accept(folder);
+    boolean unused =
+        orGoOn(
+            name,
+            progress,
+            () -> {
+              stacks.halt(name, progress);
+              stacks.moves().copy(name, volumes, disk, folder, progress);
+              return true;
+            });
+    stacks.finishMove(name);
+    Stream.concat(data.own().stream(), data.others().stream())
+        .filter(place -> place.kind() == Place.Kind.FOLDER)
+        .forEach(place -> progress.note(place + " is no volume, and stays where it is."));
+    if (journal.up()) {
+      up(name, progress);
+    }
+  }
+
   void down(String name, Progress progress) {
     Journal journal = store.journal(name).up(false);
     store.write(name, journal);
@@ -433,6 +466,7 @@ final class Updates {
   }
 
   private void bringBack(String name) {
+    stacks.finishMove(name);
     Journal journal = store.journal(name);
     Optional<Path> missing =
         journal.up() ? stacks.disks().missing(name, stacks.run(name, journal)) : Optional.empty();
@@ -458,7 +492,7 @@ final class Updates {
         log.info("stack restored name={} version={}", name, journal.applied());
         up(name, Progress.NONE);
       } else {
-        stacks.disks().note(name, run);
+        stacks.disks().note(name, Moved.placed(engine, name, run));
       }
     }
   }

@@ -57,6 +57,7 @@ public final class StackRoutes {
             one + "/restart",
             Deed.of("stack.restart"),
             endpoint::restart),
+        Route.post("moveStack", ADMIN, one + "/move", new Deed("stack.move", "to"), endpoint::move),
         Route.post("pullStack", OPERATOR, one + "/pull", Deed.of("stack.pull"), endpoint::pull),
         Route.post("applyStack", OPERATOR, one + "/apply", Deed.of("stack.apply"), endpoint::apply),
         Route.post(

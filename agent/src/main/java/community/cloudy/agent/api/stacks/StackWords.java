@@ -45,6 +45,8 @@ public final class StackWords {
     api.does("upStack", "Brings a stack up, and keeps it so.").asks(StacksEndpoint.StackUp.class);
     api.does("downStack", "Takes a stack down, and keeps it so; its volumes stay.");
     api.does("restartStack", "Stops and starts a stack's containers.");
+    api.does("moveStack", "Moves a stack's volumes to another disk; it stands still meanwhile.")
+        .asks(StacksEndpoint.StackMove.class);
     api.does("pullStack", "Gets a stack's images anew.");
     api.does("applyStack", "Applies what was changed by hand in a stack's folder.")
         .asks(StacksEndpoint.StackApply.class);

@@ -23,6 +23,7 @@ import community.cloudy.containers.stacks.Wanted;
 import community.cloudy.services.spi.json.Doc;
 import community.cloudy.services.spi.json.Flat;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -234,6 +235,18 @@ final class StacksEndpoint {
   CompletableFuture<Reply> restart(Call call) {
     call.body().end();
     return job(call, "stack.restart", name(call), (stacks, p) -> stacks.restart(name(call), p));
+  }
+
+  record StackMove(
+      @Doc(
+              value = "A folder on the disk; the volumes go to cloudy-data in it.",
+              pattern = "/[^\\x00-\\x1f]*")
+          String to) {}
+
+  CompletableFuture<Reply> move(Call call) {
+    Path disk = Path.of(call.body().as(StackMove.class).to());
+    String by = call.caller().signature();
+    return job(call, "stack.move", name(call), (stacks, p) -> stacks.move(name(call), disk, by, p));
   }
 
   CompletableFuture<Reply> pull(Call call) {

@@ -1,0 +1,126 @@
+package community.cloudy.containers.data;
+
+import community.cloudy.containers.Progress;
+import community.cloudy.containers.engine.ComposeLabels;
+import community.cloudy.containers.engine.Engine;
+import community.cloudy.containers.engine.Volume;
+import community.cloudy.containers.policy.Yaml;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Volumes whose data were moved to a folder on another disk. They keep their names, so that files,
+ * backups and copies of the stack know nothing of it: the engine alone says where they are.
+ */
+public final class Moved {
+  /** What tells such a volume, which the policy lets nobody else set. */
+  private static final String LABEL = "cloudy.moved";
+
+  private Moved() {}
+
+  /** Returns the folder of a volume, if it was moved there. */
+  public static Optional<Path> folder(Volume volume) {
+    return volume.labels().containsKey(LABEL)
+        ? Optional.ofNullable(volume.options().get("device")).map(Path::of)
+        : Optional.empty();
+  }
+
+  /** Makes a stack's volume whose data are in {@code folder}. */
+  public static void make(Engine engine, String stack, Place volume, Path folder) {
+    engine
+        .volumes()
+        .create(
+            volume.source(),
+            Map.of(LABEL, "true", ComposeLabels.PROJECT, stack, ComposeLabels.VOLUME, volume.key()),
+            options(folder));
+  }
+
+  private static Map<String, String> options(Path folder) {
+    return new TreeMap<>(Map.of("type", "none", "o", "bind", "device", folder.toString()));
+  }
+
+  /** Returns what is to be executed with the folders of such volumes: Compose wants to be told. */
+  public static Yaml.Fields placed(Engine engine, String stack, Yaml.Fields run) {
+    Yaml.Fields volumes = run.object("volumes");
+    if (volumes.fields().isEmpty()) {
+      return run;
+    }
+    for (Volume volume : engine.volumes().list()) {
+      String key = volume.labels().getOrDefault(ComposeLabels.VOLUME, "");
+      Optional<Path> folder = folder(volume);
+      boolean isDeclared =
+          stack.equals(volume.labels().get(ComposeLabels.PROJECT))
+              && volumes.get(key).isPresent()
+              && volumes.object(key).get("external").isEmpty();
+      if (folder.isPresent() && isDeclared) {
+        Yaml.Fields options = new Yaml.Fields(0, Map.of());
+        for (Map.Entry<String, String> option : options(folder.get()).entrySet()) {
+          options = with(options, option.getKey(), Yaml.quoted(option.getValue()));
+        }
+        volumes = with(volumes, key, with(volumes.object(key), "driver_opts", options));
+      }
+    }
+    return with(run, "volumes", volumes);
+  }
+
+  private static Yaml.Fields with(Yaml.Fields map, String key, Yaml value) {
+    Map<String, Yaml.Field> fields = new LinkedHashMap<>(map.fields());
+    fields.put(key, new Yaml.Field(0, value));
+    return new Yaml.Fields(map.line(), fields);
+  }
+
+  /** Deletes a folder that held a volume's data; nothing happens where its disk is missing. */
+  public static void delete(Engine engine, Path folder) throws IOException {
+    Path around = folder.resolveSibling("");
+    if (!Files.notExists(around)) {
+      try (Carrier carrier = Carrier.at(engine, List.of(Place.folder("", around.toString())))) {
+        carrier.run(
+            "rm",
+            "--recursive",
+            "--force",
+            "--one-file-system",
+            carrier.within(0, String.valueOf(folder.getFileName())));
+      }
+    }
+  }
+
+  /**
+   * Copies volumes to {@code DISK/within/NAME} each, with all that files have, and has the disk
+   * keep them. {@code within} must be new; if copying fails, nothing of it is left.
+   */
+  public static void copy(
+      Engine engine, List<Place> volumes, Path disk, String within, Progress progress)
+      throws IOException {
+    List<Place> places = new ArrayList<>(volumes);
+    places.add(Place.folder("", disk.toString()));
+    try (Carrier carrier = Carrier.at(engine, places)) {
+      String folder = carrier.within(volumes.size(), within);
+
+      carrier.run("mkdir", "--parents", folder.substring(0, folder.lastIndexOf('/')));
+      carrier.run("mkdir", "--mode=711", folder);
+
+      try {
+        for (int i = 0; i < volumes.size(); i++) {
+          progress.report("copy " + volumes.get(i).key(), i, volumes.size());
+          carrier.run(
+              "cp",
+              "--archive",
+              "--preserve=ownership,mode,links",
+              carrier.within(i, "."),
+              folder + "/" + volumes.get(i).source());
+        }
+        carrier.run("sync", "--file-system", folder);
+      } catch (IOException e) {
+        carrier.run("rm", "--recursive", "--force", folder);
+        throw e;
+      }
+    }
+  }
+}

@@ -1,0 +1,135 @@
+package community.cloudy.containers.stacks;
+
+import community.cloudy.base.RefusedException.Code;
+import community.cloudy.base.SafeFile;
+import community.cloudy.containers.FileTrouble;
+import community.cloudy.containers.Progress;
+import community.cloudy.containers.data.Moved;
+import community.cloudy.containers.data.Place;
+import community.cloudy.containers.data.Sizes;
+import community.cloudy.containers.data.StackData;
+import community.cloudy.containers.engine.Engine;
+import community.cloudy.containers.engine.Volume;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Moves the volumes of a stack to another disk. They are copied while it stands still; once the
+ * disk has them a note says so, and from then on whoever comes after a crash ends the exchange.
+ */
+final class Moves {
+  private static final Logger log = LoggerFactory.getLogger(Moves.class);
+  private static final String FOLDER = "cloudy-data";
+  private static final int MAX_NOTE = 64 * 1024;
+
+  private final StackStore store;
+  private final Engine engine;
+
+  Moves(StackStore store, Engine engine) {
+    this.store = store;
+    this.engine = engine;
+  }
+
+  /** Returns a folder on {@code disk} that nothing else has, nor an earlier try. */
+  static Path folder(Path disk, String name, Instant now) {
+    return disk.resolve(FOLDER).resolve(name + "." + now.getEpochSecond());
+  }
+
+  /** Returns those of a stack's volumes that can be moved: not what its files place themselves. */
+  List<Place> volumes(String name, StackData data, Path disk) {
+    List<Place> volumes =
+        data.own().stream()
+            .filter(place -> place.kind() == Place.Kind.VOLUME)
+            .filter(
+                place -> {
+                  Volume volume = engine.volumes().inspect(place.source());
+                  return Moved.folder(volume)
+                      .map(at -> !at.startsWith(disk.resolve(FOLDER)))
+                      .orElse(volume.options().isEmpty());
+                })
+            .toList();
+    if (volumes.isEmpty()) {
+      throw refusal(name, "it has no volume that is not there already");
+    }
+    try {
+      long size =
+          Sizes.of(engine, volumes).values().stream().mapToLong(it -> Math.max(0, it)).sum();
+      long free = Files.getFileStore(disk).getUsableSpace();
+      if (size > free) {
+        throw refusal(
+            name, "it takes %d MiB, and %d are free there".formatted(size >> 20, free >> 20));
+      }
+    } catch (IOException e) {
+      throw refusal(name, FileTrouble.of(e));
+    }
+    return volumes;
+  }
+
+  static StackException refusal(String name, String reason) {
+    return new StackException(Code.CONFLICT, "Could not move " + name + ": " + reason + ".");
+  }
+
+  /** Copies them, and notes that they are to be exchanged. Nothing of the stack may run. */
+  void copy(String name, List<Place> volumes, Path disk, Path folder, Progress progress) {
+    try {
+      Moved.copy(engine, volumes, disk, disk.relativize(folder).toString(), progress);
+      String note =
+          volumes.stream()
+              .map(it -> it.key() + "\t" + it.source() + "\t" + folder.resolve(it.source()) + "\n")
+              .collect(Collectors.joining());
+      SafeFile.write(store.moving(name), note.getBytes(StandardCharsets.UTF_8), "rw-------");
+    } catch (IOException e) {
+      throw refusal(name, FileTrouble.of(e));
+    }
+  }
+
+  /**
+   * Puts the copies in the place of the volumes, if there are any.
+   *
+   * @param down removes the stack's containers
+   */
+  void finish(String name, Runnable down) {
+    Path note = store.moving(name);
+    if (!Files.exists(note)) {
+      return;
+    }
+    try {
+      down.run();
+      for (String line :
+          new String(SafeFile.read(note, MAX_NOTE), StandardCharsets.UTF_8).lines().toList()) {
+        String[] words = line.split("\t", 3);
+        exchange(name, Place.volume(words[0], words[1]), Path.of(words[2]));
+      }
+      Files.delete(note);
+      SafeFile.sync(note.resolveSibling(""));
+    } catch (IOException e) {
+      throw refusal(name, FileTrouble.of(e));
+    }
+  }
+
+  private void exchange(String name, Place place, Path folder) throws IOException {
+    Optional<Volume> old =
+        engine.volumes().list().stream().filter(it -> it.name().equals(place.source())).findFirst();
+    Optional<Path> before = old.flatMap(Moved::folder);
+    if (before.equals(Optional.of(folder))) {
+      return;
+    }
+    if (Files.notExists(folder)) {
+      throw refusal(name, folder + " is not there. Connect its disk");
+    }
+    old.ifPresent(volume -> Sizes.removeVolume(engine, volume.name()));
+    Moved.make(engine, name, place, folder);
+    log.info("volume moved name={} to={}", place.source(), folder);
+    if (before.isPresent()) {
+      Moved.delete(engine, before.get());
+    }
+  }
+}
