@@ -6,6 +6,7 @@ import community.cloudy.services.spi.cli.FollowedJob;
 import community.cloudy.services.spi.cli.RequestPath;
 import community.cloudy.services.spi.cli.Table;
 import community.cloudy.services.spi.json.Json;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -87,6 +88,29 @@ final class AppCommand implements Runnable {
 
   private static String size(long bytes) {
     return bytes >= 1L << 30 ? (bytes >> 30) + " GiB" : (bytes >> 20) + " MiB";
+  }
+
+  @Command(
+      name = "carry",
+      description = "Copies an app with its images to a USB disk, for boxes without Internet.")
+  void carry(
+      @Parameters(paramLabel = "APP") String id,
+      @Option(
+              names = "--to",
+              required = true,
+              paramLabel = "FOLDER",
+              description = "Where the disk is mounted.")
+          Path to,
+      @Option(names = "--catalogue", paramLabel = "NAME") Optional<String> catalogue) {
+    ObjectNode body = Json.object().put("to", to.toAbsolutePath().toString());
+    catalogue.ifPresent(name -> body.put("catalogue", name));
+    JsonNode job =
+        new FollowedJob(cloudy)
+            .await(cloudy.client().post(new RequestPath(PATH).at(id) + "/carry", body));
+    cloudy.print(
+        job,
+        "%s is on the disk. On another box: cloudy app install %s --catalogue usb"
+            .formatted(id, id));
   }
 
   @Command(name = "show", description = "Shows an app and what it asks for.")

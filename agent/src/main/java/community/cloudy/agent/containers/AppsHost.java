@@ -1,9 +1,11 @@
 package community.cloudy.agent.containers;
 
+import community.cloudy.agent.backup.UsbDisks;
 import community.cloudy.agent.config.AppsConfig;
 import community.cloudy.agent.config.ContainersConfig;
 import community.cloudy.agent.timing.Recurring;
 import community.cloudy.base.RefusedException;
+import community.cloudy.containers.Mounted;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.apps.AppException;
 import community.cloudy.containers.apps.AppInstaller;
@@ -13,6 +15,7 @@ import community.cloudy.containers.apps.Catalogues;
 import community.cloudy.containers.apps.FrontDoor;
 import community.cloudy.containers.apps.Reach;
 import community.cloudy.containers.apps.ShippedApps;
+import community.cloudy.containers.apps.StickApps;
 import community.cloudy.containers.apps.WebSource;
 import community.cloudy.containers.backup.Backups;
 import community.cloudy.containers.backup.DiskFloor;
@@ -50,6 +53,7 @@ public final class AppsHost implements AutoCloseable {
   private final Engine engine;
   private final Catalogues catalogues;
   private final KeptStores stores;
+  private final StickApps sticks;
   private final AppShelf shelf;
   private final AppInstaller installer;
   private final Backups backups;
@@ -77,7 +81,14 @@ public final class AppsHost implements AutoCloseable {
             new Reach(config.allowedHosts()),
             () -> new StoreNode(ZoneId.systemDefault().getId(), address.get().getHostAddress()),
             clock);
-    shelf = new AppShelf(ShippedApps::all, catalogues, stores, clock);
+    sticks =
+        new StickApps(
+            engine,
+            () ->
+                UsbDisks.here().find(Mounted.all(), state).stream()
+                    .map(disk -> Path.of(disk.folder()))
+                    .toList());
+    shelf = new AppShelf(ShippedApps::all, catalogues, stores.and(sticks), clock);
     floor = new DiskFloor(config.keepFree());
     installer = new AppInstaller(shelf, stacks, this::checkRoom, random, this::door);
     Path folder = config.backups().orElse(state.resolve("backups"));
@@ -164,6 +175,11 @@ public final class AppsHost implements AutoCloseable {
     return catalogues;
   }
 
+  /** Returns the apps on disks that are plugged in. */
+  public StickApps sticks() {
+    return sticks;
+  }
+
   /** Returns the stores of others. */
   public KeptStores stores() {
     return stores;
@@ -221,6 +237,7 @@ public final class AppsHost implements AutoCloseable {
     String called = name.orElseGet(from::name);
     boolean isTaken =
         called.equals(AppShelf.SHIPPED)
+            || (called.equals(StickApps.NAME) && stores.get(called).isEmpty())
             || catalogues.get(called).isPresent()
             || stores.get(called).filter(it -> !it.source().equals(origin)).isPresent();
     if (isTaken || !called.equals(Identifiers.of(called, 40))) {

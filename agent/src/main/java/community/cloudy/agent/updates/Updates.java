@@ -7,7 +7,10 @@ import community.cloudy.agent.containers.StackState;
 import community.cloudy.agent.timing.Recurring;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.apps.App;
+import community.cloudy.containers.apps.AppCard;
 import community.cloudy.containers.apps.AppInstaller;
+import community.cloudy.containers.apps.ShippedApps;
+import community.cloudy.containers.apps.StickApps;
 import community.cloudy.containers.stacks.Stack;
 import community.cloudy.gossip.serf.DaemonThreads;
 import community.cloudy.services.spi.ServiceException;
@@ -18,6 +21,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.time.ZoneId;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -248,8 +253,30 @@ public final class Updates implements AutoCloseable {
     return trial(new Runs.Program("", cloudy.what(), version));
   }
 
+  /** Returns apps in the order in which people are likely to want them. */
+  public List<AppCard> byUse(List<AppCard> cards) {
+    List<Map<String, String>> told = services.runs();
+    Map<AppCard, Integer> uses = new HashMap<>();
+    cards.forEach(
+        card ->
+            uses.put(
+                card,
+                Trial.of(
+                        new Runs.Program(
+                            "", card.catalogue() + "/" + card.id().value(), card.version()),
+                        told)
+                    .well()));
+    return cards.stream()
+        .sorted(
+            Comparator.comparing((AppCard card) -> !card.catalogue().equals(StickApps.NAME))
+                .thenComparing(card -> -uses.getOrDefault(card, 0))
+                .thenComparing(card -> ShippedApps.rank(card.id())))
+        .toList();
+  }
+
   /** Returns all installed apps; blocks. */
   public List<Standing> list() {
+    List<Map<String, String>> told = services.runs();
     return apps().stream()
         .map(
             app ->
@@ -258,7 +285,7 @@ public final class Updates implements AutoCloseable {
                     app.installed().version(),
                     app.newest().map(Runs.Program::version),
                     when(app),
-                    trial(app.newest().orElse(app.installed()))))
+                    Trial.of(app.newest().orElse(app.installed()), told)))
         .toList();
   }
 

@@ -62,10 +62,16 @@ final class AppsApiTest {
   void listsWhatCanBeInstalled() throws IOException {
     JsonNode apps = get("/v1/apps").path("apps");
 
-    assertThat(apps).hasSize(12);
-    assertThat(get("/v1/apps?limit=1").path("total").asInt()).isEqualTo(12);
+    assertThat(apps).hasSize(19);
+    assertThat(get("/v1/apps?limit=1").path("total").asInt()).isEqualTo(19);
     assertThat(apps.findValuesAsText("id")).contains("nextcloud", "mosquitto");
     assertThat(apps.findValuesAsText("catalogue")).containsOnly("cloudy");
+  }
+
+  @Test
+  void beginsWithWhatPeopleAskForFirst() throws IOException {
+    assertThat(get("/v1/apps?order=use&limit=3").path("apps").findValuesAsText("id"))
+        .containsExactly("immich", "nextcloud", "vaultwarden");
   }
 
   @ParameterizedTest
@@ -76,7 +82,7 @@ final class AppsApiTest {
     "?category=Chat, 1",
     "?catalogue=none, 0",
     "?limit=3, 3",
-    "?offset=10, 2",
+    "?offset=17, 2",
     "?offset=10&limit=1, 1",
     "?offset=20, 0",
     "?catalogue=cloudy&category=chat&q=matrix, 1",

@@ -19,7 +19,7 @@ public final class AppRoutes {
   public static List<Route> of(Node node, EngineCalls calls, Jobs jobs) {
     InstalledEndpoint installed =
         new InstalledEndpoint(node.containers(), calls, node.community()::address);
-    AppsEndpoint apps = new AppsEndpoint(calls, jobs);
+    AppsEndpoint apps = new AppsEndpoint(calls, jobs, node.updates());
     BackupsEndpoint backups = new BackupsEndpoint(calls, jobs);
     BackupFilesEndpoint files = new BackupFilesEndpoint(calls);
     BackupChoicesEndpoint choices = new BackupChoicesEndpoint(calls);
@@ -43,6 +43,8 @@ public final class AppRoutes {
             "/v1/apps/{id}/install",
             new Deed("app.install", "name"),
             apps::install),
+        Route.post(
+            "carryApp", OPERATOR, "/v1/apps/{id}/carry", new Deed("app.carry", "to"), apps::carry),
         Route.post(
             "updateApp", OPERATOR, "/v1/stacks/{name}/update", Deed.of("app.update"), apps::update),
         Route.post(

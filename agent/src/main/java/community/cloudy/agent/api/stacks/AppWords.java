@@ -26,6 +26,11 @@ public final class AppWords {
         .answers("image/jpeg", String.class)
         .answers("image/webp", String.class)
         .asks(AppsEndpoint.Place.class);
+    api.does(
+            "carryApp",
+            "Writes an app with its images on a disk on USB, for boxes without Internet.")
+        .asks(AppsEndpoint.AppCarry.class)
+        .more("Wherever that disk is plugged in, the app is in the catalogue usb.");
     api.does("installApp", "Installs an app as a stack and brings it up.")
         .asks(AppsEndpoint.AppInstall.class)
         .more(

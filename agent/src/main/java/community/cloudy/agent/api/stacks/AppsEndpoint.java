@@ -9,6 +9,7 @@ import community.cloudy.agent.api.containers.EngineCalls;
 import community.cloudy.agent.api.jobs.Jobs;
 import community.cloudy.agent.api.stacks.AppJson.AppSummary;
 import community.cloudy.agent.containers.AppsHost;
+import community.cloudy.agent.updates.Updates;
 import community.cloudy.base.Printable;
 import community.cloudy.containers.apps.App;
 import community.cloudy.containers.apps.AppCard;
@@ -23,6 +24,7 @@ import community.cloudy.containers.stores.KeptStore;
 import community.cloudy.services.spi.json.Doc;
 import community.cloudy.services.spi.json.Flat;
 import community.cloudy.settings.Values;
+import java.nio.file.Path;
 import java.time.LocalTime;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +36,7 @@ import java.util.stream.Stream;
 /** Tells of apps and the catalogues they come in, and installs them. */
 final class AppsEndpoint {
   static final Set<String> LIST_PARAMETERS =
-      Set.of("lang", "q", "category", "catalogue", "offset", "limit");
+      Set.of("lang", "q", "category", "catalogue", "order", "offset", "limit");
   static final Set<String> ONE_PARAMETERS = Set.of("lang", "catalogue");
   static final Set<String> ICON_PARAMETERS = Set.of("catalogue");
 
@@ -46,6 +48,7 @@ final class AppsEndpoint {
 
   private final EngineCalls calls;
   private final Jobs jobs;
+  private final Updates updates;
 
   record ListAsked(
       @Doc(LANGUAGE) Optional<Language> lang,
@@ -55,9 +58,17 @@ final class AppsEndpoint {
           Optional<String> q,
       @Doc("Of which category, such as media.") Optional<String> category,
       @Doc("Of which catalogue.") Optional<String> catalogue,
+      @Doc(
+              "By id, unless use: first what is on a disk that is plugged in, then what most neighbours run, then what people ask for first.")
+          Optional<Order> order,
       @Doc(value = "How many to pass over.", min = 0, max = MAX_APPS, fallback = "0") int offset,
       @Doc(value = "At most so many.", min = 1, max = MAX_APPS, fallback = "" + MAX_APPS)
           int limit) {}
+
+  enum Order {
+    ID,
+    USE
+  }
 
   record OneAsked(@Doc(LANGUAGE) Optional<Language> lang, @Flat Place place) {}
 
@@ -107,7 +118,8 @@ final class AppsEndpoint {
 
   record CatalogueName(String name) {}
 
-  AppsEndpoint(EngineCalls calls, Jobs jobs) {
+  AppsEndpoint(EngineCalls calls, Jobs jobs, Updates updates) {
+    this.updates = updates;
     this.calls = calls;
     this.jobs = jobs;
   }
@@ -127,11 +139,12 @@ final class AppsEndpoint {
                   .toList();
           return new Apps(
               found.size(),
-              found.stream()
-                  .skip(asked.offset())
-                  .limit(asked.limit())
-                  .map(card -> AppSummary.of(card, language))
-                  .toList());
+              (asked.order().equals(Optional.of(Order.USE)) ? updates.byUse(found) : found)
+                  .stream()
+                      .skip(asked.offset())
+                      .limit(asked.limit())
+                      .map(card -> AppSummary.of(card, language))
+                      .toList());
         });
   }
 
@@ -182,8 +195,31 @@ final class AppsEndpoint {
         "app.install",
         asked.name().orElse(id.value()),
         progress -> {
+          apps.sticks().load(order.catalogue(), id, progress);
           String stack = apps.installer().install(order, by, progress);
           return new InstalledApp(stack, apps.schedules().cover(stack).map(Schedule::at));
+        });
+  }
+
+  record AppCarry(
+      @Flat Place place,
+      @Doc(value = "Where the disk is mounted.", pattern = "/[^\\x00-\\x1f]*") String to) {}
+
+  CompletableFuture<Reply> carry(Call call) {
+    AppId id = id(call);
+    AppCarry asked = call.body().as(AppCarry.class);
+    AppsHost apps = calls.host().apps();
+    return jobs.start(
+        call.caller(),
+        "app.carry",
+        id.value(),
+        progress -> {
+          apps.sticks()
+              .carry(
+                  apps.shelf().get(asked.place().catalogue(), id),
+                  Path.of(asked.to()).normalize(),
+                  progress);
+          return new Doc.Nothing();
         });
   }
 
@@ -200,6 +236,10 @@ final class AppsEndpoint {
             "app.update",
             stack,
             progress -> {
+              apps.installer()
+                  .standing(calls.host().stacks().get(stack))
+                  .map(AppInstaller.Standing::installed)
+                  .ifPresent(app -> apps.sticks().load(app.catalogue(), app.app().id(), progress));
               String version =
                   apps.installer()
                       .update(
