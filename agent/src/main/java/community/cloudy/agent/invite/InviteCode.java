@@ -43,7 +43,9 @@ public record InviteCode(HostPort door, Secret secret) {
    *
    * @throws IllegalArgumentException if it is none; the message holds nothing of it
    */
-  public static InviteCode parse(String text) {
+  public static InviteCode parse(String written) {
+    // People copy the whole line that they were shown.
+    String text = written.replaceFirst("(?is)^.*--invitation[\\s=]+", "").strip();
     int slash = text.indexOf('/');
     String letters =
         text.substring(slash + 1)

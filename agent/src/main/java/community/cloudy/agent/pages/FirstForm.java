@@ -11,7 +11,7 @@ final class FirstForm {
       <h1>%s</h1>
       %s
       <form method="post" action="/" autocomplete="off">
-      <label>%s<input name="code" value="%s" required autofocus spellcheck="false"></label>
+      <label>%s<input name="code" value="%s" required autofocus autocapitalize="none" spellcheck="false"></label>
       <p class="help">%s</p>
       <label>%s<input name="password" type="password" minlength="10" required autocomplete="new-password"></label>
       <label>%s<input name="name" value="%s" required maxlength="63" spellcheck="false"></label>

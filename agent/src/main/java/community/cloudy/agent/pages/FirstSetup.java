@@ -5,6 +5,7 @@ import community.cloudy.agent.identity.StateFolder;
 import community.cloudy.agent.invite.Guest;
 import community.cloudy.agent.invite.InviteCode;
 import community.cloudy.agent.invite.Welcome;
+import community.cloudy.agent.people.FirstAdmin;
 import community.cloudy.agent.people.People;
 import community.cloudy.agent.setup.Answers;
 import community.cloudy.agent.setup.FirstConfig;
@@ -18,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -42,7 +44,10 @@ public record FirstSetup(String node, People people, StateFolder state, FirstCon
   /** Does all of it, or nothing: returns what is wrong, in HTML. */
   List<String> tryOut(Form form, Words words, InetAddress from) {
     LoginResult proof =
-        people.login().attempt(ADMIN, Secret.of(form.text("code")), Optional.of(from));
+        people
+            .login()
+            .attempt(
+                ADMIN, Secret.of(form.text("code").toLowerCase(Locale.ROOT)), Optional.of(from));
     if (!(proof instanceof LoginResult.Accepted)) {
       return List.of(words.text("first.wrong.code"));
     }
@@ -122,6 +127,7 @@ public record FirstSetup(String node, People people, StateFolder state, FirstCon
       Files.delete(config.path());
       throw e;
     }
+    FirstAdmin.forget(people, ADMIN);
     if (!form.text("name").equals(node)) {
       Files.deleteIfExists(state.file("identity/node.name"));
     }

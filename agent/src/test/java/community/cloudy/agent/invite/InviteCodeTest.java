@@ -34,6 +34,8 @@ final class InviteCodeTest {
 
     assertThat(InviteCode.parse("10.1.2.3/OLABCD EFGHJK MNPQRS TVWXYZ")).isEqualTo(code);
     assertThat(InviteCode.parse(code.text().toUpperCase(Locale.ROOT))).isEqualTo(code);
+    assertThat(InviteCode.parse(" sudo cloudy setup --invitation " + code.text() + "\n"))
+        .isEqualTo(code);
   }
 
   @ParameterizedTest
