@@ -190,6 +190,12 @@ final class Agent implements AutoCloseable {
     parts.add(NeighbourTime.start(community, clock, identity));
     DropIns dropIns = new DropIns(files);
     dropIns.renew(config.modules());
+    AtomicBoolean again = new AtomicBoolean();
+    Runnable startAgain =
+        () -> {
+          again.set(true);
+          stop.countDown();
+        };
     Node node =
         new Node(
             version,
@@ -206,7 +212,8 @@ final class Agent implements AutoCloseable {
             dropIns,
             clock,
             clock.instant(),
-            stop::countDown);
+            stop::countDown,
+            startAgain);
     ApiServer api = parts.add(ApiServer.start(node));
     api.port()
         .map(port -> dashboard(config.api(), port))
@@ -229,13 +236,7 @@ final class Agent implements AutoCloseable {
               modules.publicPageAt(page::behind);
               parts.add(page);
             });
-    AtomicBoolean again = new AtomicBoolean();
     if (new FirstConfig(files.main()).isFirst()) {
-      Runnable startAgain =
-          () -> {
-            again.set(true);
-            stop.countDown();
-          };
       firstStart(config, files, state, identity, people, startAgain).ifPresent(parts::add);
     }
     log.info(

@@ -8,6 +8,7 @@ import community.cloudy.agent.community.SerfCommunity;
 import community.cloudy.agent.config.AgentConfig;
 import community.cloudy.agent.config.ConfigException;
 import community.cloudy.agent.config.ConfigFiles;
+import community.cloudy.agent.config.NodeDropIn;
 import community.cloudy.agent.identity.StateException;
 import community.cloudy.agent.log.Logging;
 import community.cloudy.auth.AuthException;
@@ -88,6 +89,7 @@ final class Foreground implements AgentRunner {
       Signals.on("TERM", agent::stop);
       Signals.on("INT", agent::stop);
       Signals.on("HUP", () -> systemd.reload(() -> reload(files, agent)));
+      new NodeDropIn(files).confirm();
       systemd.ready(agent::isWell);
       agent.awaitStop();
       return agent.startsAgain() ? AGAIN : 0;
@@ -97,7 +99,7 @@ final class Foreground implements AgentRunner {
         | SerfException
         | DiscoveryException e) {
       log.error("{}", e.getMessage());
-      return 1;
+      return new NodeDropIn(files).takeBack() ? AGAIN : 1;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return 1;

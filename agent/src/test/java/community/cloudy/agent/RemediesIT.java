@@ -72,7 +72,7 @@ final class RemediesIT {
         RunningAgent agent = RunningAgent.beside(engine, "10.9.8.7", "", folder, TROUBLES)) {
       node = agent;
       ofTheNode();
-      ofAStack();
+      ofAStack(engine);
     }
   }
 
@@ -96,7 +96,7 @@ final class RemediesIT {
     assertThat(remedy("config-unreadable")).isEmpty();
   }
 
-  private void ofAStack() throws Exception {
+  private void ofAStack(Dockerd engine) throws Exception {
     Path file =
         Files.writeString(
             Files.createDirectory(folder.resolve("notes")).resolve("compose.yaml"),
@@ -128,6 +128,9 @@ final class RemediesIT {
         "exec %s touch /data/ill"
             .formatted(node.run("ps").output().replaceAll("(?s).*(notes.app.1).*", "$1")));
     assertThat(type("stack-ill", 0)).contains("out of bread");
-    does("stack rm --data --no-backup notes");
+    engine.killEngine();
+    assertThat(type("stacks-unknown", 0)).contains(engine.socket().toString());
+    engine.startEngine();
+    await().atMost(SOON).until(() -> remedy("stacks-unknown").isEmpty());
   }
 }

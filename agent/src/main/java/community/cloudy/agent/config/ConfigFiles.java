@@ -225,6 +225,16 @@ public record ConfigFiles(Optional<Path> file, List<String> overrides) {
         && Files.isRegularFile(file);
   }
 
+  /** Returns what one file says. */
+  Yaml.Fields read(Path path) {
+    Problems problems = new Problems();
+    Yaml.Fields fields = read(path, problems);
+    if (!problems.found().isEmpty()) {
+      throw new ConfigException(problems.found());
+    }
+    return fields;
+  }
+
   private static Yaml.Fields read(Path path, Problems problems) {
     Origin origin = Origin.whole(path.toString());
     try {

@@ -34,7 +34,8 @@ public final class DropIns {
   private static final Logger log = LoggerFactory.getLogger(DropIns.class);
   // How the files of the first release begin.
   private static final String WHOLE = "# Written by the API; ";
-  private static final Pattern OWN = Pattern.compile("50-services-[a-z][a-z0-9-]{0,31}\\.yaml");
+  private static final Pattern OWN =
+      Pattern.compile("50-(node|services-[a-z][a-z0-9-]{0,31})\\.yaml");
 
   private final ConfigFiles files;
 
@@ -91,7 +92,9 @@ public final class DropIns {
         before = Optional.of(SafeFile.read(file, ConfigFiles.MOST));
       }
       SafeFile.createFolder(files.folder());
-      SafeFile.write(file, text(module, changed(module, file, wanted)), "rw-r-----");
+      ObjectNode all = JsonNodeFactory.instance.objectNode();
+      all.putObject("services").set(module, changed(module, file, wanted));
+      SafeFile.write(file, text(all), "rw-r-----");
       if (!wanted.equals(files.load().modules().settings().get(module))) {
         throw new ConfigException(
             Origin.whole(file.toString()),
@@ -99,13 +102,22 @@ public final class DropIns {
       }
     } catch (IOException e) {
       putBack(file, before);
-      throw new ConfigException(
-          Origin.whole(file.toString()),
-          "could not be written: " + e.getMessage() + ". Make the folder writable for the agent.");
+      throw notWritten(file, e);
     } catch (ConfigException e) {
       putBack(file, before);
       throw e;
     }
+  }
+
+  static ConfigException notWritten(Path file, IOException e) {
+    return new ConfigException(
+        Origin.whole(file.toString()),
+        "could not be written: " + e.getMessage() + ". Make the folder writable for the agent.");
+  }
+
+  /** Returns the file for what is no module's. */
+  public NodeDropIn node() {
+    return new NodeDropIn(files);
   }
 
   private Path file(String module) {
@@ -191,17 +203,17 @@ public final class DropIns {
     }
   }
 
-  private static byte[] text(String module, ObjectNode section) {
+  static byte[] text(ObjectNode all) {
     DumpSettings settings =
         DumpSettings.builder()
             .setDefaultFlowStyle(FlowStyle.BLOCK)
             .setIndicatorIndent(2)
             .setIndentWithIndicator(true)
             .build();
-    Object tree = Map.of("services", Map.of(module, tree(section)));
+
     String text =
         "# What was changed by the API. May be changed by hand: it is read at the next reload.\n"
-            + new Dump(settings).dumpToString(tree);
+            + new Dump(settings).dumpToString(tree(all));
     return text.getBytes(StandardCharsets.UTF_8);
   }
 

@@ -25,7 +25,7 @@ import javax.net.ssl.SSLContext;
  *
  * @param folder where it lies, for the agent's user alone
  */
-record SelfSignedCertificate(Path folder) {
+public record SelfSignedCertificate(Path folder) {
   private static final String ALIAS = "node";
 
   /** The store lies beside the bare key, so that this keeps no secret. */
@@ -37,8 +37,8 @@ record SelfSignedCertificate(Path folder) {
   private static final String DAYS = "10950";
 
   /** Returns the one in {@code folder}, which is made for these names where there is none. */
-  static SelfSignedCertificate in(Path folder, String node, Collection<InetAddress> addresses)
-      throws IOException {
+  public static SelfSignedCertificate in(
+      Path folder, String node, Collection<InetAddress> addresses) throws IOException {
     SelfSignedCertificate own = new SelfSignedCertificate(folder);
     if (!Files.exists(own.key())) {
       SafeFile.createFolder(folder);
@@ -48,11 +48,11 @@ record SelfSignedCertificate(Path folder) {
     return own;
   }
 
-  Path certificate() {
+  public Path certificate() {
     return folder.resolve("node.pem");
   }
 
-  Path key() {
+  public Path key() {
     return folder.resolve("node.key");
   }
 

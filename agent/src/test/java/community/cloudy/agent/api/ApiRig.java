@@ -128,6 +128,7 @@ public final class ApiRig implements AutoCloseable {
         dropIns(folder),
         clock(folder, clock),
         clock.instant(),
+        () -> {},
         () -> {});
   }
 
@@ -213,6 +214,7 @@ public final class ApiRig implements AutoCloseable {
         dropIns(folder),
         clock(folder, clock),
         clock.instant(),
+        () -> {},
         () -> {});
   }
 

@@ -82,7 +82,8 @@ final class ApiServerTest {
         ApiRig.dropIns(folder),
         ApiRig.clock(folder, () -> STARTED.plusSeconds(90)),
         STARTED,
-        stopped::countDown);
+        stopped::countDown,
+        () -> {});
   }
 
   @Test

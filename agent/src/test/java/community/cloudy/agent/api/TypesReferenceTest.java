@@ -56,6 +56,7 @@ final class TypesReferenceTest {
           "Refusals",
           "Services",
           "Sessions",
+          "Space",
           "StackFiles",
           "StackVersions",
           "Stacks",

@@ -32,6 +32,7 @@ import java.util.Optional;
  * @param clock the time of day, as far as it is known
  * @param started when the agent started
  * @param stop asks the agent to stop; returns at once
+ * @param again asks it to stop and start anew
  */
 public record Node(
     String version,
@@ -48,4 +49,5 @@ public record Node(
     DropIns dropIns,
     NodeClock clock,
     Instant started,
-    Runnable stop) {}
+    Runnable stop,
+    Runnable again) {}

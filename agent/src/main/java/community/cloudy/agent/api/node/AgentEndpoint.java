@@ -11,13 +11,18 @@ import community.cloudy.services.spi.json.Doc;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Optional;
 
 /** Answers what this node is and whether it is well. */
 final class AgentEndpoint {
+  /** The tag that says what people call a box. */
+  static final String TITLE = "cloudy-title";
+
   private AgentEndpoint() {}
 
   record AgentJson(
       @Doc("The node's name.") String name,
+      @Doc("What people call it; its name, unless somebody has said.") String title,
       @Doc("Of the software.") String version,
       @Doc("The community's name; may be empty.") String community,
       @Doc(value = "SHA-256 of the node's public key in X.509 encoding.", pattern = "[0-9a-f]{64}")
@@ -33,6 +38,7 @@ final class AgentEndpoint {
     Member self = node.community().localMember();
     return new AgentJson(
         self.name(),
+        Optional.ofNullable(self.tags().get(TITLE)).filter(it -> !it.isBlank()).orElse(self.name()),
         node.version(),
         node.config().node().community(),
         node.fingerprint(),

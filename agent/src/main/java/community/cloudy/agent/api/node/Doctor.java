@@ -26,6 +26,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -328,6 +329,15 @@ public final class Doctor {
         "permissions",
         open.isEmpty() ? Diagnosis.SECRETS_KEPT : Diagnosis.SECRETS_OPEN,
         Map.of("files", open.toString()));
+  }
+
+  /** Takes from other users what they may do with the agent's secrets. */
+  void closeSecrets() throws IOException {
+    for (Path file : secrets().filter(Doctor::isOpen).toList()) {
+      Set<PosixFilePermission> modes = new HashSet<>(Files.getPosixFilePermissions(file));
+      modes.removeAll(OTHERS);
+      Files.setPosixFilePermissions(file, modes);
+    }
   }
 
   private Stream<Path> secrets() {

@@ -1,11 +1,15 @@
 package community.cloudy.agent.api.node;
 
+import community.cloudy.agent.api.call.ApiException;
 import community.cloudy.agent.api.call.Blocking;
 import community.cloudy.agent.api.call.Call;
 import community.cloudy.agent.api.call.Node;
+import community.cloudy.agent.api.call.ProblemCode;
 import community.cloudy.agent.api.call.Reply;
+import community.cloudy.containers.FileTrouble;
 import community.cloudy.services.spi.json.Doc;
 import community.cloudy.services.spi.json.Sentence;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -48,6 +52,20 @@ final class DoctorEndpoint {
 
   CompletableFuture<Reply> answer(Call call) {
     return blocking.run(() -> Reply.json(new Findings(list(doctor.look()))));
+  }
+
+  CompletableFuture<Reply> closeSecrets(Call call) {
+    call.body().end();
+    return blocking.run(
+        () -> {
+          try {
+            doctor.closeSecrets();
+          } catch (IOException e) {
+            throw new ApiException(
+                ProblemCode.CONFLICT, "Could not close a file to others: " + FileTrouble.of(e));
+          }
+          return Reply.json(new Findings(list(doctor.look())));
+        });
   }
 
   CompletableFuture<Reply> bundle(Call call) {

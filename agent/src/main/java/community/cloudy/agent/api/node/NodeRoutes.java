@@ -12,6 +12,7 @@ import community.cloudy.agent.api.call.Route.Deed;
 import community.cloudy.agent.api.jobs.Jobs;
 import community.cloudy.agent.api.stream.Waiting;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** The part of the table that is about this node itself, and its long work. */
@@ -23,6 +24,7 @@ public final class NodeRoutes {
     DoctorEndpoint doctor = new DoctorEndpoint(node, blocking);
     UpdatesEndpoint updates = new UpdatesEndpoint(node, blocking);
     JobsEndpoint work = new JobsEndpoint(jobs, waiting.jobs());
+    SettingsEndpoint settings = new SettingsEndpoint(node, blocking);
     return List.of(
         Route.get("agent", VIEWER, "/v1/agent", call -> Reply.now(AgentEndpoint.answer(node))),
         Route.get("metrics", VIEWER, Metrics.PATH, call -> blocking.run(metrics::answer)),
@@ -48,6 +50,22 @@ public final class NodeRoutes {
             new Deed("app.auto-update", "when"),
             updates::choose),
         Route.get("disks", OPERATOR, "/v1/disks", new DisksEndpoint(node, blocking)::list),
+        Route.get(
+            "space",
+            OPERATOR,
+            "/v1/space",
+            Set.of("disks"),
+            new SpaceEndpoint(node, blocking)::answer),
+        Route.post(
+            "changeNode", ADMIN, "/v1/agent/settings", Deed.of("node.configure"), settings::change),
+        Route.post(
+            "restartAgent", ADMIN, "/v1/agent/restart", Deed.of("node.restart"), settings::restart),
+        Route.post(
+            "closeSecrets",
+            ADMIN,
+            "/v1/doctor/permissions",
+            Deed.of("node.configure"),
+            doctor::closeSecrets),
         Route.get("doctor", OPERATOR, "/v1/doctor", doctor::answer),
         Route.get("supportBundle", ADMIN, "/v1/doctor/bundle", doctor::bundle));
   }

@@ -3,6 +3,7 @@ package community.cloudy.agent.api.node;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.agent.api.document.Document;
 import community.cloudy.agent.api.jobs.Job;
+import community.cloudy.services.spi.json.Doc;
 
 /** What the API's document says of the node itself and of jobs. */
 public final class NodeWords {
@@ -46,6 +47,26 @@ public final class NodeWords {
         "disks",
         "Lists disks on USB that are plugged in, and could have copies of backups.",
         DisksEndpoint.UsbDiskList.class);
+    api.tells(
+            "space",
+            "Tells how full the disks are, and what backups and modules take.",
+            SpaceEndpoint.Space.class)
+        .asks(SpaceEndpoint.SpaceAsked.class);
+    api.tells(
+            "changeNode",
+            "Changes settings of the node itself; what is left out stays.",
+            SettingsEndpoint.NodeChanged.class)
+        .asks(SettingsEndpoint.NodeChange.class)
+        .more(
+            "They are written to conf.d/50-node.yaml. An agent that cannot start with them takes them back.");
+    api.tells(
+        "restartAgent",
+        "Has the agent start anew, unless its configuration has a mistake; apps and modules go on.",
+        Doc.Nothing.class);
+    api.tells(
+        "closeSecrets",
+        "Takes from other users what they may do with the agent's secrets, and looks again.",
+        DoctorEndpoint.Findings.class);
     api.tells("doctor", "Looks for what is wrong with the node.", DoctorEndpoint.Findings.class);
     api.tells(
             "supportBundle",

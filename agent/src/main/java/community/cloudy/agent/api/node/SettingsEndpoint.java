@@ -1,0 +1,114 @@
+package community.cloudy.agent.api.node;
+
+import community.cloudy.agent.api.call.Blocking;
+import community.cloudy.agent.api.call.Call;
+import community.cloudy.agent.api.call.Node;
+import community.cloudy.agent.api.call.Reply;
+import community.cloudy.agent.config.AgentConfig;
+import community.cloudy.agent.config.NodeDropIn;
+import community.cloudy.agent.pages.SelfSignedCertificate;
+import community.cloudy.base.Printable;
+import community.cloudy.services.spi.json.Doc;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** Changes what the doctor advises to change of the node itself, for who has no terminal. */
+final class SettingsEndpoint {
+  private final Node node;
+  private final Blocking blocking;
+
+  record NodeChange(
+      @Doc(
+              value = "What people call this box; empty for nothing. Its name in addresses stays.",
+              max = 40)
+          Optional<String> title,
+      @Doc(value = "gossip.join.", max = 32) Optional<List<String>> join,
+      @Doc("gossip.advertise.") Optional<String> advertise,
+      @Doc("The community's gossip key, in base64.") Optional<String> gossipKey,
+      @Doc("Has gossip listen on all addresses, and so follow the machine's.")
+          boolean followAddress,
+      @Doc("Has the API speak HTTPS, with a certificate of the node's own.") boolean https,
+      @Doc("Has the directory asked by StartTLS alone.") boolean startTls) {}
+
+  record NodeChanged(@Doc("Whether it counts only once the agent is restarted.") boolean restart) {}
+
+  SettingsEndpoint(Node node, Blocking blocking) {
+    this.node = node;
+    this.blocking = blocking;
+  }
+
+  CompletableFuture<Reply> change(Call call) {
+    NodeChange asked = call.body().as(NodeChange.class);
+    return blocking.run(() -> Reply.json(change(asked)));
+  }
+
+  private synchronized NodeChanged change(NodeChange asked) {
+    NodeDropIn file = node.dropIns().node();
+    Map<String, Object> keys = keys(asked, file);
+    boolean restart = !keys.isEmpty();
+    asked
+        .title()
+        .map(title -> Printable.of(title.strip()))
+        .ifPresent(
+            title -> {
+              // First, for that finds out whether there is room among the tags.
+              node.community().updateTags(Map.of(AgentEndpoint.TITLE, title), Set.of()).join();
+              keys.put("gossip.tags." + AgentEndpoint.TITLE, title);
+            });
+    file.set(keys);
+    return new NodeChanged(restart);
+  }
+
+  private Map<String, Object> keys(NodeChange asked, NodeDropIn file) {
+    Map<String, Object> keys = new TreeMap<>();
+    asked.join().ifPresent(join -> keys.put("gossip.join", join));
+    asked.advertise().ifPresent(address -> keys.put("gossip.advertise", address));
+    asked
+        .gossipKey()
+        .ifPresent(key -> keys.put("gossip.encrypt_key_file", file.keep(key.strip()).toString()));
+    if (asked.followAddress()) {
+      keys.put("gossip.bind", "0.0.0.0:" + node.config().gossip().bind().port());
+    }
+    if (asked.https()) {
+      SelfSignedCertificate own = certificate();
+      keys.put("api.tls.certificate", own.certificate().toString());
+      keys.put("api.tls.key", own.key().toString());
+      keys.put("api.insecure", false);
+    }
+    if (asked.startTls()) {
+      keys.put("auth.ldap.start_tls", true);
+      keys.put("auth.ldap.allow_plain", false);
+    }
+    return keys;
+  }
+
+  private SelfSignedCertificate certificate() {
+    try {
+      return SelfSignedCertificate.in(
+          node.config().node().data().resolve("tls"),
+          node.community().localMember().name(),
+          List.of(node.community().address()));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Answers first: the caller is to know that it was heard. */
+  CompletableFuture<Reply> restart(Call call) {
+    call.body().end();
+    return blocking.run(
+        () -> {
+          // A mistake in the files would keep it from coming back.
+          AgentConfig unused = node.dropIns().read();
+          CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS).execute(node.again());
+          return Reply.json(new Doc.Nothing());
+        });
+  }
+}

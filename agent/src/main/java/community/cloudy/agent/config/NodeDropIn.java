@@ -1,0 +1,137 @@
+package community.cloudy.agent.config;
+
+import com.fasterxml.jackson.core.JsonPointer;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import community.cloudy.base.SafeFile;
+import community.cloudy.gossip.discovery.store.Sha256;
+import community.cloudy.settings.Origin;
+import community.cloudy.settings.Yaml;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The file in {@code conf.d} with what was changed of the node itself by the API. Whoever changed
+ * it may have no terminal: what was there is kept until the agent has started with the change.
+ */
+public record NodeDropIn(ConfigFiles files) {
+  static final String NAME = "50-node.yaml";
+
+  private static final Logger log = LoggerFactory.getLogger(NodeDropIn.class);
+  private static final String PERMISSIONS = "rw-r-----";
+
+  private Path file() {
+    return files.folder().resolve(NAME);
+  }
+
+  private Path before() {
+    return files.folder().resolve(NAME + ".before");
+  }
+
+  /**
+   * Sets keys from the next start on.
+   *
+   * @param values texts, flags and lists of texts, by keys such as {@code gossip.join}
+   * @throws ConfigException if the agent would not read them so; the file is as it was
+   */
+  public void set(Map<String, Object> values) {
+    try {
+      byte[] old = Files.exists(file()) ? SafeFile.read(file(), ConfigFiles.MOST) : new byte[0];
+      SafeFile.createFolder(files.folder());
+      if (!Files.exists(before())) {
+        SafeFile.write(before(), old, PERMISSIONS);
+      }
+      SafeFile.write(file(), DropIns.text(with(values)), PERMISSIONS);
+      try {
+        check(values.keySet());
+      } catch (ConfigException e) {
+        SafeFile.write(file(), old, PERMISSIONS);
+        throw e;
+      }
+    } catch (IOException e) {
+      throw DropIns.notWritten(file(), e);
+    }
+  }
+
+  private ObjectNode with(Map<String, Object> values) {
+    ObjectNode all = JsonNodeFactory.instance.objectNode();
+    Map<String, Object> wanted = new TreeMap<>();
+    if (Files.exists(file())) {
+      flatten("", files.read(file()), wanted);
+    }
+    wanted.putAll(values);
+    wanted.forEach(
+        (key, value) -> {
+          JsonPointer at = JsonPointer.compile("/" + key.replace('.', '/'));
+          all.withObject(at.head())
+              .set(at.last().getMatchingProperty(), new ObjectMapper().valueToTree(value));
+        });
+    return all;
+  }
+
+  private static void flatten(String key, Yaml value, Map<String, Object> into) {
+    if (value instanceof Yaml.Fields map) {
+      map.fields()
+          .forEach(
+              (name, field) ->
+                  flatten(key.isEmpty() ? name : key + "." + name, field.value(), into));
+    } else {
+      into.put(
+          key,
+          value instanceof Yaml.Items list
+              ? list.items().stream().map(ConfigValue::words).toList()
+              : ConfigValue.words(value));
+    }
+  }
+
+  private void check(Set<String> keys) {
+    for (ConfigValue value : files.values()) {
+      Optional<Origin> other = value.origin().filter(it -> !it.source().equals(file().toString()));
+      if (keys.contains(value.key()) && other.isPresent()) {
+        throw new ConfigException(other.get(), "says otherwise. Remove " + value.key() + " there.");
+      }
+    }
+  }
+
+  /** Writes a gossip key beside those that there are, and returns where. */
+  public Path keep(String key) {
+    byte[] line = (key + "\n").getBytes(StandardCharsets.UTF_8);
+    Path file = files.folder().resolve("gossip-" + Sha256.of(line).substring(0, 8) + ".key");
+    try {
+      SafeFile.createFolder(files.folder());
+      SafeFile.write(file, line, "rw-------");
+      return file;
+    } catch (IOException e) {
+      throw DropIns.notWritten(file, e);
+    }
+  }
+
+  /** Gives up what was there before: the agent has started. */
+  public void confirm() {
+    boolean unused = before().toFile().delete();
+  }
+
+  /**
+   * Puts back what was there before a change that no agent has started with; tells if there was
+   * one.
+   */
+  public boolean takeBack() {
+    try {
+      Files.move(before(), file(), StandardCopyOption.ATOMIC_MOVE);
+      log.warn("Took back what was changed by the API file={}", file());
+      return true;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+}
