@@ -101,13 +101,13 @@ public record BindSettings(
                 "Fitxer amb la clau de transferències, com l'escriu tsig-keygen; es crea si no hi"
                     + " és",
             es =
-                "Fichero con la clave de transferencias, como lo escribe tsig-keygen; se crea si"
+                "Archivo con la clave de transferencias, como lo escribe tsig-keygen; se crea si"
                     + " no está")
         Optional<Path> transferKeyFile,
     @Setting(
             value = "Files of your own that are read too",
             ca = "Fitxers propis que també es llegeixen",
-            es = "Ficheros propios que también se leen")
+            es = "Archivos propios que también se leen")
         IncludeSettings include,
     @Setting(
             value = "Memory for answers of others, in MB",

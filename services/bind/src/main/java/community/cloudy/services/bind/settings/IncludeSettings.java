@@ -12,7 +12,7 @@ public record IncludeSettings(
                 "Fitxer que es llegeix al costat de les opcions, com ara"
                     + " /etc/bind/named.conf.options.private",
             es =
-                "Fichero que se lee junto a las opciones, como"
+                "Archivo que se lee junto a las opciones, como"
                     + " /etc/bind/named.conf.options.private")
         Optional<Path> options,
     @Setting(
@@ -21,7 +21,7 @@ public record IncludeSettings(
                 "Fitxer que es llegeix a la vista interna, com ara"
                     + " /etc/bind/named.conf.int.private",
             es =
-                "Fichero que se lee en la vista interna, como"
+                "Archivo que se lee en la vista interna, como"
                     + " /etc/bind/named.conf.int.private")
         Optional<Path> internal,
     @Setting(
@@ -30,6 +30,6 @@ public record IncludeSettings(
                 "Fitxer que es llegeix a la vista externa, com ara"
                     + " /etc/bind/named.conf.ext.private",
             es =
-                "Fichero que se lee en la vista externa, como"
+                "Archivo que se lee en la vista externa, como"
                     + " /etc/bind/named.conf.ext.private")
         Optional<Path> external) {}

@@ -34,7 +34,7 @@ public record CredentialSettings(
     @Setting(
             value = "File with the community of version 2c; public where none is written",
             ca = "Fitxer amb la comunitat de la versió 2c; public si no se n'escriu cap",
-            es = "Fichero con la comunidad de la versión 2c; public si no se escribe ninguno")
+            es = "Archivo con la comunidad de la versión 2c; public si no se escribe ninguno")
         Optional<Path> communityFile,
     @Setting(
             value = "User of version 3",
@@ -51,7 +51,7 @@ public record CredentialSettings(
     @Setting(
             value = "File with the password for signing; without one nothing is signed",
             ca = "Fitxer amb la contrasenya per signar; sense ella no se signa res",
-            es = "Fichero con la contraseña para firmar; sin ella no se firma nada")
+            es = "Archivo con la contraseña para firmar; sin ella no se firma nada")
         Optional<Path> authPasswordFile,
     @Setting(
             value = "How answers are encrypted",
@@ -62,7 +62,7 @@ public record CredentialSettings(
     @Setting(
             value = "File with the password for encrypting; without one nothing is encrypted",
             ca = "Fitxer amb la contrasenya per xifrar; sense ella no es xifra res",
-            es = "Fichero con la contraseña para cifrar; sin ella no se cifra nada")
+            es = "Archivo con la contraseña para cifrar; sin ella no se cifra nada")
         Optional<Path> privPasswordFile,
     @Setting(
             value = "Context of version 3, where a device has several",

@@ -7,9 +7,9 @@ import java.util.Optional;
 /** A device that a person wants to watch, or what they add to one that a source tells of. */
 public record DeviceSettings(
     @Setting(
-            value = "Names the device and its files for good",
+            value = "Short name (cannot be changed later)",
             ca = "Identifica el dispositiu i els seus fitxers per sempre",
-            es = "Identifica el dispositivo y sus ficheros para siempre",
+            es = "Identifica el dispositivo y sus archivos para siempre",
             pattern = "[A-Za-z0-9-]{1,40}",
             form = "1 to 40 letters, digits and dashes")
         String id,

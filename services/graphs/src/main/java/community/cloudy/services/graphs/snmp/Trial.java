@@ -70,7 +70,7 @@ final class Trial {
           "No answer came in time. See that it is on, that it speaks SNMP and lets this node's"
               + " address ask, and that the community or the context is right.");
     }
-    return over("answer", "It could not be asked: " + cause.getMessage() + ".");
+    return over("answer", "No answer to SNMP: " + cause.getMessage() + ".");
   }
 
   private CompletableFuture<List<Step>> interfaces(Machine.Layout layout) {
