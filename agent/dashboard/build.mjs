@@ -98,7 +98,13 @@ const built = (entry) =>
       ([name, output]) => output.entryPoint === entry && !name.endsWith('.map'),
     )[0],
   );
+// Named in the page, so that a slow link fetches them at once and not one after the other.
+const needed = Object.values(metafile.outputs)
+  .find((output) => output.entryPoint === 'src/main.tsx')
+  .imports.filter((one) => one.kind === 'import-statement')
+  .map((one) => `<link rel="modulepreload" href="assets/${basename(one.path)}" />`);
 const page = readFileSync('src/index.html', 'utf8')
+  .replace('</head>', `${needed.join('')}</head>`)
   .replace('style.css', built('src/style.css'))
   .replace('main.tsx', built('src/main.tsx'));
 writeFileSync(join(target, 'index.html.gz'), gzipSync(page, { level: 9 }));

@@ -32,7 +32,7 @@ const client = await page.context().newCDPSession(page);
 await page.addInitScript(() => localStorage.setItem('cloudy.signed-in', 'yes'));
 const begun = Date.now();
 await page.goto(community.url);
-await page.waitForSelector('#menu + main h1');
+await page.waitForSelector('main#main h1');
 console.log(`first view after ${Date.now() - begun} ms, ${Math.round(community.bytes / 1024)} KiB`);
 
 async function heap() {
@@ -52,7 +52,7 @@ const DEEDS = {
     "document.querySelector('.map a').dispatchEvent(new MouseEvent('click', { bubbles: true, cancelable: true }))",
     '.back',
   ],
-  'to the overview': ["location.hash = '#/'", '.tally'],
+  'to the overview': ["location.hash = '#/'", '.near'],
 };
 
 /** Does it, and returns how many milliseconds pass until the result is painted. */

@@ -5,7 +5,7 @@ import { chromium } from 'playwright-core';
 
 const AXE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 // Machines that do other things beside are slow, and that is no failure.
-const PATIENCE_MILLIS = 120_000;
+const PATIENCE_MILLIS = Number(process.env.CLOUDY_PATIENCE ?? 120_000);
 export const SIZES = {
   phone: { width: 360, height: 740 },
   desk: { width: 1440, height: 900 },
@@ -66,6 +66,7 @@ export async function signIn(page, login, password) {
   await page.fill('input[name=login]', login);
   await page.fill('input[name=password]', password);
   await page.click('button[type=submit]');
+  await page.waitForSelector('input[name=login]', { state: 'detached' });
   await page.waitForSelector('#menu', { state: 'attached' });
 }
 
@@ -81,7 +82,7 @@ export async function goTo(page, place) {
       }),
     `#/${place}`,
   );
-  await page.waitForSelector('#menu + main h1');
+  await page.waitForSelector('main#main h1');
   await page.waitForFunction(() => !document.querySelector('main .loading'));
 }
 

@@ -31,7 +31,7 @@ export async function freePorts(count) {
 }
 
 /** Asks again until it is so; fails with what was seen last. */
-export async function until(what, probe, millis = 120_000) {
+export async function until(what, probe, millis = Number(process.env.CLOUDY_PATIENCE ?? 120_000)) {
   const end = Date.now() + millis;
   let last;
   while (Date.now() < end) {

@@ -3,6 +3,8 @@
 export interface Agent {
   /** The node's name. */
   name: string;
+  /** What people call it; its name, unless somebody has said. */
+  title: string;
   /** Of the software. */
   version: string;
   /** The community's name; may be empty. */
@@ -563,6 +565,7 @@ export interface Job {
   state: JobState;
   /** What it is at, for people. */
   step: string;
+  step_said?: Said;
   /** How much of the step is done. */
   done: number;
   /** How much the step is, where that is known. */
@@ -802,6 +805,28 @@ export interface Session {
 export interface Sessions {
   /** The oldest first. */
   sessions: Session[];
+}
+
+export interface Space {
+  /** That of the node's state first. */
+  disks: SpaceDisk[];
+  uses: SpaceUse[];
+}
+
+export interface SpaceDisk {
+  /** Where it is mounted. */
+  folder: string;
+  size: number;
+  free: number;
+  /** Whether files have owners there, which the data of apps need. */
+  for_apps: boolean;
+}
+
+export interface SpaceUse {
+  /** backups, or the id of a module. */
+  by: string;
+  /** As far as the agent may look, in half a million files at most. */
+  bytes: number;
 }
 
 export interface Stack {

@@ -27,15 +27,15 @@ export function passes(error: unknown): boolean {
 }
 
 let csrf = '';
-let signedOut = () => {};
+let signedOut = () => Promise.resolve(false);
 
 /** Says what proves that a change comes from this page; the login tells it. */
 export function useCsrf(token: string) {
   csrf = token;
 }
 
-/** Names whom to tell once the node no longer knows this person. */
-export function onSignedOut(listener: () => void) {
+/** Names whom to tell once the node no longer knows this person; says whether they came back. */
+export function onSignedOut(listener: () => Promise<boolean>) {
   signedOut = listener;
 }
 
@@ -117,8 +117,11 @@ async function send(
   if (response.ok || response.status === 304) return response;
   const problem = await problemOf(response);
   // A wrong password, also where one is asked for again, says nothing of the session.
-  if (response.status === 401 && !/:(login-rejected|second-factor)$/.test(problem.type))
-    signedOut();
+  const isOver =
+    response.status === 401 &&
+    !/:(login-rejected|second-factor)$/.test(problem.type) &&
+    !/^\/v1\/(login|welcome)/.test(path);
+  if (isOver && (await signedOut())) return send(method, path, body, more, signal);
   throw problem;
 }
 

@@ -2,6 +2,16 @@ import { texts } from './i18n';
 
 export const app = texts(
   {
+    more: 'More',
+    account: (name: string) => `${name}: your account`,
+    signInTitle: 'Welcome back',
+    welcome: 'Welcome',
+    signInLead:
+      'One account for everything on this box. On a new one, sign in as admin with the password that the installation showed.',
+    forgotten: 'Forgot your password? Ask the owner of this box for an invitation.',
+    ended: 'Your session has ended',
+    endedLead: 'Sign in again. What you typed is still there.',
+    notMe: 'Leave',
     menu: 'Menu',
     skip: 'Skip to content',
     language: 'Language',
@@ -23,9 +33,6 @@ export const app = texts(
     againLead: 'Choose a new password for your account.',
     chosen: 'New password',
     chosenHint: 'At least 10 characters',
-    signInLead:
-      'Use your community account or an account on this node. The first admin password is printed when the node starts for the first time.',
-    views: { home: 'Start', community: 'Community', apps: 'Apps', node: 'This node' },
     disconnected: 'Connection lost. This page may be out of date; it reconnects automatically.',
     noPage: 'Page not found.',
     noCode: 'Could not load this page. The node may have been updated: reload to continue.',
@@ -34,6 +41,9 @@ export const app = texts(
     stop: 'Cancel',
     begun: (name: string) => `Started: ${name}. Follow its progress under the bell.`,
     pages: {
+      community: 'Community',
+      box: 'This box',
+      space: 'Disk space',
       overview: 'Home',
       services: 'Services',
       network: 'Nodes',
@@ -57,6 +67,16 @@ export const app = texts(
     },
   },
   {
+    more: 'Més',
+    account: (name) => `${name}: el vostre compte`,
+    signInTitle: 'Us donem la benvinguda',
+    welcome: 'Us donem la benvinguda',
+    signInLead:
+      'Un sol compte per a tot aquest equip. Si és nou, entreu com a admin amb la contrasenya que ha mostrat la instal·lació.',
+    forgotten: 'Heu oblidat la contrasenya? Demaneu una invitació a qui porta aquest equip.',
+    ended: 'La sessió s’ha acabat',
+    endedLead: 'Torneu a entrar. El que heu escrit no s’ha perdut.',
+    notMe: 'Surt',
     menu: 'Menú',
     skip: 'Vés al contingut',
     language: 'Llengua',
@@ -67,8 +87,8 @@ export const app = texts(
     login: 'Nom d’usuari',
     password: 'Contrasenya',
     haveInvitation: 'Tinc una invitació',
-    secondLead: 'Ara confirma que ets tu.',
-    code: 'Codi de la teva aplicació',
+    secondLead: 'Ara confirmeu que sou vós.',
+    code: 'Codi de la vostra aplicació',
     usePasskey: 'Fes servir una clau d’accés',
     passkeyElsewhere:
       'La clau d’accés funciona quan obres aquesta pàgina pel seu nom, amb cadenat.',
@@ -79,9 +99,6 @@ export const app = texts(
     againLead: 'Trieu una contrasenya nova per al vostre compte.',
     chosen: 'Contrasenya nova',
     chosenHint: 'Com a mínim 10 caràcters',
-    signInLead:
-      'Feu servir el vostre compte de la comunitat o un compte d’aquest node. La primera contrasenya d’administrador es mostra quan el node s’inicia per primera vegada.',
-    views: { home: 'Inici', community: 'Comunitat', apps: 'Aplicacions', node: 'Aquest node' },
     disconnected:
       'S’ha perdut la connexió. És possible que la pàgina no estigui al dia; es reconnecta automàticament.',
     noPage: 'No s’ha trobat la pàgina.',
@@ -92,6 +109,9 @@ export const app = texts(
     stop: 'Cancel·la',
     begun: (name) => `Ha començat: ${name}. Podeu seguir-ne el progrés a la campana.`,
     pages: {
+      community: 'Comunitat',
+      box: 'Aquest equip',
+      space: 'Espai',
       overview: 'Inici',
       services: 'Serveis',
       network: 'Nodes',
@@ -115,6 +135,16 @@ export const app = texts(
     },
   },
   {
+    more: 'Más',
+    account: (name) => `${name}: su cuenta`,
+    signInTitle: 'Le damos la bienvenida',
+    welcome: 'Le damos la bienvenida',
+    signInLead:
+      'Una sola cuenta para todo este equipo. Si es nuevo, entre como admin con la contraseña que mostró la instalación.',
+    forgotten: '¿Ha olvidado la contraseña? Pida una invitación a quien lleva este equipo.',
+    ended: 'Su sesión ha terminado',
+    endedLead: 'Vuelva a entrar. Lo que ha escrito no se ha perdido.',
+    notMe: 'Salir',
     menu: 'Menú',
     skip: 'Ir al contenido',
     language: 'Idioma',
@@ -125,8 +155,8 @@ export const app = texts(
     login: 'Nombre de usuario',
     password: 'Contraseña',
     haveInvitation: 'Tengo una invitación',
-    secondLead: 'Ahora confirma que eres tú.',
-    code: 'Código de tu aplicación',
+    secondLead: 'Ahora confirme que es usted.',
+    code: 'Código de su aplicación',
     usePasskey: 'Usar una llave de acceso',
     passkeyElsewhere:
       'La llave de acceso funciona cuando abres esta página por su nombre, con candado.',
@@ -137,9 +167,6 @@ export const app = texts(
     againLead: 'Elija una contraseña nueva para su cuenta.',
     chosen: 'Contraseña nueva',
     chosenHint: 'Como mínimo 10 caracteres',
-    signInLead:
-      'Use su cuenta de la comunidad o una cuenta de este nodo. La primera contraseña de administrador se muestra cuando el nodo se inicia por primera vez.',
-    views: { home: 'Inicio', community: 'Comunidad', apps: 'Aplicaciones', node: 'Este nodo' },
     disconnected:
       'Se ha perdido la conexión. Es posible que la página no esté al día; se reconecta automáticamente.',
     noPage: 'No se ha encontrado la página.',
@@ -150,6 +177,9 @@ export const app = texts(
     stop: 'Cancelar',
     begun: (name) => `Ha comenzado: ${name}. Puede seguir su progreso en la campana.`,
     pages: {
+      community: 'Comunidad',
+      box: 'Este equipo',
+      space: 'Espacio',
       overview: 'Inicio',
       services: 'Servicios',
       network: 'Nodos',

@@ -15,3 +15,8 @@ declare module 'rooms:said/*' {
   const all: Record<string, Record<string, string>>;
   export default all;
 }
+
+declare module 'rooms:backups.tsx' {
+  const all: Record<string, import('./rooms').Elsewhere>;
+  export default all;
+}

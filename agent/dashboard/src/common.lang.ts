@@ -3,6 +3,7 @@ import { texts } from './i18n';
 /** Words that many pages use. */
 export const common = texts(
   {
+    copyByHand: 'This browser cannot copy here. Select the text and copy it.',
     ok: 'Working',
     failing: 'Not working',
     warning: 'Warning',
@@ -63,6 +64,7 @@ export const common = texts(
       'The node does not respond. It may be restarting; this page tries again automatically.',
   },
   {
+    copyByHand: 'Aquest navegador no pot copiar aquí. Seleccioneu el text i copieu-lo.',
     ok: 'Funciona',
     failing: 'No funciona',
     warning: 'Avís',
@@ -123,6 +125,7 @@ export const common = texts(
       'El node no respon. Potser s’està reiniciant; la pàgina ho torna a provar automàticament.',
   },
   {
+    copyByHand: 'Este navegador no puede copiar aquí. Seleccione el texto y cópielo.',
     ok: 'Funciona',
     failing: 'No funciona',
     warning: 'Aviso',

@@ -3,6 +3,9 @@ import { texts } from './i18n';
 /** What long work is called, by its action; # is what it is done to. */
 export const tasks = texts<Record<string, string>>(
   {
+    'app.carry': 'Copy # to the stick',
+    'stack.move': 'Move #',
+    'image.prune': 'Delete unused images',
     'app.install': 'Install #',
     'app.update': 'Update #',
     'backup.create': 'Back up #',
@@ -27,6 +30,9 @@ export const tasks = texts<Record<string, string>>(
     'stack.remove': 'Delete #',
   },
   {
+    'app.carry': 'Copiar # al llapis',
+    'stack.move': 'Moure #',
+    'image.prune': 'Suprimir les imatges sense ús',
     'app.install': 'Instal·lar #',
     'app.update': 'Actualitzar #',
     'backup.create': 'Fer una còpia de seguretat de #',
@@ -51,6 +57,9 @@ export const tasks = texts<Record<string, string>>(
     'stack.remove': 'Suprimir #',
   },
   {
+    'app.carry': 'Copiar # a la memoria',
+    'stack.move': 'Mover #',
+    'image.prune': 'Borrar las imágenes sin uso',
     'app.install': 'Instalar #',
     'app.update': 'Actualizar #',
     'backup.create': 'Hacer copia de seguridad de #',

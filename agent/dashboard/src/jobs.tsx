@@ -1,14 +1,18 @@
 /** Long work: what runs goes on when the page is left, and is shown again by whoever looks. */
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import { call, get, type Method, path } from './api';
 import { app } from './app.lang';
+import { common } from './common.lang';
 import { plural } from './i18n';
 import { taskName } from './jobs.lang';
 import { readNewest, useEvents, useNewest } from './live';
+import { evidence } from './plain';
+import { link } from './router';
 import { said } from './said';
 import { useMay } from './session';
 import type { Job } from './types';
 import { Ago, Button, Icon, toast } from './ui';
+import { dismiss, trouble, useNotices } from './ui/notices';
 
 export const isOver = (job: { state?: unknown }) =>
   job.state !== 'waiting' && job.state !== 'running';
@@ -17,6 +21,22 @@ export const isOver = (job: { state?: unknown }) =>
 let going = new Map<string, Job>();
 const over = new Set<string>();
 const watchers = new Set<() => void>();
+
+/** Where work was begun that this browser asked for, and what has failed, by id. */
+const begunAt = new Map<string, string>();
+const failed = new Map<string, Job>();
+
+/** Who began it and is still there, or at what it was done to, sees it on the page. */
+function tellOfFailure(job: Job) {
+  failed.set(job.id, job);
+  const { detail, detail_said } = job.problem ?? {};
+  const places = begunAt.has(job.id) ? [begunAt.get(job.id), link('stacks', 'of', job.object)] : [];
+  trouble({
+    id: job.id,
+    text: said(detail ?? '', detail_said) || taskName(job.action, job.object),
+    place: places.find((place) => place === location.hash),
+  });
+}
 
 function note(job: Job) {
   if (isOver(job)) over.add(job.id);
@@ -47,6 +67,8 @@ function useGoing(): Job[] {
 
 export function Jobs() {
   const running = useGoing();
+  const { troubles } = useNotices();
+  const count = running.length + troubles.length;
   const [open, setOpen] = useState(false);
   useEffect(() => void look().catch(() => {}), []);
   useEvents(['job'], (event) => {
@@ -56,16 +78,13 @@ export function Jobs() {
     }
     const job = event.data as unknown as Job;
     note(job);
-    if (job.state === 'failed') {
-      const { detail, detail_said } = job.problem ?? {};
-      toast(said(detail ?? '', detail_said) || taskName(job.action, job.object), 'bad');
-    }
+    if (job.state === 'failed') tellOfFailure(job);
   });
   return (
     <details class="jobs" onToggle={(event) => setOpen(event.currentTarget.open)}>
       <summary class="button quiet" aria-label={app().jobs}>
         <Icon name="bell" />
-        {running.length > 0 && <span class="count">{plural(running.length, '#', '#')}</span>}
+        {count > 0 && <span class="count">{plural(count, '#', '#')}</span>}
       </summary>
       <div class="popover">
         <h2>{app().jobs}</h2>
@@ -74,8 +93,36 @@ export function Jobs() {
         ) : (
           open && running.map((job) => <Running key={job.id} job={job} />)
         )}
+        {open && troubles.map((one) => <Trouble key={one.id} {...one} />)}
       </div>
     </details>
+  );
+}
+
+function Trouble({ id, text }: { id: string; text: string }) {
+  return (
+    <div class="failure" role="alert">
+      <p>{text}</p>
+      <Button kind="quiet" onClick={() => dismiss(id)}>
+        {common().close}
+      </Button>
+    </div>
+  );
+}
+
+/** What went wrong of what was begun on this page. */
+export function TroubleHere() {
+  const here = useNotices().troubles.filter((one) => one.place === location.hash);
+  const box = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    if (here[0]) box.current?.scrollIntoView({ block: 'center' });
+  }, [here[0]?.id]);
+  return (
+    <div ref={box}>
+      {here.map((one) => (
+        <Trouble key={one.id} {...one} />
+      ))}
+    </div>
   );
 }
 
@@ -86,7 +133,10 @@ export function useWorkOn(object: string): Job[] {
 
 /** Begins long work, and says so; whoever is told of it sees how far it is. */
 export async function begin(method: Method, path: string, body: unknown = {}): Promise<Job> {
+  const place = location.hash;
   const job = await call<Job>(method, path, body);
+  begunAt.set(job.id, place);
+  if (failed.has(job.id)) tellOfFailure(failed.get(job.id)!);
   note(job);
   toast(app().begun(taskName(job.action, job.object)));
   return job;
@@ -108,7 +158,7 @@ export function Running({ job, ready }: { job: Job; ready?: () => void }) {
   return (
     <div class="job">
       <p>
-        <strong>{name}</strong> {newest.step}{' '}
+        <strong>{name}</strong> {evidence(newest.step, newest.step_said)}
         <span class="dim">
           <Ago time={newest.begun} />
         </span>

@@ -38,11 +38,11 @@ const listeners = new Set<Listener>();
 const watchers = new Set<(connected: boolean) => void>();
 let source: EventSource | undefined;
 let connected = true;
+let again: number | undefined;
 
 /** Follows the node's events until `stop`; a listener hears null when it may have missed some. */
-export function follow() {
+export function follow(opened = false) {
   if (source) return;
-  let opened = false;
   source = new EventSource('/v1/events');
   source.onopen = () => {
     tell(true);
@@ -55,8 +55,8 @@ export function follow() {
     // tells whether it is because nobody is signed in any more.
     if (source?.readyState === EventSource.CLOSED) {
       source = undefined;
-      setTimeout(() => {
-        follow();
+      again = window.setTimeout(() => {
+        follow(true);
         get('/v1/whoami').catch(() => {});
       }, RETRY_MILLIS);
     }
@@ -71,6 +71,7 @@ export function follow() {
 }
 
 export function unfollow() {
+  clearTimeout(again);
   source?.close();
   source = undefined;
 }

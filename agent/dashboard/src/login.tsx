@@ -1,27 +1,114 @@
 /** Where somebody says who they are. */
-import { useRef, useState } from 'preact/hooks';
+
+import type { ComponentChildren } from 'preact';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import { call } from './api';
-import { LanguageChoice } from './app';
 import { app } from './app.lang';
+import { LanguageChoice } from './choices';
 import type { Language } from './i18n';
 import { usePlace } from './router';
 import { askedBy, PasskeyButton, Second } from './second';
 import type { Person } from './session';
 import { Failure, Field } from './ui';
+import { Wall } from './ui/tile';
 import { Welcome } from './welcome';
+
+type Enter = (person: Person) => void;
 
 export function Login({
   enter,
   changeLanguage,
 }: {
-  enter: (person: Person) => void;
+  enter: Enter;
   changeLanguage: (language: Language) => void;
 }) {
-  const login = useRef<HTMLInputElement>(null);
-  const password = useRef<HTMLInputElement>(null);
+  const t = app();
   const { parts } = usePlace();
   const [wants, setWants] = useState<boolean>();
-  const [state, setState] = useState<{ busy: boolean; error?: unknown }>({ busy: false });
+  const [begun, begin] = useState<unknown>();
+  return (
+    <div class="door-page">
+      <Wall name={location.hostname} tile={120} />
+      <main class="login">
+        {(wants ?? parts[0] === 'welcome') ? (
+          <Welcome
+            code={parts[1] ?? ''}
+            login={parts[2] ?? ''}
+            enter={enter}
+            back={() => setWants(false)}
+            more={(error) => {
+              setWants(false);
+              begin(error);
+            }}
+          />
+        ) : (
+          <SignIn title={t.signInTitle} lead={t.signInLead} begun={begun} enter={enter}>
+            <button type="button" class="button" onClick={() => setWants(true)}>
+              {t.haveInvitation}
+            </button>
+            <p class="dim">{t.forgotten}</p>
+            <LanguageChoice change={changeLanguage} />
+          </SignIn>
+        )}
+      </main>
+    </div>
+  );
+}
+
+/** The same over a page, which keeps what was typed into it. */
+export function LoginAgain({
+  login,
+  enter,
+  leave,
+}: {
+  login: string;
+  enter: Enter;
+  leave: () => void;
+}) {
+  const t = app();
+  const dialog = useRef<HTMLDialogElement>(null);
+  useEffect(() => dialog.current!.showModal(), []);
+  return (
+    <dialog
+      ref={dialog}
+      class="dialog login"
+      aria-label={t.ended}
+      onCancel={(event) => event.preventDefault()}
+      onClose={leave}
+    >
+      <SignIn title={t.ended} lead={t.endedLead} known={login} enter={enter}>
+        <button type="button" class="button" onClick={leave}>
+          {t.notMe}
+        </button>
+      </SignIn>
+    </dialog>
+  );
+}
+
+/** `begun` is what the node said to a password that was given elsewhere. */
+function SignIn({
+  title,
+  lead,
+  known = '',
+  begun,
+  enter,
+  children,
+}: {
+  title: string;
+  lead: string;
+  known?: string;
+  begun?: unknown;
+  enter: Enter;
+  children: ComponentChildren;
+}) {
+  const t = app();
+  const login = useRef<HTMLInputElement>(null);
+  const password = useRef<HTMLInputElement>(null);
+  const [state, setState] = useState<{ busy: boolean; error?: unknown }>({
+    busy: false,
+    error: begun,
+  });
+
   const submit = async (event: Event) => {
     event.preventDefault();
     setState({ busy: true });
@@ -38,58 +125,37 @@ export function Login({
     }
   };
   const asked = askedBy(state.error);
-  if (asked) {
-    return (
-      <main class="login">
-        <Second asked={asked} enter={enter} back={() => setState({ busy: false })} />
-      </main>
-    );
-  }
-  if (wants ?? parts[0] === 'welcome') {
-    return (
-      <main class="login">
-        <Welcome
-          code={parts[1] ?? ''}
-          login={parts[2] ?? ''}
-          enter={enter}
-          back={() => setWants(false)}
-          more={(error) => {
-            setWants(false);
-            setState({ busy: false, error });
-          }}
-        />
-      </main>
-    );
-  }
+  if (asked) return <Second asked={asked} enter={enter} back={() => setState({ busy: false })} />;
   return (
-    <main class="login">
-      <form class="card" onSubmit={(event) => void submit(event)}>
-        <h1>
-          <img src="favicon.svg" alt="" width="40" height="40" /> Cloudy
-        </h1>
-        <p class="lead">{app().signInLead}</p>
-        {state.error !== undefined && <Failure error={state.error} />}
-        <Field label={app().login}>
-          <input ref={login} name="login" autocomplete="username" autocapitalize="none" required />
-        </Field>
-        <Field label={app().password}>
-          <input
-            ref={password}
-            name="password"
-            type="password"
-            autocomplete="current-password"
-            required
-          />
-        </Field>
-        <button type="submit" class="button primary" disabled={state.busy}>
-          {app().signIn}
-        </button>
-        <PasskeyButton enter={enter} fail={(error) => setState({ busy: false, error })} />
-        <button type="button" class="button" onClick={() => setWants(true)}>
-          {app().haveInvitation}
-        </button>
-        <LanguageChoice change={changeLanguage} />
-      </form>
-    </main>
+    <form onSubmit={(event) => void submit(event)}>
+      <h1>{title}</h1>
+      <p class="lead">{lead}</p>
+      {state.error !== undefined && <Failure error={state.error} />}
+      <Field label={t.login}>
+        <input
+          ref={login}
+          name="login"
+          defaultValue={known}
+          autocomplete="username"
+          autocapitalize="none"
+          required
+        />
+      </Field>
+      <Field label={t.password}>
+        <input
+          ref={password}
+          name="password"
+          type="password"
+          autocomplete="current-password"
+          autofocus={known !== ''}
+          required
+        />
+      </Field>
+      <button type="submit" class="button primary" disabled={state.busy}>
+        {t.signIn}
+      </button>
+      <PasskeyButton enter={enter} fail={(error) => setState({ busy: false, error })} />
+      {children}
+    </form>
   );
 }

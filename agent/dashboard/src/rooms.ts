@@ -1,11 +1,14 @@
 /** What a module brings to the dashboard, as the files in its folder `dashboard`. */
 import type { ComponentChildren, ComponentType } from 'preact';
 import type { Module, Service } from './types';
+import type { IconName } from './ui/icons';
 
-/** What its `index.ts` gives. That comes with the pages that list modules: keep it small. */
+/** What its `index.ts` gives. That comes with every page: keep it small. */
 export interface Room {
   /** What it shows beside what all modules have; fetched when it is opened. */
   panel: () => Promise<ComponentType>;
+  /** What people call its page: with an icon that is in the menu, else among the apps while it is on. */
+  page?: { title: () => string; icon?: IconName };
   /** The panel can tell something even while what the module manages does not answer. */
   alone?: boolean;
   /** The settings that people want first; the rest is for who looks for it. */
@@ -27,6 +30,13 @@ export interface Line {
 
 /** What its `attention.tsx` gives, if it has one: a hook. */
 export type Attention = (module: Module | undefined) => Line[];
+
+/** What its `backups.tsx` gives, if it has one: a hook that tells of copies that are not on this box. */
+export type Elsewhere = () => {
+  /** When the newest was made, by stack. */
+  newest: Record<string, string>;
+  card: ComponentChildren;
+};
 
 /** What its `stack.tsx` gives, if it has one: a card on the page of each app. */
 export type StackCard = ComponentType<{ stack: string }>;

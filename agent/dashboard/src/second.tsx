@@ -53,10 +53,8 @@ export function Second({ asked, enter, back }: Entry & { asked: Asked; back: () 
     );
   };
   return (
-    <form class="card" onSubmit={submit}>
-      <h1>
-        <img src="favicon.svg" alt="" width="40" height="40" /> Cloudy
-      </h1>
+    <form onSubmit={submit}>
+      <h1>{t.signInTitle}</h1>
       <p class="lead">{t.secondLead}</p>
       {error !== undefined && <Failure error={error} />}
       {asked.kinds.includes('code') ? (

@@ -41,6 +41,8 @@ export type {
   Service,
   ServiceEndpoint as Endpoint,
   Session,
+  Space,
+  SpaceDisk,
   Stack,
   StackApp,
   StackAsk,

@@ -41,10 +41,8 @@ export function Welcome({
     }
   };
   return (
-    <form ref={form} class="card" onSubmit={(event) => void submit(event)}>
-      <h1>
-        <img src="favicon.svg" alt="" width="40" height="40" /> Cloudy
-      </h1>
+    <form ref={form} onSubmit={(event) => void submit(event)}>
+      <h1>{t.welcome}</h1>
       <p class="lead">{login ? t.againLead : t.invitedLead}</p>
       {state.error !== undefined && <Failure error={state.error} />}
       <Field label={t.invitation}>

@@ -52,7 +52,11 @@ export function BindPanel() {
                   { title: t.type, cell: (one) => one.type },
                   { title: t.view, cell: (one) => one.view },
                   { title: t.origin, cell: (one) => one.origin },
-                  { title: t.serial, end: true, cell: (one) => one.serial ?? t.notServed },
+                  {
+                    title: t.serial,
+                    end: true,
+                    cell: (one) => one.serial ?? t.notServed,
+                  },
                 ]}
               />
             )
@@ -75,7 +79,10 @@ function Entries({ records, caption }: { records: Entry[]; caption: string }) {
       columns={[
         { title: t.name, cell: (one) => <code>{one.name}</code> },
         { title: t.type, cell: (one) => one.type },
-        { title: t.value, cell: (one) => <code class="wrap">{one.value}</code> },
+        {
+          title: t.value,
+          cell: (one) => <code class="wrap">{one.value}</code>,
+        },
       ]}
     />
   );
@@ -121,7 +128,10 @@ function Lookup() {
   const [found, setFound] = useState<{ outcome: string; records: Entry[] }>();
   const ask = async () => {
     if (!name.current!.reportValidity()) return;
-    const query = new URLSearchParams({ name: name.current!.value, type: type.current!.value });
+    const query = new URLSearchParams({
+      name: name.current!.value,
+      type: type.current!.value,
+    });
     setFound(await get(`${BASE}/lookup?${query}`));
   };
   return (

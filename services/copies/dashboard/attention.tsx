@@ -22,5 +22,8 @@ export default function useWaiting(module: Module | undefined): Line[] {
     text: t.asksHow,
     way: <Way to={['modules', 'copies']} word={t.answer} />,
   }));
-  return [...guests, ...useDisks(runs)].map((line) => ({ ...line, state: 'waiting' }));
+  return [...guests, ...useDisks(runs)].map((line) => ({
+    ...line,
+    state: 'waiting',
+  }));
 }

@@ -32,7 +32,10 @@ export function useDisks(runs: boolean) {
       const config = await get<object>(`${MODULE}/config`);
       await call('PUT', `${MODULE}/config`, { ...config, enabled: true });
     }
-    await call('POST', `${MODULE}/disks`, { name: called(disk), folder: disk.folder });
+    await call('POST', `${MODULE}/disks`, {
+      name: called(disk),
+      folder: disk.folder,
+    });
     toast(t.kept(plain(disk.name)), 'ok');
     await Promise.all([disks.reload(), places.reload()]);
   };

@@ -1,4 +1,4 @@
-import { copies } from './copies.lang';
+import { texts } from 'cloudy/i18n';
 import type { Room } from 'cloudy/rooms';
 
 export default {
@@ -6,5 +6,8 @@ export default {
   alone: true,
   questions: ['offer'],
   // Nothing is to be seen there by who may not ask.
-  uses: ({ type }, operator) => (operator && type === 'copies' ? copies().ask : undefined),
+  uses: ({ type }, operator) =>
+    operator && type === 'copies'
+      ? texts('Ask for room', 'Demana espai', 'Pedir espacio')()
+      : undefined,
 } satisfies Room;

@@ -26,7 +26,10 @@ export function Older() {
   const bring = async () => {
     const one = stacks.find((copy) => copy.id === chosen.current!.value);
     if (!one) return;
-    await work(path`/neighbours/${one.neighbour}/fetch`, { stack: one.name, as_of: one.id });
+    await work(path`/neighbours/${one.neighbour}/fetch`, {
+      stack: one.name,
+      as_of: one.id,
+    });
   };
   return (
     <Card title={t.older}>

@@ -45,7 +45,7 @@ interface Trial {
   possible: boolean;
 }
 
-interface View {
+export interface View {
   doing: string;
   doing_said?: Said;
   neighbours: Place[];
@@ -126,7 +126,11 @@ function Own({ live }: { live: ReturnType<typeof useLive<View>> }) {
 
 function Neighbour({ one, reload }: { one: Place; reload: () => Promise<void> }) {
   const t = copies();
-  const word = { yes: one.copies.length ? t.has : t.noCopy, waits: t.waits, no: t.refused };
+  const word = {
+    yes: one.copies.length ? t.has : t.noCopy,
+    waits: t.waits,
+    no: t.refused,
+  };
   const good = one.said === 'yes' && !one.problem && one.copies.length > 0;
   const leave = async () => {
     if (await ask(t.leave, t.leaveLoses(plain(one.node)), t.leave)) {
@@ -239,7 +243,7 @@ function AddDisk({ reload }: { reload: () => Promise<void> }) {
   const send = async () => {
     if (!form.current!.reportValidity()) return;
     await call('POST', `${BASE}/disks`, Object.fromEntries(new FormData(form.current!)));
-    form.current!.reset();
+    form.current?.reset();
     await reload();
   };
   return (

@@ -31,7 +31,12 @@ const NOTHING = { name: '', address: '', community: '' };
 async function add(wanted: typeof NOTHING) {
   const { id, credential, community_file } = await call<Entry>('POST', `${BASE}/entries`, wanted);
   const config = await get<Config>(CONFIG);
-  const device = { id, title: wanted.name.trim(), address: wanted.address.trim(), credential };
+  const device = {
+    id,
+    title: wanted.name.trim(),
+    address: wanted.address.trim(),
+    credential,
+  };
   await call('PUT', CONFIG, {
     ...config,
     devices: [...config.devices, device],

@@ -127,14 +127,38 @@ function curves(measure: Drawing, found: Series, more: Series | undefined): Draw
   const rates = { unit: 'bit/s' } as const;
   const all: Record<Drawing, () => Curve[]> = {
     ping: () => [
-      ...curve(peak(t.answer), of('latency_peak'), { unit: 'ms', thin: true, tone: 4 }),
+      ...curve(peak(t.answer), of('latency_peak'), {
+        unit: 'ms',
+        thin: true,
+        tone: 4,
+      }),
       { name: t.answer, values: of('latency') ?? [], unit: 'ms', tone: 4 },
-      { name: t.loss, values: of('loss') ?? [], unit: '%', area: true, tone: 3 },
+      {
+        name: t.loss,
+        values: of('loss') ?? [],
+        unit: '%',
+        area: true,
+        tone: 3,
+      },
     ],
     traffic: () => [
-      ...curve(peak(t.received), of('in_peak', 8), { ...rates, thin: true, tone: 1 }),
-      ...curve(peak(t.sent), of('out_peak', 8), { ...rates, thin: true, tone: 2 }),
-      { name: t.received, values: of('in', 8) ?? [], ...rates, area: true, tone: 1 },
+      ...curve(peak(t.received), of('in_peak', 8), {
+        ...rates,
+        thin: true,
+        tone: 1,
+      }),
+      ...curve(peak(t.sent), of('out_peak', 8), {
+        ...rates,
+        thin: true,
+        tone: 2,
+      }),
+      {
+        name: t.received,
+        values: of('in', 8) ?? [],
+        ...rates,
+        area: true,
+        tone: 1,
+      },
       { name: t.sent, values: of('out', 8) ?? [], ...rates, tone: 2 },
     ],
     faults: () => [
@@ -163,7 +187,13 @@ function withSpeed({ times, curves }: Drawable, speed: number | undefined): Draw
     return { times, curves };
   }
   const values = times.map(() => speed);
-  const line: Curve = { name: graphs().speed, values, unit: 'bit/s', limit: true, tone: 3 };
+  const line: Curve = {
+    name: graphs().speed,
+    values,
+    unit: 'bit/s',
+    limit: true,
+    tone: 3,
+  };
   return { times, curves: [...curves, line] };
 }
 

@@ -8,6 +8,7 @@ const de = (name: string) => (/^h?[aeiouàèéíòóú]/i.test(name) ? `d’${na
 
 export const graphs = texts(
   {
+    whoUses: 'See who uses it',
     devices: 'Devices',
     none: 'No devices yet',
     noneHow: 'Add one below, or name a list of them in the settings.',
@@ -52,7 +53,11 @@ export const graphs = texts(
     node: 'Location',
     allNodes: 'All locations',
     order: 'Order',
-    orders: { trouble: 'Problems first', load: 'Busiest first', traffic: 'Most traffic first' },
+    orders: {
+      trouble: 'Problems first',
+      load: 'Busiest first',
+      traffic: 'Most traffic first',
+    },
     more: (links: number) => plural(links, '# more', '# more'),
     fewer: 'Show fewer',
     troubles: {
@@ -117,6 +122,7 @@ export const graphs = texts(
     stopLoses: (name: string) => `${name} will no longer be measured. Its history is kept.`,
   },
   {
+    whoUses: 'Mira qui el fa servir',
     devices: 'Dispositius',
     none: 'Encara no hi ha dispositius',
     noneHow: 'Afegiu-ne un aquí sota, o indiqueu-ne una llista a la configuració.',
@@ -230,6 +236,7 @@ export const graphs = texts(
     stopLoses: (name) => `${name} es deixarà de mesurar. L’historial es conserva.`,
   },
   {
+    whoUses: 'Ver quién lo usa',
     devices: 'Dispositivos',
     none: 'Todavía no hay dispositivos',
     noneHow: 'Añada uno aquí abajo, o indique una lista en la configuración.',

@@ -2,7 +2,8 @@
 import { useState } from 'preact/hooks';
 import { path } from 'cloudy/api';
 import { ofModule, useLive } from 'cloudy/live';
-import { Await, Card, Empty, State } from 'cloudy/ui';
+import { plain } from 'cloudy/plain';
+import { Await, Button, Card, Empty, State } from 'cloudy/ui';
 import { graphs } from './graphs.lang';
 import { Few, figuresOf, Line, Troubles } from './lines';
 import { BASE, type Device, type Link, open } from './types';
@@ -14,6 +15,22 @@ type Order = 'trouble' | 'load' | 'traffic';
 
 function traffic(link: Link): number {
   return Math.max(link.in ?? 0, link.out ?? 0);
+}
+
+/** The answer to "which is slow": the node puts the one first that needs somebody most. */
+function Worst({ link }: { link: Link }) {
+  const t = graphs();
+  const trouble = link.troubles[0];
+  return trouble === undefined ? null : (
+    <div class="row trouble">
+      <p class="grow">
+        <strong>
+          {plain(link.title || link.device)}: {t.troubles[trouble] ?? trouble}
+        </strong>
+      </p>
+      <Button onClick={() => open(link.device, { port: `${link.port ?? ''}` })}>{t.whoUses}</Button>
+    </div>
+  );
 }
 
 export function LinksCard({ devices }: { devices: Device[] }) {
@@ -71,18 +88,21 @@ export function LinksCard({ devices }: { devices: Device[] }) {
           return links.length === 0 ? (
             <Empty title={t.noLinks} />
           ) : (
-            <Few all={sorted} few={FEW}>
-              {(one) => (
-                <Line
-                  key={`${one.device} ${one.port ?? ''}`}
-                  name={[one.title || one.device, one.name, one.alias]}
-                  choose={() => open(one.device, { port: `${one.port ?? ''}` })}
-                  figures={figuresOf(one)}
-                >
-                  <Troubles link={one} all={devices} />
-                </Line>
-              )}
-            </Few>
+            <>
+              <Worst link={links[0]!} />
+              <Few all={sorted} few={FEW}>
+                {(one) => (
+                  <Line
+                    key={`${one.device} ${one.port ?? ''}`}
+                    name={[one.title || one.device, one.name, one.alias]}
+                    choose={() => open(one.device, { port: `${one.port ?? ''}` })}
+                    figures={figuresOf(one)}
+                  >
+                    <Troubles link={one} all={devices} />
+                  </Line>
+                )}
+              </Few>
+            </>
           );
         }}
       </Await>

@@ -51,7 +51,11 @@ export function useFilm(): Film {
 /** Asks for the microphone, too; who has none is seen and not heard. */
 async function open(scene: Scene): Promise<MediaStream> {
   const { mediaDevices } = navigator;
-  const video = { width: { ideal: 1280 }, height: { ideal: 720 }, frameRate: { max: 25 } };
+  const video = {
+    width: { ideal: 1280 },
+    height: { ideal: 720 },
+    frameRate: { max: 25 },
+  };
   if (scene === 'screen') {
     const screen = await mediaDevices.getDisplayMedia({ video });
     const voice = await mediaDevices.getUserMedia({ audio: true }).catch(() => undefined);

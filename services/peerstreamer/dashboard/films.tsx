@@ -3,7 +3,8 @@ import { call, path } from 'cloudy/api';
 import { moment, number } from 'cloudy/i18n';
 import { ofModule, useLive } from 'cloudy/live';
 import { plain } from 'cloudy/plain';
-import { ask, Await, Button, Card, Empty } from 'cloudy/ui';
+import { ask, Await, Button, Card, Copy, Empty } from 'cloudy/ui';
+import { CodeOf } from 'cloudy/ui/qr';
 import { video } from './video.lang';
 
 const BASE = '/v1/modules/peerstreamer';
@@ -16,6 +17,8 @@ interface Film {
   made: string;
   /** Whether it lies in the node's own folder, and may be deleted. */
   own: boolean;
+  /** By which everybody may watch it; empty if there is none. */
+  link: string;
 }
 
 export function Films({ publish }: { publish: (body: unknown) => Promise<unknown> }) {
@@ -27,8 +30,12 @@ export function Films({ publish }: { publish: (body: unknown) => Promise<unknown
       await live.reload();
     }
   };
+  const share = async ({ film, link }: Film) => {
+    await call(link ? 'DELETE' : 'POST', BASE + path`/films/${film}/link`, {});
+    await live.reload();
+  };
   return (
-    <Card title={t.films}>
+    <Card title={t.films} wide>
       <Await live={live}>
         {({ films }) =>
           films.length === 0 ? (
@@ -36,7 +43,7 @@ export function Films({ publish }: { publish: (body: unknown) => Promise<unknown
           ) : (
             <ul class="list">
               {films.map((film) => (
-                <li key={film.source}>
+                <li key={film.source} class="tall">
                   <span class="grow">
                     <strong class="wrap">{plain(film.film)}</strong>{' '}
                     <span class="dim">
@@ -53,10 +60,26 @@ export function Films({ publish }: { publish: (body: unknown) => Promise<unknown
                   >
                     {t.publish}
                   </Button>
+                  {film.own && /\.(ts|mp4)$/.test(film.film) && (
+                    <Button icon="share" onClick={() => share(film)}>
+                      {film.link ? t.endLink : t.link}
+                    </Button>
+                  )}
                   {film.own && (
                     <Button kind="danger" onClick={() => remove(film)}>
                       {t.remove}
                     </Button>
+                  )}
+                  {film.link && (
+                    <div class="below">
+                      <p class="row">
+                        <a class="wrap" href={film.link} target="_blank" rel="noopener noreferrer">
+                          {film.link}
+                        </a>
+                        <Copy text={film.link} />
+                      </p>
+                      <CodeOf text={film.link} label={t.linkHow} />
+                    </div>
                   )}
                 </li>
               ))}

@@ -2,6 +2,7 @@ import { texts } from 'cloudy/i18n';
 import type { Room } from 'cloudy/rooms';
 
 export default {
+  page: { title: texts('Video', 'Vídeo', 'Vídeo') },
   panel: () => import('./panel').then((it) => it.VideoPanel),
   alone: true,
   questions: ['paths', 'devices', 'max_kbit'],

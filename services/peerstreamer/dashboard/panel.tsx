@@ -97,7 +97,7 @@ export function VideoPanel() {
       <Await live={live}>
         {({ missing, channels, catalogue, pages }) => (
           <>
-            <Card title={t.channels} more={<Button onClick={live.reload}>↻</Button>}>
+            <Card title={t.channels}>
               {missing && <p class="remedy">{missing}</p>}
               {channels.length === 0 ? (
                 <Empty title={t.none} />
@@ -214,7 +214,7 @@ function Publish({ run }: { run: (deed: string, body: unknown) => Promise<string
       ...(text('title') ? { title: text('title') } : {}),
       ...(text('kbit') ? { kbit: Number(text('kbit')) } : {}),
     });
-    form.current!.reset();
+    form.current?.reset();
   };
   return (
     <Card title={t.publish}>

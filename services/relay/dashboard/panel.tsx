@@ -7,7 +7,13 @@ import { Await, Button, Card, Empty, State } from 'cloudy/ui';
 import { type Name, NAMES, useNames } from './names';
 import { relay } from './relay.lang';
 
-const TONES = { asks: 'waiting', led: 'ok', away: 'unknown', spent: 'warning', refused: 'off' };
+const TONES = {
+  asks: 'waiting',
+  led: 'ok',
+  away: 'unknown',
+  spent: 'warning',
+  refused: 'off',
+};
 
 export function RelayPanel() {
   const t = relay();

@@ -93,7 +93,11 @@ function People() {
           id={(row) => row.name ?? ''}
           columns={[
             { title: t.name, cell: (row) => row.name },
-            { title: t.requests, end: true, cell: (row) => number(row.requests) },
+            {
+              title: t.requests,
+              end: true,
+              cell: (row) => number(row.requests),
+            },
             { title: t.bytes, end: true, cell: (row) => bytes(row.bytes) },
           ]}
         />

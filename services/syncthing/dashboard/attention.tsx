@@ -7,7 +7,11 @@ import type { Module } from 'cloudy/types';
 import { Way } from 'cloudy/ui/way';
 
 const words = texts(
-  { one: '# request to share folders', more: '# requests to share folders', answer: 'Answer' },
+  {
+    one: '# request to share folders',
+    more: '# requests to share folders',
+    answer: 'Answer',
+  },
   {
     one: '# petició per a compartir carpetes',
     more: '# peticions per a compartir carpetes',

@@ -1,6 +1,8 @@
+import { texts } from 'cloudy/i18n';
 import type { Room } from 'cloudy/rooms';
 
 export default {
+  page: { title: texts('Folders', 'Carpetes', 'Carpetas') },
   panel: () => import('./panel').then((it) => it.SyncthingPanel),
   questions: ['paths', 'global_discovery', 'relays'],
   uses: ({ type }) => (type === 'syncthing' ? 'Syncthing' : undefined),

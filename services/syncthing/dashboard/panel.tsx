@@ -7,6 +7,7 @@ import { plain } from 'cloudy/plain';
 import { useMay } from 'cloudy/session';
 import type { Service } from 'cloudy/types';
 import { ask, Await, Button, Card, Copy, Empty, Field, State } from 'cloudy/ui';
+import { Past, Phone } from './phone';
 import { syncthing } from './syncthing.lang';
 
 const BASE = '/v1/modules/syncthing';
@@ -16,6 +17,7 @@ interface Folder {
   id: string;
   label: string;
   path: string;
+  keeps: boolean;
   paused: boolean;
   state: string;
   error: string;
@@ -56,6 +58,7 @@ export function SyncthingPanel() {
     <>
       <Inbox live={pending} run={run} />
       <Folders live={folders} run={run} />
+      {operator && devices.value && <Phone device={devices.value.own} />}
       <Devices live={devices} folders={folders.value?.folders ?? []} run={run} />
       {operator && <Pair folders={folders.value?.folders ?? []} run={run} />}
     </>
@@ -80,7 +83,7 @@ function Inbox({ live, run }: { live: Live<Pending>; run: Run }) {
     }
   };
   return (
-    <Card title={t.inbox} more={<Button onClick={live.reload}>↻</Button>}>
+    <Card title={t.inbox} wide>
       <Await live={live}>
         {({ devices, folders }) =>
           devices.length + folders.length === 0 ? (
@@ -150,8 +153,11 @@ function Folders({ live, run }: { live: Live<{ folders: Folder[] }>; run: Run })
   const add = async () => {
     if (!form.current!.reportValidity()) return;
     const data = new FormData(form.current!);
-    await run('POST', '/folders', { label: data.get('label'), path: data.get('path') });
-    form.current!.reset();
+    await run('POST', '/folders', {
+      label: data.get('label'),
+      path: data.get('path'),
+    });
+    form.current?.reset();
   };
   const forget = async (folder: Folder) => {
     if (await ask(t.unshare, t.removeLoses(plain(folder.label)), t.unshare)) {
@@ -159,7 +165,7 @@ function Folders({ live, run }: { live: Live<{ folders: Folder[] }>; run: Run })
     }
   };
   return (
-    <Card title={t.folders} more={<Button onClick={live.reload}>↻</Button>}>
+    <Card title={t.folders} wide>
       <Await live={live}>
         {({ folders }) =>
           folders.length === 0 ? (
@@ -198,7 +204,11 @@ function Folders({ live, run }: { live: Live<{ folders: Folder[] }>; run: Run })
                       folder.error || folder.errors ? 'failing' : folder.paused ? 'paused' : 'ok'
                     }
                     word={
-                      folder.paused ? t.paused : folder.receives_first ? t.receives : folder.state
+                      folder.paused
+                        ? t.paused
+                        : folder.receives_first
+                          ? t.receives
+                          : (t.states[folder.state] ?? t.states.syncing!)
                     }
                   />
                   {operator && (
@@ -225,6 +235,14 @@ function Folders({ live, run }: { live: Live<{ folders: Folder[] }>; run: Run })
                         {t.unshare}
                       </Button>
                     </div>
+                  )}
+                  {operator && (
+                    <Past
+                      id={folder.id}
+                      label={plain(folder.label)}
+                      keeps={folder.keeps}
+                      keep={(keep) => run('POST', path`/folders/${folder.id}/keep`, { keep })}
+                    />
                   )}
                 </li>
               ))}

@@ -1,7 +1,24 @@
-import { texts } from 'cloudy/i18n';
+import { plural, texts } from 'cloudy/i18n';
 
 export const syncthing = texts(
   {
+    phone: 'Photos from your phone',
+    phoneHow:
+      'Install Syncthing on the phone (Syncthing-Fork on Android, Synctrain on an iPhone), add a device there by this code, and share the camera’s folder with it. Both requests then show on this page.',
+    scanIt: 'This box, for Syncthing',
+    keep: 'Keep what the phone deletes',
+    past: 'Go back in time',
+    asOf: 'As it was on',
+    bringBack: 'Bring it back',
+    bringBackLoses: (folder: string) =>
+      `Files of ${folder} that were changed or deleted since then come back, on all devices. Newer files stay, and what is replaced is kept as an old version.`,
+    broughtBack: (count: number) => plural(count, '# file is back.', '# files are back.'),
+    states: {
+      idle: 'Up to date',
+      scanning: 'Looking for changes',
+      syncing: 'Syncing',
+      error: 'Stopped',
+    } as Record<string, string>,
     folders: 'Folders',
     noFolders: 'No shared folders yet',
     noFoldersHow: 'Add a folder, or sync one with another node.',
@@ -46,6 +63,23 @@ export const syncthing = texts(
     send: 'Send now',
   },
   {
+    phone: 'Fotos del mòbil',
+    phoneHow:
+      'Instal·leu Syncthing al mòbil (Syncthing-Fork a Android, Synctrain a l’iPhone), afegiu-hi un dispositiu amb aquest codi i compartiu-hi la carpeta de la càmera. Les dues peticions sortiran en aquesta pàgina.',
+    scanIt: 'Aquest equip, per a Syncthing',
+    keep: 'Conserva el que s’esborri al mòbil',
+    past: 'Torna enrere',
+    asOf: 'Com era el',
+    bringBack: 'Recupera-la',
+    bringBackLoses: (folder) =>
+      `Els fitxers de ${folder} canviats o esborrats des d’aleshores tornen, a tots els dispositius. Els més nous es queden, i el que se substitueix es guarda com a versió anterior.`,
+    broughtBack: (count) => plural(count, 'Ha tornat # fitxer.', 'Han tornat # fitxers.'),
+    states: {
+      idle: 'Al dia',
+      scanning: 'Cercant canvis',
+      syncing: 'Sincronitzant',
+      error: 'Aturada',
+    } as Record<string, string>,
     folders: 'Carpetes',
     noFolders: 'Encara no hi ha carpetes compartides',
     noFoldersHow: 'Afegiu una carpeta o sincronitzeu-ne una amb un altre node.',
@@ -90,6 +124,23 @@ export const syncthing = texts(
     send: 'Envia ara',
   },
   {
+    phone: 'Fotos del móvil',
+    phoneHow:
+      'Instale Syncthing en el móvil (Syncthing-Fork en Android, Synctrain en el iPhone), añada un dispositivo con este código y comparta con él la carpeta de la cámara. Las dos peticiones saldrán en esta página.',
+    scanIt: 'Este equipo, para Syncthing',
+    keep: 'Conservar lo que se borre en el móvil',
+    past: 'Volver atrás',
+    asOf: 'Como estaba el',
+    bringBack: 'Recuperarla',
+    bringBackLoses: (folder) =>
+      `Los archivos de ${folder} cambiados o borrados desde entonces vuelven, en todos los dispositivos. Los más nuevos se quedan, y lo que se sustituye se guarda como versión anterior.`,
+    broughtBack: (count) => plural(count, 'Ha vuelto # archivo.', 'Han vuelto # archivos.'),
+    states: {
+      idle: 'Al día',
+      scanning: 'Buscando cambios',
+      syncing: 'Sincronizando',
+      error: 'Detenida',
+    } as Record<string, string>,
     folders: 'Carpetas',
     noFolders: 'Todavía no hay carpetas compartidas',
     noFoldersHow: 'Añada una carpeta o sincronice una con otro nodo.',
@@ -99,8 +150,8 @@ export const syncthing = texts(
     merge: 'Fusionar las dos carpetas',
     troubles: (count) =>
       count === 1
-        ? '1 fichero no se puede sincronizar'
-        : `${count} ficheros no se pueden sincronizar`,
+        ? '1 archivo no se puede sincronizar'
+        : `${count} archivos no se pueden sincronizar`,
     notTaken: 'Todavía no ha aceptado todas las carpetas',
     notMet: 'Todavía no ha aceptado',
     replaced: 'Reinstalado: hay que volver a sincronizar',
@@ -113,7 +164,7 @@ export const syncthing = texts(
     resume: 'Reanudar',
     scan: 'Escanear ahora',
     unshare: 'Dejar de compartir',
-    removeLoses: (name) => `${name} deja de compartirse. Sus ficheros se quedan en este nodo.`,
+    removeLoses: (name) => `${name} deja de compartirse. Sus archivos se quedan en este nodo.`,
     forget: 'Quitar',
     forgetLoses: (name) => `${name} ya no se sincroniza con este nodo.`,
     inbox: 'Peticiones',

@@ -2,6 +2,9 @@ import { texts } from 'cloudy/i18n';
 
 export const access = texts(
   {
+    friend: 'A friend’s name',
+    friendHint: 'One word. They get a link, good once, and choose their password there.',
+    invite: 'Invite to this app',
     title: 'Who may open it',
     everybody: 'Everybody, also without an account',
     people: 'Everybody with an account here',
@@ -18,6 +21,9 @@ export const access = texts(
     saved: 'Saved',
   },
   {
+    friend: 'Nom d’un amic o amiga',
+    friendHint: 'Una sola paraula. Rebrà un enllaç d’un sol ús, on triarà la contrasenya.',
+    invite: 'Convida a aquesta aplicació',
     title: 'Qui ho pot obrir',
     everybody: 'Tothom, també sense compte',
     people: 'Tothom que té un compte aquí',
@@ -29,12 +35,15 @@ export const access = texts(
     around:
       'El port d’aquesta aplicació també està obert a la xarxa, i allà no es pregunta a ningú.',
     close: 'Tanca el port',
-    byHand: 'Escriu 127.0.0.1: al davant, al fitxer.',
-    nobody: 'Indica com a mínim una persona o un grup.',
+    byHand: 'Escriviu 127.0.0.1: al davant, al fitxer.',
+    nobody: 'Indiqueu com a mínim una persona o un grup.',
     save: 'Desa',
     saved: 'Desat',
   },
   {
+    friend: 'Nombre de un amigo o amiga',
+    friendHint: 'Una sola palabra. Recibirá un enlace de un solo uso, donde elegirá su contraseña.',
+    invite: 'Invitar a esta aplicación',
     title: 'Quién puede abrirlo',
     everybody: 'Todos, también sin cuenta',
     people: 'Todos los que tienen una cuenta aquí',
@@ -46,8 +55,8 @@ export const access = texts(
     around:
       'El puerto de esta aplicación también está abierto en la red, y allí no se pregunta a nadie.',
     close: 'Cerrar el puerto',
-    byHand: 'Escribe 127.0.0.1: delante, en el archivo.',
-    nobody: 'Indica al menos una persona o un grupo.',
+    byHand: 'Escriba 127.0.0.1: delante, en el archivo.',
+    nobody: 'Indique al menos una persona o un grupo.',
     save: 'Guardar',
     saved: 'Guardado',
   },

@@ -1,6 +1,8 @@
+import { texts } from 'cloudy/i18n';
 import type { Room } from 'cloudy/rooms';
 
 export default {
+  page: { title: texts('Names', 'Noms', 'Nombres'), icon: 'lock' },
   panel: () => import('./panel').then((it) => it.WebPanel),
   questions: ['trusted', 'domain', 'certificates'],
 } satisfies Room;

@@ -5,7 +5,9 @@ import { language } from 'cloudy/i18n';
 import { type Live, ofModule, useLive } from 'cloudy/live';
 import { plain } from 'cloudy/plain';
 import { useMay } from 'cloudy/session';
-import { Await, Button, Card, Empty, Field, Fold, State, toast } from 'cloudy/ui';
+import { Await, Button, Card, Empty, Field, Fold, Icon, State, toast } from 'cloudy/ui';
+import { CodeOf } from 'cloudy/ui/qr';
+import { Picture } from 'cloudy/ui/tile';
 import { Outside } from './outside';
 import { web } from './web.lang';
 
@@ -26,6 +28,7 @@ interface Site {
   title: string;
   url: string;
   at: string;
+  stack?: string;
   around?: boolean;
 }
 
@@ -50,8 +53,7 @@ export function WebPanel() {
   const Frame = certificate.value?.ends && !made ? Fold : Card;
   return (
     <>
-      <Padlock live={certificate} />
-      <Sites />
+      <Sites /> <Padlock live={certificate} />
       <Outside />
       {admin && <Sign made={made} />}
       {admin && (
@@ -77,9 +79,12 @@ function Padlock({ live }: { live: Live<Certificate> }) {
               word={ends ? t.signed(`${label}.${zone}`, date(ends)) : t.bare(`${label}.${zone}`)}
             />
             {ends && (
-              <p>
-                <a href={`http://${location.hostname}/`}>{t.phones}</a>
-              </p>
+              <>
+                <CodeOf text={`http://${location.hostname}/`} label={t.scan} />
+                <p>
+                  <a href={`http://${location.hostname}/`}>{t.phones}</a>
+                </p>
+              </>
             )}
           </>
         )}
@@ -92,7 +97,7 @@ function Sites() {
   const t = web();
   const live = useLive<{ sites: Site[] }>(`${BASE}/sites`, CHANGES);
   return (
-    <Card title={t.sites}>
+    <Card title={t.sites} kind="most">
       <Await live={live}>
         {({ sites }) =>
           sites.length === 0 ? (
@@ -101,13 +106,19 @@ function Sites() {
             <ul class="list">
               {sites.map((site) => (
                 <li key={site.id}>
+                  <Picture name={site.stack ?? site.id} title={site.title} />
                   <span class="grow">
-                    <a href={site.url}>{plain(site.title)}</a>{' '}
-                    <span class="dim">
+                    <a href={site.url}>{plain(site.title)}</a>
+                    <small>
                       {new URL(site.url).hostname}
                       {site.around && `, ${t.around(site.at)}`}
-                    </span>
+                    </small>
                   </span>
+                  {site.url.startsWith('https:') && (
+                    <span class="state ok" role="img" aria-label={t.padlock}>
+                      <Icon name="check" />
+                    </span>
+                  )}
                 </li>
               ))}
             </ul>

@@ -3,8 +3,9 @@ import { useRef, useState } from 'preact/hooks';
 import { call, get, path } from 'cloudy/api';
 import { begin } from 'cloudy/jobs';
 import { ofModule, useLive } from 'cloudy/live';
-import { useMay } from 'cloudy/session';
-import type { Stack } from 'cloudy/types';
+import { invite, Invited } from 'cloudy/pages/inviteuser';
+import { useMay, usePerson } from 'cloudy/session';
+import type { Stack, UserInvited } from 'cloudy/types';
 import { Button, Card, Field, toast } from 'cloudy/ui';
 import { access } from './access.lang';
 
@@ -36,13 +37,15 @@ export default function AccessCard({ stack }: { stack: string }) {
 function Sites({ stack }: { stack: string }) {
   const t = access();
   const live = useLive<{ sites: Site[] }>('/v1/modules/web/sites', CHANGES);
+  const [invited, show] = useState<UserInvited>();
   const sites = live.value?.sites.filter((site) => site.stack === stack) ?? [];
   if (sites.length === 0) return null;
   return (
     <Card title={t.title}>
       {sites.map((site) => (
-        <Access key={site.id + JSON.stringify(site.allow)} site={site} />
+        <Access key={site.id + JSON.stringify(site.allow)} site={site} show={show} />
       ))}
+      {invited && <Invited invited={invited} />}
     </Card>
   );
 }
@@ -71,22 +74,26 @@ function whoOf(rule?: Rule): Who {
   return rule.logins.length + rule.groups.length === 0 ? 'people' : 'some';
 }
 
-function Access({ site }: { site: Site }) {
+function Access({ site, show }: { site: Site; show: (invited: UserInvited) => void }) {
   const t = access();
   const admin = useMay('admin');
   const form = useRef<HTMLFormElement>(null);
   const [who, setWho] = useState(whoOf(site.allow));
-  const save = async () => {
+  const person = usePerson();
+  const friend = useRef<HTMLInputElement>(null);
+  const save = async (...more: string[]) => {
     const given = new FormData(form.current!);
     const words = (name: string, between: RegExp) =>
       String(given.get(name) ?? '')
         .split(between)
         .map((word) => word.trim())
         .filter(Boolean);
-    const rule = { logins: words('logins', /[\s,]+/), groups: words('groups', /\n/) };
+    const rule = {
+      logins: [...new Set([...words('logins', /[\s,]+/), ...more])],
+      groups: words('groups', /\n/),
+    };
     if (who === 'some' && whoOf(rule) === 'people') {
-      toast(t.nobody);
-      return;
+      throw t.nobody;
     }
     const config = await get<{ allow?: Record<string, Rule> }>(CONFIG);
     const others = Object.entries(config.allow ?? {}).filter(([id]) => id !== site.id);
@@ -94,8 +101,21 @@ function Access({ site }: { site: Site }) {
     await call('PUT', CONFIG, { ...config, allow });
     toast(t.saved);
   };
+  /** The friend gets an account whose password nobody knows, and chooses one by the link. */
+  const inviteFriend = async () => {
+    if (!friend.current!.reportValidity()) return;
+    const login = friend.current!.value.trim().toLowerCase();
+    await call('POST', '/v1/users', {
+      name: login,
+      role: 'viewer',
+      password: crypto.getRandomValues(new Uint32Array(4)).join('-'),
+    });
+    const invited = await invite({ login });
+    await save(person.login, login);
+    show(invited);
+  };
   return (
-    <form class="narrow" ref={form} onSubmit={(event) => event.preventDefault()}>
+    <form class="narrow" noValidate ref={form} onSubmit={(event) => event.preventDefault()}>
       <Field label={site.title} hint={<a href={site.url}>{site.url}</a>}>
         <select
           value={who}
@@ -124,9 +144,19 @@ function Access({ site }: { site: Site }) {
       )}
       {who !== 'everybody' && site.around && <Around stack={site.stack!} />}
       {admin && (
-        <Button type="submit" onClick={save}>
+        <Button type="submit" onClick={() => save()}>
           {t.save}
         </Button>
+      )}
+      {admin && who === 'some' && (
+        <div class="spaced">
+          <Field label={t.friend} hint={t.friendHint}>
+            <input ref={friend} required autocapitalize="none" />
+          </Field>
+          <Button icon="share" onClick={inviteFriend}>
+            {t.invite}
+          </Button>
+        </div>
       )}
     </form>
   );

@@ -2,6 +2,7 @@ import { plural, texts } from 'cloudy/i18n';
 
 export const web = texts(
   {
+    scan: 'Each phone scans this once, and learns the community’s certificate.',
     padlock: 'Padlock',
     signed: (name: string, day: string) => `${name} opens by HTTPS until ${day}.`,
     bare: (name: string) =>
@@ -38,6 +39,7 @@ export const web = texts(
       `The file was saved. Whoever installs the root on a device compares this with you: ${fingerprint}`,
   },
   {
+    scan: 'Cada mòbil l’escaneja un cop i instal·la el certificat de la comunitat.',
     padlock: 'Cadenat',
     signed: (name, day) => `${name} s’obre per HTTPS fins al ${day}.`,
     bare: (name) =>
@@ -71,6 +73,7 @@ export const web = texts(
       `S’ha desat el fitxer. Qui instal·li l’arrel en un dispositiu ho compara amb vós: ${fingerprint}`,
   },
   {
+    scan: 'Cada móvil lo escanea una vez e instala el certificado de la comunidad.',
     padlock: 'Candado',
     signed: (name, day) => `${name} se abre por HTTPS hasta el ${day}.`,
     bare: (name) =>
@@ -87,20 +90,20 @@ export const web = texts(
     ready: 'Se usa la raíz que acaba de crear.',
     passphrase: 'Su frase de paso',
     sign: 'Firmar',
-    choose: 'Elija el fichero de la raíz, o cree una más abajo.',
+    choose: 'Elija el archivo de la raíz, o cree una más abajo.',
     done: (count) =>
       plural(count, '# nodo firmado. Tendrá el candado', '# nodos firmados. Tendrán el candado') +
       ' en un minuto.',
     root: 'Crear la raíz de la comunidad',
     rootHow:
-      'Una sola vez para toda la comunidad. El fichero y la frase de paso los guarda usted, y no este nodo: consérvelos donde no haya ningún nodo.',
+      'Una sola vez para toda la comunidad. El archivo y la frase de paso los guarda usted, y no este nodo: consérvelos donde no haya ningún nodo.',
     name: 'Lo que la gente ve en sus dispositivos',
     valley: 'Comunidad del valle',
     again: 'La frase de paso otra vez',
     words: 'Algunas palabras, al menos 12 caracteres.',
     other: 'Las frases de paso no son iguales.',
-    make: 'Crearla y guardar el fichero',
+    make: 'Crearla y guardar el archivo',
     made: (fingerprint) =>
-      `Se ha guardado el fichero. Quien instale la raíz en un dispositivo compara esto con usted: ${fingerprint}`,
+      `Se ha guardado el archivo. Quien instale la raíz en un dispositivo compara esto con usted: ${fingerprint}`,
   },
 );

@@ -62,8 +62,8 @@ describe('apps', { skip: IMAGE ? false : 'needs a container engine' }, () => {
   it('stand on the first page, with how to sign in for those who may', async () => {
     const t = words('es');
     const page = await open({ locale: 'es', size: 'phone' });
-    const tile = card(page, t.overview.apps).locator('.tile', { hasText: 'Notas' });
-    await tile.getByText(t.common.ok, { exact: true }).waitFor();
+    await page.locator('.apps li:not(.off)').getByRole('link', { name: 'Notas' }).click();
+    const tile = page.locator('.access');
     await button(tile, t.overview.login).click();
     await tile.getByText('long enough for it').waitFor();
     await button(tile, t.overview.hideLogin).click();

@@ -86,7 +86,7 @@ describe('the gallery', { skip: IMAGE && SHOTS ? false : 'needs an engine and a 
     await goTo(phone, 'network');
     await take(phone, 'phone-network');
     await goTo(phone, '');
-    await phone.getByText(words('ca').overview.apps).waitFor();
+    await phone.getByText(words('ca').overview.title).waitFor();
     await take(phone, 'phone');
     await closed(phone);
   });

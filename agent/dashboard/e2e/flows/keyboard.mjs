@@ -56,7 +56,7 @@ describe('the keyboard alone', () => {
     await press(page, t.app.skip);
     assert.equal(await page.evaluate(() => document.activeElement.tagName), 'MAIN');
     await fromTop(page);
-    await press(page, t.app.pages.services);
+    await press(page, t.app.pages.community);
     await page.waitForFunction(
       (title) => document.activeElement.textContent === title,
       t.services.title,

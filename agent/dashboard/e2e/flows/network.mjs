@@ -20,8 +20,8 @@ describe('home', () => {
       .getByRole('link', { name: words('es').common.details })
       .first()
       .waitFor();
-    const near = card(page, t.nearby).locator('.tile', { hasText: 'Page of the roof' });
-    await near.getByRole('link', { name: words('es').services.open }).waitFor();
+    const near = card(page, t.nearby).getByRole('link', { name: 'Page of the roof' });
+    assert.equal(await near.getAttribute('href'), stage.page);
     await card(page, t.recent).getByText(t.events['service-announce']('Page of nobody')).waitFor();
     await stage.attic.call('DELETE', '/v1/announcements/website-page-of-nobody');
     await needs.getByText('Page of nobody').waitFor({ state: 'detached' });
@@ -68,7 +68,7 @@ describe('the network', () => {
     await goTo(page, 'network');
     const invite = card(page, t.invite);
     await button(invite, t.inviteOne).click();
-    await invite.getByText(/^cloudy setup --invitation \S+:\d+\/[0-9a-z]{6}-/).waitFor();
+    await invite.getByText(/^\S+:\d+\/[0-9a-z]{6}-/).waitFor();
     const listed = await stage.attic.call('GET', '/v1/invitations');
     assert.equal(listed.invitations.length, 1);
     await button(invite, t.withdraw).click();

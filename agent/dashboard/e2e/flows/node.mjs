@@ -2,8 +2,9 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { describe, it } from 'node:test';
-import { button, card, goTo, row } from '../browser.mjs';
-import { closed, open, stage } from '../stage.mjs';
+import { button, card, field, goTo, row, sure, visit } from '../browser.mjs';
+import { until } from '../community.mjs';
+import { closed, looked, open, stage } from '../stage.mjs';
 import { words } from '../words.mjs';
 
 describe('the doctor', () => {
@@ -36,6 +37,21 @@ describe('what the doctor finds', () => {
   });
 });
 
+describe('what the doctor advises', () => {
+  it('is a form: a key is filled in, and the node comes back with it', async () => {
+    const t = words('en');
+    const { cellar } = stage;
+    const page = await visit(stage.browser, cellar);
+    await goTo(page, 'doctor');
+    assert.doesNotMatch(await page.getByRole('main').innerText(), /cloudy [a-z]/);
+    assert.match(await field(page, t.remedies.key).inputValue(), /^\S{43}=$/);
+    await looked(page, 'remedies', 'desk');
+    await sure(page, button(page, t.remedies.useKey), t.remedies.useKey, t.remedies.keyLoses);
+    await until('it is encrypted', async () => (await cellar.get('/v1/agent')).encrypted);
+    await closed(page, /Failed to load resource|ERR_/);
+  });
+});
+
 describe('what the node refuses', () => {
   it('is said in the language of the reader', async () => {
     const page = await open({ locale: 'ca' });
@@ -62,7 +78,7 @@ describe('the settings', () => {
     await manual.close();
     await button(page, t.reload).click();
     await page.getByText(t.reloaded).waitFor();
-    await page.getByRole('link', { name: t.modules }).click();
+    await page.locator('.card').getByRole('link', { name: t.modules }).click();
     await page.getByRole('heading', { level: 1, name: words('ca').modules.title }).waitFor();
     await closed(page);
   });

@@ -28,5 +28,7 @@ export const PLACES = [
   'people/sessions',
   'activity',
   'doctor',
+  'space',
+  'modules/web',
   'settings',
 ];

@@ -1,8 +1,8 @@
 // Who comes in, as what, and how they go.
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { audit, button, card, goTo, row, signIn, sure } from '../browser.mjs';
-import { closed, LDAP, open, openSignedOut, PEOPLE, stage } from '../stage.mjs';
+import { audit, button, card, field, goTo, row, signIn, sure } from '../browser.mjs';
+import { closed, IMAGE, LDAP, open, openSignedOut, PEOPLE, stage } from '../stage.mjs';
 import { words } from '../words.mjs';
 import { PLACES } from './places.mjs';
 
@@ -40,7 +40,7 @@ describe('signing in', () => {
     await goTo(pages[0], 'people/me');
     await sure(pages[0], button(pages[0], t.everywhere), t.everywhere, t.everywhereLoses);
     // The other hears of it when it next asks for something.
-    await pages[1].getByRole('link', { name: words('es').app.pages.doctor }).click();
+    await pages[1].getByRole('link', { name: words('es').app.pages.box }).click();
     for (const page of pages) {
       await button(page, words('es').app.signIn).waitFor();
       await closed(page, DENIED);
@@ -48,8 +48,75 @@ describe('signing in', () => {
   });
 });
 
+describe('a session that ends', () => {
+  it('asks for the password over the page, which keeps what was typed and sends it', async () => {
+    const t = words('en');
+    const password = 'a long enough password 2';
+    await stage.attic.call('POST', '/v1/users', { name: 'ona', role: 'operator', password });
+    const page = await openSignedOut();
+    await signIn(page, 'ona', password);
+    await goTo(page, 'services/share');
+    await field(page, t.common.name).fill('Typed before');
+    await page.route(
+      '**/v1/announcements',
+      async (route) => {
+        await stage.attic.call('DELETE', '/v1/sessions/ona');
+        await route.continue();
+      },
+      { times: 1 },
+    );
+    await button(page, t.services.shareIt).click();
+    const dialog = page.getByRole('dialog', { name: t.app.ended });
+    await dialog.getByLabel(t.app.password).fill(password);
+    assert.deepEqual(await audit(page), []);
+    await button(dialog, t.app.signIn).click();
+    await page.locator('.tile', { hasText: 'Typed before' }).waitFor();
+    await closed(page, DENIED);
+  });
+});
+
+describe('what goes wrong', () => {
+  it('stands behind the button, and follows to no other page', async () => {
+    const t = words('en');
+    const page = await open();
+    await goTo(page, 'people/users');
+    const form = card(page, t.people.add);
+    await field(form, t.common.name).fill('admin');
+    await field(form, t.people.password).fill('a long enough password 3');
+    await button(form, t.people.add).click();
+    await form.getByRole('alert').waitFor();
+    await goTo(page, 'network');
+    assert.equal(await page.getByRole('alert').count(), 0);
+    await closed(page, /409/);
+  });
+
+  it(
+    'of long work stays under the bell, and on the page where it was begun',
+    { skip: IMAGE ? false : 'needs a container engine' },
+    async () => {
+      const t = words('en');
+      const other = await open();
+      const page = await open();
+      await goTo(page, 'stacks/images');
+      await page.getByLabel(t.containers.pullImage).fill('127.0.0.1:5000/none:1');
+      await button(page, t.containers.pullImage).click();
+      await page.getByRole('main').getByRole('alert').waitFor();
+      await goTo(page, 'network');
+      for (const one of [page, other]) {
+        await one.locator('.jobs .count').waitFor();
+        assert.equal(await one.getByRole('alert').count(), 0);
+      }
+      await page.getByLabel(t.app.jobs).click();
+      await button(page.getByRole('alert'), t.common.close).click();
+      await page.locator('.jobs .count').waitFor({ state: 'detached' });
+      await closed(other);
+      await closed(page);
+    },
+  );
+});
+
 describe('language and colours', () => {
-  it('are chosen below the menu, and kept', async () => {
+  it('are chosen below the page, and kept', async () => {
     const page = await open({ locale: 'en', colors: 'light' });
     const theme = () => page.getAttribute('html', 'data-theme');
     assert.equal(await theme(), 'light');

@@ -24,7 +24,7 @@ describe(
       await folders.getByLabel(t.id).fill('letters');
       await folders.locator('form').getByRole('button', { name: t.add }).click();
       const letters = row(folders, 'letters');
-      await letters.getByText('idle').waitFor();
+      await letters.getByText(t.states.idle).waitFor();
       let answer;
       const asked = new Promise((answered) => (answer = answered));
       await page.route(`**${BASE}/pending`, (route) => asked.then(() => route.continue()));
@@ -35,8 +35,8 @@ describe(
       answer();
       await button(letters, t.pause).waitFor();
       await button(letters, t.scan).click();
-      await button(folders, '↻').click();
-      await letters.getByText('idle').waitFor();
+
+      await letters.getByText(t.states.idle).waitFor();
       await sure(page, button(letters, t.unshare), t.unshare, t.removeLoses('letters'));
       await letters.waitFor({ state: 'detached' });
       await button(card(page, t.devices), words('en').common.copy).click();
@@ -95,7 +95,6 @@ describe(
             if (tries > 5) throw error;
           });
         }
-        await button(inbox, '↻').click();
       };
       await forget();
       await asked('devices');

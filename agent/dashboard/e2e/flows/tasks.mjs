@@ -4,6 +4,7 @@ import { before, describe, it } from 'node:test';
 import { button, card, field, goTo, row } from '../browser.mjs';
 import { until } from '../community.mjs';
 import { closed, IMAGE, open, stage, workOver } from '../stage.mjs';
+import { SECOND, prepare } from '../seldom.mjs';
 import { words } from '../words.mjs';
 
 const PHONE = { width: 390, height: 844 };
@@ -27,10 +28,20 @@ class Pointer {
     await target.fill(text);
   }
 
-  /** Presses an entry of the menu, which a phone hides. */
+  /** Presses an entry of the menu, of which a phone shows the first. */
   async go(entry) {
-    if (this.kind === 'phone') await this.press(button(this.page, t.app.menu));
-    await this.press(this.page.locator('#menu').getByRole('link', { name: entry, exact: true }));
+    const link = this.page.locator('#menu').getByRole('link', { name: entry, exact: true });
+    if (!(await link.isVisible())) await this.press(this.page.locator('#menu summary'));
+    await this.press(link);
+  }
+
+  async tick(target) {
+    await this.press(target);
+  }
+
+  async choose(target, value) {
+    this.presses++;
+    await target.selectOption(value);
   }
 }
 
@@ -46,6 +57,18 @@ class Keyboard extends Pointer {
     await this.reach(target);
     await this.page.keyboard.press('Control+a');
     await this.page.keyboard.type(text);
+  }
+
+  async tick(target) {
+    this.presses++;
+    await this.reach(target);
+    await this.page.keyboard.press('Space');
+  }
+
+  async choose(target, value) {
+    this.presses++;
+    await this.reach(target);
+    while ((await target.inputValue()) !== value) await this.page.keyboard.press('ArrowDown');
   }
 
   async reach(target) {
@@ -69,7 +92,7 @@ const TASKS = {
   'find out why a service does not work': [
     2,
     async (hand, page) => {
-      await hand.go(t.app.pages.services);
+      await hand.go(t.app.pages.community);
       const tile = page.locator('.tile', { hasText: 'Weather of the valley' });
       await tile.getByText(t.common.failing).waitFor();
       await hand.press(tile.getByRole('link', { name: t.services.details }));
@@ -79,7 +102,7 @@ const TASKS = {
   'share a service': [
     3,
     async (hand, page, id) => {
-      await hand.go(t.app.pages.services);
+      await hand.go(t.app.pages.community);
       await hand.press(page.getByRole('link', { name: t.services.share }));
       await hand.write(field(page, t.common.name), `Choir ${id}`);
       await hand.write(field(page, t.services.port), `${stage.web.port}`);
@@ -108,7 +131,7 @@ const TASKS = {
   'run a Compose file with a variable': [
     4,
     async (hand, page, id) => {
-      await hand.go(t.app.pages.stacks);
+      await hand.press(page.getByRole('link', { name: t.overview.manage }));
       await hand.press(page.getByRole('link', { name: t.containers.make }));
       await hand.write(field(page, t.containers.stackName), `pasted-${id}`);
       const file =
@@ -136,14 +159,14 @@ const TASKS = {
   'see who changed what': [
     1,
     async (hand, page) => {
-      await hand.go(t.app.pages.activity);
+      await hand.press(page.getByRole('link', { name: t.app.pages.activity }));
       await row(page, 'admin').first().waitFor();
     },
   ],
   'turn a module on': [
     3,
     async (hand, page) => {
-      await hand.go(t.app.pages.modules);
+      await hand.press(page.getByRole('link', { name: t.app.pages.modules }));
       const tile = page.locator('.tile', { hasText: 'Web proxy' });
       await hand.press(tile.getByRole('link', { name: t.modules.turnOn }));
       await hand.press(button(page, t.modules.turnOn));
@@ -166,6 +189,14 @@ const TASKS = {
       await workOver();
     },
   ],
+  'open an app': [
+    1,
+    async (hand, page) => {
+      const popup = page.waitForEvent('popup');
+      await hand.press(page.locator('.apps a[target]').first());
+      await (await popup).close();
+    },
+  ],
   'see what is wrong': [
     0,
     async (_, page) => {
@@ -180,7 +211,29 @@ async function restored() {
   return jobs.filter((one) => one.action === 'backup.restore' && one.state === 'done').length;
 }
 
-describe('everyday tasks', { skip: IMAGE ? false : 'needs a container engine' }, () => {
+function count(tasks) {
+  for (const kind of ['mouse', 'phone', 'keyboard']) {
+    for (const [name, [most, work, undo, ready]] of Object.entries(tasks)) {
+      it(`${name}, by ${kind}`, async (test) => {
+        await ready?.(kind);
+        const page = await open({ locale: 'en' });
+        if (kind === 'phone') await page.setViewportSize(PHONE);
+        await goTo(page, '');
+        const hand = new (kind === 'keyboard' ? Keyboard : Pointer)(page, kind);
+        await work(hand, page, kind);
+        test.diagnostic(`${hand.presses} presses`);
+        const menu = kind === 'phone' ? 1 : 0;
+        assert.ok(hand.presses <= most + menu, `${hand.presses} presses`);
+        await undo?.();
+        await closed(page, /40[49]|503/);
+      });
+    }
+  }
+}
+
+const ENGINE = { skip: IMAGE ? false : 'needs a container engine' };
+
+describe('everyday tasks', ENGINE, () => {
   before(async () => {
     const { attic, cellar, web } = stage;
     const check = { kind: 'tcp', interval: '1s', timeout: '1s', down: 1 };
@@ -198,20 +251,10 @@ describe('everyday tasks', { skip: IMAGE ? false : 'needs a container engine' },
     await workOver();
   });
 
-  for (const kind of ['mouse', 'phone', 'keyboard']) {
-    for (const [name, [most, work, undo]] of Object.entries(TASKS)) {
-      it(`${name}, by ${kind}`, async (test) => {
-        const page = await open({ locale: 'en' });
-        if (kind === 'phone') await page.setViewportSize(PHONE);
-        await goTo(page, '');
-        const hand = new (kind === 'keyboard' ? Keyboard : Pointer)(page, kind);
-        await work(hand, page, kind);
-        test.diagnostic(`${hand.presses} presses`);
-        const menu = kind === 'phone' ? 1 : 0;
-        assert.ok(hand.presses <= most + menu, `${hand.presses} presses`);
-        await undo?.();
-        await closed(page, /40[49]|503/);
-      });
-    }
-  }
+  count(TASKS);
+});
+
+describe('tasks of now and then', ENGINE, () => {
+  before(prepare);
+  count(SECOND);
 });

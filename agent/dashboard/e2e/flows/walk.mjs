@@ -1,9 +1,9 @@
 // Every page, of a node that has some of everything and of one that has nothing.
 import assert from 'node:assert/strict';
 import { before, describe, it } from 'node:test';
-import { goTo, visit } from '../browser.mjs';
+import { goTo, overflow, visit } from '../browser.mjs';
 import { fill } from '../filled.mjs';
-import { closed, IMAGE, looked, open, stage } from '../stage.mjs';
+import { closed, IMAGE, looked, open, openSignedOut, stage } from '../stage.mjs';
 import { PLACES } from './places.mjs';
 
 /** Adds the places of what there is. */
@@ -55,6 +55,16 @@ async function unreached(page) {
   );
 }
 
+/** Makes each text of a page that was not yet longer by two of five of its letters. */
+function lengthen() {
+  globalThis.longer ??= new WeakSet();
+  const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+  for (let text; (text = texts.nextNode()); ) {
+    if (!globalThis.longer.has(text)) text.data += ` ${text.data.slice(0, text.length * 0.4)}`;
+    globalThis.longer.add(text);
+  }
+}
+
 describe('every page', () => {
   before(fill);
 
@@ -69,6 +79,47 @@ describe('every page', () => {
       await closed(page);
     });
   }
+
+  for (const size of ['phone', 'desk'])
+    it(`fits on a ${size} with texts that are 40 % longer`, async () => {
+      const page = await open({ size, locale: 'ca' });
+      for (const place of await places()) {
+        await goTo(page, place);
+        await page.evaluate(lengthen);
+        assert.ok((await overflow(page)) <= 0, place);
+      }
+      await closed(page);
+    });
+
+  it('comes in few bytes: the sign-in, and Home', async (test) => {
+    for (const [opener, shown, most] of [
+      [openSignedOut, 'input[name=login]', 38_000],
+      [open, '.apps', 100_000],
+    ]) {
+      const page = await opener();
+      await page.waitForSelector(shown);
+      const client = await page.context().newCDPSession(page);
+      await client.send('Network.enable');
+      await client.send('Network.clearBrowserCache');
+      await client.send('Network.emulateNetworkConditions', {
+        offline: false,
+        latency: 300,
+        downloadThroughput: 125_000,
+        uploadThroughput: 125_000,
+      });
+      let bytes = 0;
+      client.on('Network.loadingFinished', (one) => (bytes += one.encodedDataLength));
+      await page.goto('about:blank');
+      const begun = Date.now();
+      await page.goto(stage.attic.url);
+      await page.waitForSelector(shown);
+      const millis = Date.now() - begun;
+      await page.waitForFunction(() => !document.querySelector('main .loading'));
+      test.diagnostic(`${shown}: ${bytes} bytes, ${millis} ms at 1 Mbit/s and 300 ms`);
+      assert.ok(bytes <= most, `${shown}: ${bytes} bytes`);
+      await page.context().close();
+    }
+  });
 
   it('has nothing that the keyboard does not reach', async () => {
     const page = await open({ locale: 'en' });

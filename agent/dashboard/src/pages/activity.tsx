@@ -96,8 +96,9 @@ function Entries({ entries }: { entries: Entry[] }) {
 }
 
 /** What was done, as a sentence that begins with who did it. */
-function told({ action, object }: Entry): string {
-  const { deeds } = activity();
+function told({ action, object, outcome }: Entry): string {
+  const { deeds, tried } = activity();
+  if (action === 'login' && outcome !== 'done') return tried;
   const deed = Object.hasOwn(deeds, action) ? deeds[action]! : `${action} #`;
   return deed.replace('#', () => plain(object));
 }

@@ -2,6 +2,13 @@ import { texts } from '../i18n';
 
 export const apps = texts(
   {
+    about: 'What it is',
+    onStick: 'On the USB stick',
+    carry: 'For a box without Internet',
+    carryHow:
+      'Plug in a USB stick and copy the app to it. In another box, it then shows first in the store.',
+    carryTo: (disk: string) => `Copy to ${disk}`,
+    carried: 'The app is on the stick. You can take that out.',
     categories: {
       files: 'files',
       documents: 'documents',
@@ -68,6 +75,13 @@ export const apps = texts(
     noCatalogues: 'Only the store that comes with Cloudy.',
   },
   {
+    about: 'Què és',
+    onStick: 'Al llapis USB',
+    carry: 'Per a un equip sense Internet',
+    carryHow:
+      'Connecteu un llapis USB i copieu-hi l’aplicació. En un altre equip, sortirà la primera a la botiga.',
+    carryTo: (disk) => `Copia-la a ${disk}`,
+    carried: 'L’aplicació ja és al llapis. El podeu treure.',
     categories: {
       files: 'fitxers',
       documents: 'documents',
@@ -112,10 +126,10 @@ export const apps = texts(
     updateLoses:
       'Es conserven les vostres respostes. Abans es fa una còpia de les dades, i si la versió nova no s’inicia bé torna l’anterior.',
     editedLoses: (files, version) =>
-      `Els vostres canvis a ${files} se substitueixen. La versió ${version} de la pila els conserva.`,
+      `Els vostres canvis a ${files} se substitueixen. La versió ${version} de l’aplicació els conserva.`,
     noBackups: 'Encara no hi ha còpies de seguretat',
     noBackupsHow: 'Instal·leu una aplicació: se’n farà una còpia cada nit.',
-    stack: 'Pila',
+    stack: 'Aplicació',
     restore: 'Restaura',
     remove: 'Suprimeix',
     removeLoses: (id) => `La còpia ${id} se suprimeix definitivament.`,
@@ -134,6 +148,13 @@ export const apps = texts(
     noCatalogues: 'Només la botiga que ve amb Cloudy.',
   },
   {
+    about: 'Qué es',
+    onStick: 'En la memoria USB',
+    carry: 'Para un equipo sin Internet',
+    carryHow:
+      'Conecte una memoria USB y copie la aplicación en ella. En otro equipo, saldrá la primera en la tienda.',
+    carryTo: (disk) => `Copiar a ${disk}`,
+    carried: 'La aplicación ya está en la memoria. Puede sacarla.',
     categories: {
       files: 'archivos',
       documents: 'documentos',
@@ -178,10 +199,10 @@ export const apps = texts(
     updateLoses:
       'Se conservan sus respuestas. Antes se hace una copia de los datos, y si la versión nueva no se inicia bien vuelve la anterior.',
     editedLoses: (files, version) =>
-      `Sus cambios en ${files} se sustituyen. La versión ${version} de la pila los conserva.`,
+      `Sus cambios en ${files} se sustituyen. La versión ${version} de la aplicación los conserva.`,
     noBackups: 'Todavía no hay copias de seguridad',
     noBackupsHow: 'Instale una aplicación: se hará una copia de sus datos cada noche.',
-    stack: 'Pila',
+    stack: 'Aplicación',
     restore: 'Restaurar',
     remove: 'Eliminar',
     removeLoses: (id) => `La copia ${id} se elimina definitivamente.`,

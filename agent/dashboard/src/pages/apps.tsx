@@ -3,18 +3,33 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import { call, path } from '../api';
 import { common } from '../common.lang';
 import { bytes, language } from '../i18n';
-import { begin } from '../jobs';
+import { begin, ended } from '../jobs';
 import { useLive } from '../live';
 import { plain } from '../plain';
 import { link, onwards, type Place } from '../router';
 import { useMay } from '../session';
-import type { App as AppDetail, AppSummary as App, Catalogue, Stack } from '../types';
-import { ask, Await, Back, Button, Card, Empty, Facts, Field, Page, Tabs, Search } from '../ui';
+import type { App as AppDetail, AppSummary as App, Catalogue, Stack, UsbDisk } from '../types';
+import {
+  ask,
+  Await,
+  Back,
+  Button,
+  Card,
+  Empty,
+  Facts,
+  Field,
+  Page,
+  Tabs,
+  Search,
+  toast,
+} from '../ui';
 import { Allowance } from './decision';
 import { AppControl, filledIn } from './appform';
 import { apps } from './apps.lang';
 import { Schedules } from './backups';
-import { BackedUp, Night, Nights } from './nights';
+import { Night, Nights } from './nights';
+import { Safe } from './safe';
+import { Picture } from '../ui/tile';
 
 export function Apps({ place }: { place: Place }) {
   const t = apps();
@@ -28,39 +43,32 @@ export function Apps({ place }: { place: Place }) {
       <Nights key={catalogue} stack={catalogue} />
     );
   }
+  if (tab === 'backups') return <Safe />;
+  if (tab === 'schedules') {
+    return (
+      <>
+        <Back to={['apps', 'backups']}>{t.backups}</Back>
+        <Page title={t.backups}>
+          <Schedules />
+        </Page>
+      </>
+    );
+  }
   const tabs: [string, string][] = [
     ['shelf', t.shelf],
-    ['backups', t.backups],
-    ['schedules', t.schedules],
     ...(admin ? [['catalogues', t.catalogues] as [string, string]] : []),
   ];
   return (
     <Page title={t.title} lead={t.lead}>
       <Tabs page="apps" label={t.title} tabs={tabs} now={tab} />
-      {tab === 'backups' ? (
-        <BackedUp />
-      ) : tab === 'schedules' ? (
-        <Schedules />
-      ) : tab === 'catalogues' && admin ? (
-        <Catalogues />
-      ) : (
-        <Shelf />
-      )}
+      {tab === 'catalogues' && admin ? <Catalogues /> : <Shelf />}
     </Page>
   );
 }
 
-function AppIcon({ app }: { app: App }) {
-  return app.icon ? (
-    <img
-      class="app-icon"
-      src={path`/v1/apps/${app.id}/icon?catalogue=${app.catalogue}`}
-      alt=""
-      width="48"
-      height="48"
-      loading="lazy"
-    />
-  ) : null;
+function AppIcon({ app, size = '' }: { app: App; size?: '' | 'l' }) {
+  const src = app.icon ? path`/v1/apps/${app.id}/icon?catalogue=${app.catalogue}` : undefined;
+  return <Picture name={app.id} title={app.title} src={src} size={size} />;
 }
 
 const PAGE = 60;
@@ -104,7 +112,7 @@ function Tiles({
   const t = apps();
   const search = words && path`&q=${words}`;
   const live = useLive<{ apps: App[]; total: number }>(
-    `/v1/apps?lang=${language()}&offset=${from}&limit=${PAGE}${search}`,
+    `/v1/apps?lang=${language()}&order=use&offset=${from}&limit=${PAGE}${search}`,
   );
   return (
     <Await live={live}>
@@ -125,6 +133,7 @@ function Tiles({
                   </div>
                   <p>{app.tagline}</p>
                   <p class="meta">
+                    {app.catalogue === 'usb' && <span class="chip good">{t.onStick}</span>}
                     <span class="chip">{t.categories[app.category] ?? app.category}</span>
                     <span>{t.memory(bytes(app.memory))}</span>
                     <span>{t.disk(bytes(app.disk))}</span>
@@ -150,9 +159,9 @@ function One({ catalogue, id }: { catalogue: string; id: string }) {
       <Back to={['apps']}>{t.back}</Back>
       <Await live={live} title={id}>
         {(app) => (
-          <Page title={app.title} lead={app.tagline}>
+          <Page picture={<AppIcon app={app} size="l" />} title={app.title} lead={app.tagline}>
             <div class="grid">
-              <Card title={app.title} more={<AppIcon app={app} />}>
+              <Card title={t.about}>
                 <p class="prose">{app.description}</p>
                 <Facts
                   facts={[
@@ -169,7 +178,8 @@ function One({ catalogue, id }: { catalogue: string; id: string }) {
                 )}
               </Card>
               <InstalledAs app={app} />
-              {operator && <Install app={app} />}
+              {operator && <Install app={app} catalogue={catalogue} />}
+              {operator && catalogue !== 'usb' && <Carry app={app} />}
             </div>
           </Page>
         )}
@@ -203,7 +213,32 @@ function InstalledAs({ app }: { app: AppDetail }) {
   );
 }
 
-function Install({ app }: { app: AppDetail }) {
+/** Copies an app to a stick, where one is plugged in. */
+function Carry({ app }: { app: AppDetail }) {
+  const t = apps();
+  const disks = useLive<{ disks: UsbDisk[] }>('/v1/disks').value?.disks ?? [];
+  const carry = async (to: string) => {
+    const job = await ended(
+      await begin('POST', path`/v1/apps/${app.id}/carry`, { catalogue: app.catalogue, to }),
+    );
+    if (job.state === 'done') toast(t.carried);
+  };
+  return (
+    <Card title={t.carry} wide>
+      <p class="dim">{t.carryHow}</p>
+      <div class="row spaced">
+        {disks.map((disk) => (
+          <Button key={disk.folder} icon="disk" onClick={() => carry(disk.folder)}>
+            {t.carryTo(disk.name)}
+          </Button>
+        ))}
+      </div>
+    </Card>
+  );
+}
+
+/** `catalogue` is where it was found: what is on a stick may be of another. */
+function Install({ app, catalogue }: { app: AppDetail; catalogue: string }) {
   const t = apps();
   const form = useRef<HTMLFormElement>(null);
   const name = useRef<HTMLInputElement>(null);
@@ -214,7 +249,7 @@ function Install({ app }: { app: AppDetail }) {
     const go = onwards();
     if (!form.current!.reportValidity()) return;
     const job = await begin('POST', path`/v1/apps/${app.id}/install`, {
-      catalogue: app.catalogue,
+      catalogue,
       ...(name.current!.value ? { name: name.current!.value } : {}),
       values: filledIn(form.current!, app.fields),
       by_door: byDoor,

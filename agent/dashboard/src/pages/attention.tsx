@@ -1,5 +1,5 @@
 /** What is wrong here or waits for an answer, each with the button that mends it. */
-import type { ComponentChildren } from 'preact';
+import { useState } from 'preact/hooks';
 import hooks from 'rooms:attention.tsx';
 import { call, path } from '../api';
 import { told } from '../checks';
@@ -9,14 +9,20 @@ import { begin } from '../jobs';
 import { useLive } from '../live';
 import { evidence, plain } from '../plain';
 import type { Line } from '../rooms';
+import { link } from '../router';
 import { said } from '../said';
 import { useMay } from '../session';
 import type { Announcement, Check, Installed, Module } from '../types';
-import { ask, Button, Card, State } from '../ui';
+import { ask, Button, Mark } from '../ui';
 import { Way } from '../ui/way';
 import { asked, Question, useChoices } from './nightly';
 import { nightly } from './nightly.lang';
 import { overview } from './overview.lang';
+import { pressFor } from './remedies';
+import { useUpdates } from './updateall';
+
+/** More than so many become "4 more". */
+const FEW = 3;
 
 export function Attention({
   node,
@@ -37,6 +43,8 @@ export function Attention({
     useLines(modules.find((one) => one.id === id)),
   );
   const backups = useBackups();
+  const updates = useUpdates();
+  const [all, showAll] = useState(false);
 
   const found = live.value?.checks ?? [];
   const checks = found.filter((check) => check.state !== 'ok');
@@ -50,7 +58,7 @@ export function Attention({
   const newer = found.filter((check) => /^release-(old|tried)$/.test(check.code));
   const lines: Line[] = [
     ...apps.flatMap((app) => ofApp(app, operator)),
-    ...faults.map(ofCheck),
+    ...faults.map((check) => ofCheck(check, live.reload)),
     // The checks look at modules, too, for those who may ask for them.
     ...(operator
       ? []
@@ -68,7 +76,14 @@ export function Attention({
     ...ofModules,
     ...backups,
 
-    ...newer.map((check) => ({ ...ofCheck(check), state: 'waiting' })),
+    ...updates,
+    ...newer.map(({ code, seen }) => ({
+      id: code,
+      state: 'waiting',
+      name: t.newer(seen.newer ?? ''),
+      text: '',
+      way: <Way to={['doctor']} word={common().details} />,
+    })),
   ];
   if (advice.length > 0) {
     lines.push({
@@ -79,22 +94,54 @@ export function Attention({
       way: <Way to={['doctor']} word={t.seeAll} />,
     });
   }
-  return lines.length === 0 ? (
-    <p class="calm">
-      <State state="ok" word={t.needsNothing} />
-    </p>
-  ) : (
-    <Card title={t.needs}>
-      <ul class="needs">
-        {lines.map((line) => (
+  const shown = all || lines.length <= FEW + 1 ? lines : lines.slice(0, FEW);
+  const saved = found.filter((check) => check.name.startsWith('backup'));
+  const count = saved
+    .find((check) => check.code === 'backups-well')
+    ?.seen.stacks?.split(',').length;
+  return (
+    <section class="near" aria-label={t.needs}>
+      <ul>
+        {shown.map((line) => (
           <li key={line.id}>
-            <State state={line.state} word={line.name} />
-            <p>{line.text}</p>
+            <Mark state={line.state} />
+            <p>
+              {line.name}
+              {line.text && (
+                <span class="dim">
+                  {line.name.endsWith('?') ? ' ' : ': '}
+                  {line.text}
+                </span>
+              )}
+            </p>
             {line.way}
           </li>
         ))}
+        {shown !== lines && (
+          <li>
+            <Button kind="quiet" onClick={() => showAll(true)}>
+              {t.others(lines.length - FEW)}
+            </Button>
+          </li>
+        )}
+        {lines.length === 0 && (live.value || !operator) && (
+          <li>
+            <Mark state="ok" />
+            <p>{t.needsNothing}</p>
+          </li>
+        )}
+        {count !== undefined && (
+          <li>
+            <Mark state="ok" />
+            <p>
+              <a href={link('apps', 'backups')}>
+                {saved.length === 1 ? t.allSaved(count) : t.saved(count)}
+              </a>
+            </p>
+          </li>
+        )}
       </ul>
-    </Card>
+    </section>
   );
 }
 
@@ -111,30 +158,14 @@ const OWN_LINES = [
   'backups-off',
 ];
 
-/** Where the way out of a finding is, by its code; of the others, the page of checks tells it. */
-const WAYS: Record<string, () => ComponentChildren> = {
-  'disk-full': () => <Way to={['stacks', 'images']} word={overview().room} />,
-  'disk-low': () => <Way to={['stacks', 'images']} word={overview().room} />,
-  'config-first-password': () => <Way to={['people', 'me']} word={overview().changePassword} />,
-};
-
-function ofCheck(check: Check): Line {
-  const { name, evidence, remedy } = told(check);
-  const module = check.code === 'module-ill' ? check.seen.module : undefined;
+function ofCheck(check: Check, again: () => Promise<void>): Line {
+  const { name, evidence } = told(check);
   return {
     id: check.name + check.evidence,
     state: check.state,
     name,
-    text: [evidence, !module && remedy].filter(Boolean).join('. '),
-    way: module ? (
-      <Button onClick={() => call('POST', path`/v1/modules/${module}/restart`, {})}>
-        {overview().restart}
-      </Button>
-    ) : Object.hasOwn(WAYS, check.code) ? (
-      WAYS[check.code]!()
-    ) : (
-      <Way to={['doctor']} word={common().details} />
-    ),
+    text: evidence,
+    way: pressFor(check, again) ?? <Way to={['doctor']} word={overview().mend} />,
   };
 }
 

@@ -12,6 +12,13 @@ import { apps } from './apps.lang';
 import { choose, useChoices, weekday } from './nightly';
 import { nightly } from './nightly.lang';
 
+/** Of how many days, weeks and months a backup is kept, unless somebody says. */
+const KEPT = [
+  ['daily', 7],
+  ['weekly', 4],
+  ['monthly', 6],
+] as const;
+
 function useStacks(): Stack[] {
   const live = useLive<{ stacks: Stack[] }>('/v1/stacks', ['job']);
   return (live.value?.stacks ?? []).filter((stack) => stack.managed);
@@ -54,9 +61,11 @@ export function Schedules() {
   const stacks = useStacks();
   const form = useRef<HTMLFormElement>(null);
   const set = async () => {
+    if (!form.current!.reportValidity()) return;
     const data = new FormData(form.current!);
     await call('PUT', path`/v1/backup-schedules/${String(data.get('stack'))}`, {
       at: String(data.get('at')),
+      ...Object.fromEntries(KEPT.map(([key]) => [key, Number(data.get(key))])),
     });
     await reload();
   };
@@ -107,6 +116,20 @@ export function Schedules() {
           <Field label={t.every}>
             <input type="time" name="at" value="03:30" required />
           </Field>
+          <div class="in-a-row field">
+            {KEPT.map(([key, usual]) => (
+              <Field key={key} label={nightly().kept[key]}>
+                <input
+                  type="number"
+                  name={key}
+                  min={key === 'daily' ? 1 : 0}
+                  max={99}
+                  defaultValue={usual}
+                  required
+                />
+              </Field>
+            ))}
+          </div>
           <Button kind="primary" type="submit" onClick={set}>
             {t.set}
           </Button>

@@ -16,7 +16,7 @@ export function Devices() {
   const add = async () => {
     if (!name.current!.reportValidity()) return;
     setMade(await call<DeviceAdded>('POST', '/v1/devices', { name: name.current!.value }));
-    name.current!.value = '';
+    if (name.current) name.current.value = '';
     await live.reload();
   };
   const revoke = async (one: DeviceLogin) => {

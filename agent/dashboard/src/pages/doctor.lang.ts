@@ -2,6 +2,10 @@ import { texts } from '../i18n';
 
 export const doctor = texts(
   {
+    called: 'What people call this box',
+    titleHint: 'Neighbours see it. Addresses keep the short name, so that no link breaks.',
+    renamed: 'The box has its new name.',
+    name: 'Short name',
     title: 'Health',
     lead: 'What works on this node, what does not, and how to fix it.',
     again: 'Check again',
@@ -13,7 +17,6 @@ export const doctor = texts(
     download: 'Download',
     denied: 'Operators and admins can see the checks.',
     node: 'This node',
-    name: 'Name',
     uptime: 'Uptime',
     version: 'Version',
     address: 'Address in the community',
@@ -23,6 +26,11 @@ export const doctor = texts(
     key: 'Key fingerprint',
   },
   {
+    called: 'Com es diu aquest equip',
+    titleHint:
+      'Els veïns el veuen. Les adreces conserven el nom curt, perquè no es trenqui cap enllaç.',
+    renamed: 'L’equip ja té el nom nou.',
+    name: 'Nom curt',
     title: 'Diagnòstic',
     lead: 'Què funciona en aquest node, què no funciona i com es pot resoldre.',
     again: 'Torna a comprovar',
@@ -34,7 +42,6 @@ export const doctor = texts(
     download: 'Baixa',
     denied: 'Els operadors i els administradors poden veure les comprovacions.',
     node: 'Aquest node',
-    name: 'Nom',
     uptime: 'Temps en marxa',
     version: 'Versió',
     address: 'Adreça a la comunitat',
@@ -44,18 +51,22 @@ export const doctor = texts(
     key: 'Empremta de la clau',
   },
   {
+    called: 'Cómo se llama este equipo',
+    titleHint:
+      'Los vecinos lo ven. Las direcciones conservan el nombre corto, para que no se rompa ningún enlace.',
+    renamed: 'El equipo ya tiene su nombre nuevo.',
+    name: 'Nombre corto',
     title: 'Diagnóstico',
     lead: 'Qué funciona en este nodo, qué no funciona y cómo se puede resolver.',
     again: 'Volver a comprobar',
     well: 'Todas las comprobaciones son correctas.',
     passed: 'Comprobaciones correctas',
-    bundle: 'Fichero de asistencia',
+    bundle: 'Archivo de asistencia',
     bundleHow:
       'Versiones, estados y mensajes recientes para quien le ayude a distancia. No contiene contraseñas ni claves.',
     download: 'Descargar',
     denied: 'Los operadores y los administradores pueden ver las comprobaciones.',
     node: 'Este nodo',
-    name: 'Nombre',
     uptime: 'Tiempo en marcha',
     version: 'Versión',
     address: 'Dirección en la comunidad',

@@ -1,14 +1,17 @@
 /** How this node is: what it is called and runs, and what its checks found, with remedies. */
+import { call } from '../api';
 import { told } from '../checks';
 import { span } from '../i18n';
-import { begin } from '../jobs';
+import { common } from '../common.lang';
 import { type Live, useLive } from '../live';
 import { useMay } from '../session';
 import type { Agent, Check } from '../types';
-import { Await, Button, Card, Copy, Empty, Facts, Fold, Page, State } from '../ui';
+import { Await, Button, Card, Copy, Empty, Facts, Fold, Page, State, toast } from '../ui';
 import { doctor } from './doctor.lang';
 import { asked, choose, type Choices, Question, useChoices } from './nightly';
 import { nightly } from './nightly.lang';
+import { Ask, formFor, pressFor } from './remedies';
+import { remedies } from './remedies.lang';
 
 export function DoctorPage() {
   const t = doctor();
@@ -26,7 +29,7 @@ export function DoctorPage() {
       ) : (
         <Empty title={t.denied} />
       )}
-      <div class="grid spaced">
+      <div class="grid">
         <ThisNode />
         {mayBundle && (
           <Card title={t.bundle}>
@@ -64,16 +67,23 @@ function Checks({ checks, again }: { checks: Check[]; again: () => Promise<void>
 
 function List({ checks, again }: { checks: Check[]; again?: () => Promise<void> }) {
   const choices = useChoices();
+  const admin = useMay('admin');
   return (
     <ul class="needs">
       {checks.map(told).map((check) => {
-        const way = again && wayOut(check, choices, again);
+        const way =
+          again && (wayOut(check, choices, again) ?? (admin ? formFor(check, again) : undefined));
         return (
           <li key={check.name + check.evidence}>
             <State state={check.state} word={check.name} />
             <div>
               <p>{way && check.code === 'backups-open' ? question(choices) : check.evidence}</p>
-              {check.remedy && !way && <p class="remedy">{check.remedy}</p>}
+              {check.remedy && !way && (
+                <details>
+                  <summary>{remedies().terminal}</summary>
+                  <p class="remedy">{check.remedy}</p>
+                </details>
+              )}
             </div>
             {way}
           </li>
@@ -89,25 +99,20 @@ function question({ value }: Live<Choices>): string {
 }
 
 /** Returns the button that mends what a check found, if a button can. */
-function wayOut({ code, seen }: Check, choices: Live<Choices>, again: () => Promise<void>) {
+function wayOut(check: Check, choices: Live<Choices>, again: () => Promise<void>) {
   const t = nightly();
   const some = (choices.value?.stacks ?? []).filter((one) => !one.open).map((one) => one.stack);
   const turnOn = async () => {
     await choose(false, some);
     await Promise.all([choices.reload(), again()]);
   };
-  switch (code) {
+  switch (check.code) {
     case 'backups-open':
       return <Question done={again} />;
     case 'backups-off':
       return some.length > 0 && <Button onClick={turnOn}>{t.turnOn}</Button>;
-    case 'backup-late':
-    case 'backup-gone':
-      return (
-        <Button onClick={() => begin('POST', '/v1/backups', { stack: seen.stack })}>{t.now}</Button>
-      );
     default:
-      return undefined;
+      return pressFor(check, again);
   }
 }
 
@@ -118,26 +123,42 @@ function rank(check: Check): number {
 function ThisNode() {
   const t = doctor();
   const live = useLive<Agent>('/v1/agent', ['member']);
+  const admin = useMay('admin');
+  const rename = async (title: string) => {
+    await call('POST', '/v1/agent/settings', { title });
+    toast(t.renamed);
+  };
   return (
     <Card title={t.node}>
       <Await live={live}>
         {(node) => (
-          <Facts
-            facts={[
-              [t.name, node.name],
-              [t.version, node.version],
-              [t.uptime, span(node.uptime_seconds)],
-              [t.address, <code>{node.gossip_address}</code>],
-              [t.encryption, node.encrypted ? t.encrypted : t.open],
-              [
-                t.key,
-                <>
-                  <code class="cut">{node.key_fingerprint}</code>
-                  <Copy text={node.key_fingerprint} />
-                </>,
-              ],
-            ]}
-          />
+          <>
+            {admin && (
+              <Ask
+                label={t.called}
+                hint={t.titleHint}
+                filled={node.title}
+                word={common().save}
+                send={rename}
+              />
+            )}
+            <Facts
+              facts={[
+                [t.name, node.name],
+                [t.version, node.version],
+                [t.uptime, span(node.uptime_seconds)],
+                [t.address, <code>{node.gossip_address}</code>],
+                [t.encryption, node.encrypted ? t.encrypted : t.open],
+                [
+                  t.key,
+                  <>
+                    <code class="cut">{node.key_fingerprint}</code>
+                    <Copy text={node.key_fingerprint} />
+                  </>,
+                ],
+              ]}
+            />
+          </>
         )}
       </Await>
     </Card>

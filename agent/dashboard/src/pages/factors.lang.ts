@@ -39,7 +39,7 @@ export const factors = texts(
     title: 'Claus d’accés i codis',
     lead: 'Amb una d’aquestes, una contrasenya robada no basta per a entrar.',
     lacking:
-      'En aquest node, els administradors només poden mirar fins que en tenen una. Torna a iniciar la sessió després d’afegir-la.',
+      'En aquest node, els administradors només poden mirar fins que en tenen una. Torneu a iniciar la sessió després d’afegir-la.',
     passkey: 'Clau d’accés',
     code: 'Aplicació de codis',
     unused: 'encara no s’ha fet servir',
@@ -50,7 +50,7 @@ export const factors = texts(
     scan: 'Escaneja-ho amb una aplicació d’autenticació, o escriu-hi la clau:',
     shows: 'El codi que mostra',
     where: 'A quin dispositiu és?',
-    yours: 'La teva contrasenya, per a confirmar',
+    yours: 'La vostra contrasenya, per a confirmar',
     add: 'Afegeix',
     remove: 'Elimina',
     added: 'Afegida. S’ha tancat la sessió als altres dispositius.',
@@ -61,10 +61,10 @@ export const factors = texts(
       `${name} entra només amb la contrasenya, i té un dia per a afegir-ne una de nova.`,
     devices: 'Contrasenyes de dispositiu',
     devicesLead:
-      'Per a aplicacions del mòbil, del televisor i WebDAV, que no poden passar per una pàgina d’inici de sessió. Obren els teus llocs web, però mai aquest tauler.',
+      'Per a aplicacions del mòbil, del televisor i WebDAV, que no poden passar per una pàgina d’inici de sessió. Obren els vostres llocs web, però mai aquest tauler.',
     device: 'Per a quin dispositiu és?',
     make: 'Crea la contrasenya',
-    made: 'Escriu-la ara a l’aplicació, amb el teu nom d’usuari: no es tornarà a mostrar.',
+    made: 'Escriviu-la ara a l’aplicació, amb el vostre nom d’usuari: no es tornarà a mostrar.',
     inAddress: 'Si l’aplicació té un inici de sessió propi, afegeix això a l’adreça del servidor:',
     revokeLoses: (name) => `${name} deixa de poder entrar ara mateix.`,
   },
@@ -72,7 +72,7 @@ export const factors = texts(
     title: 'Llaves de acceso y códigos',
     lead: 'Con una de estas, una contraseña robada no basta para entrar.',
     lacking:
-      'En este nodo, los administradores solo pueden mirar hasta que tienen una. Vuelve a iniciar sesión después de añadirla.',
+      'En este nodo, los administradores solo pueden mirar hasta que tienen una. Vuelva a iniciar sesión después de añadirla.',
     passkey: 'Llave de acceso',
     code: 'Aplicación de códigos',
     unused: 'aún no se ha usado',
@@ -94,10 +94,10 @@ export const factors = texts(
       `${name} entra solo con la contraseña, y tiene un día para añadir una nueva.`,
     devices: 'Contraseñas de dispositivo',
     devicesLead:
-      'Para aplicaciones del móvil, del televisor y WebDAV, que no pueden pasar por una página de inicio de sesión. Abren tus sitios web, pero nunca este panel.',
+      'Para aplicaciones del móvil, del televisor y WebDAV, que no pueden pasar por una página de inicio de sesión. Abren sus sitios web, pero nunca este panel.',
     device: '¿Para qué dispositivo es?',
     make: 'Crear contraseña',
-    made: 'Escríbela ahora en la aplicación, con tu nombre de usuario: no se volverá a mostrar.',
+    made: 'Escríbala ahora en la aplicación, con su nombre de usuario: no se volverá a mostrar.',
     inAddress:
       'Si la aplicación tiene su propio inicio de sesión, añade esto a la dirección del servidor:',
     revokeLoses: (name) => `${name} deja de poder entrar ahora mismo.`,

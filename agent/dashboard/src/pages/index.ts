@@ -1,13 +1,16 @@
 /** All pages there are, whose code is fetched when it is first looked at, and the menu of them. */
 import type { ComponentType } from 'preact';
+import rooms from 'rooms:index.ts';
 import { app } from '../app.lang';
 import type { Place } from '../router';
 import type { IconName } from '../ui/icons';
+import { Overview } from './overview';
 
 type Load = () => Promise<ComponentType<{ place: Place }>>;
 
 const PAGES: Record<string, Load> = {
-  overview: () => import('./overview').then((page) => page.Overview),
+  // With the frame: it is where people arrive.
+  overview: () => Promise.resolve(Overview),
   services: () => import('./services').then((page) => page.Services),
   network: () => import('./network').then((page) => page.Network),
   stacks: () => import('./installed').then((page) => page.InstalledPage),
@@ -16,6 +19,7 @@ const PAGES: Record<string, Load> = {
   people: () => import('./people').then((page) => page.People),
   activity: () => import('./activity').then((page) => page.Activity),
   doctor: () => import('./doctor').then((page) => page.DoctorPage),
+  space: () => import('./space').then((page) => page.SpacePage),
   settings: () => import('./settings').then((page) => page.Settings),
 };
 
@@ -26,61 +30,67 @@ export function pageAt([name = 'overview', part]: string[]): Load | undefined {
   return Object.hasOwn(PAGES, name) ? PAGES[name] : undefined;
 }
 
-interface Entry {
+interface Part {
   to: string;
   /** Other places that belong to it. */
   also?: string[];
-  icon: IconName;
   title: () => string;
+}
+
+export interface Entry extends Part {
+  icon: IconName;
+  parts?: Part[];
 }
 
 const titled = (name: keyof ReturnType<typeof app>['pages']) => () => app().pages[name];
 
-export const MENU: [view: keyof ReturnType<typeof app>['views'], entries: Entry[]][] = [
-  ['home', [{ to: '', also: ['overview'], icon: 'overview', title: titled('overview') }]],
-  [
-    'community',
-    [
-      { to: 'services', icon: 'services', title: titled('services') },
-      { to: 'network', icon: 'network', title: titled('network') },
+export const MENU: Entry[] = [
+  { to: '', also: ['overview', 'stacks', 'apps'], icon: 'overview', title: titled('overview') },
+  {
+    to: 'services',
+    icon: 'services',
+    title: titled('community'),
+    parts: [
+      { to: 'services', title: titled('services') },
+      { to: 'network', title: titled('network') },
     ],
-  ],
-  [
-    'apps',
-    [
-      { to: 'stacks', icon: 'apps', title: titled('stacks') },
-      { to: 'apps', icon: 'store', title: titled('apps') },
-      { to: 'apps/backups', also: ['apps/schedules'], icon: 'disk', title: titled('backups') },
-    ],
-  ],
-  [
-    'node',
-    [
-      { to: 'doctor', icon: 'doctor', title: titled('doctor') },
+  },
+  { to: 'apps/backups', also: ['apps/schedules'], icon: 'disk', title: titled('backups') },
+  ...Object.entries(rooms)
+    .reverse()
+    .flatMap(([id, { page }]) =>
+      page?.icon ? [{ to: `modules/${id}`, icon: page.icon, title: page.title }] : [],
+    ),
+  { to: 'people', icon: 'people', title: titled('people') },
+  {
+    to: 'doctor',
+    icon: 'containers',
+    title: titled('box'),
+    parts: [
+      { to: 'doctor', title: titled('doctor') },
+      { to: 'space', title: titled('space') },
       {
         to: 'stacks/containers',
         also: ['stacks/container', 'stacks/images', 'stacks/volumes'],
-        icon: 'containers',
         title: titled('containers'),
       },
-      { to: 'modules', icon: 'modules', title: titled('modules') },
-      { to: 'people', icon: 'people', title: titled('people') },
-      { to: 'activity', also: ['people/audit'], icon: 'activity', title: titled('activity') },
-      { to: 'settings', icon: 'settings', title: titled('settings') },
+      { to: 'modules', title: titled('modules') },
+      { to: 'activity', also: ['people/audit'], title: titled('activity') },
+      { to: 'settings', title: titled('settings') },
     ],
-  ],
+  },
 ];
 
-/** Returns the entry of the menu to which a place belongs: of several, the closest. */
-export function entryOf(parts: string[]): Entry | undefined {
-  const here = `${parts.join('/')}/`;
-  const length = (entry: Entry) =>
+/** Returns the entry of the menu to which a place belongs, and its part: of several, the closest. */
+export function entryOf(parts: string[]): [Entry?, Part?] {
+  const here = `${parts.join('/') || 'overview'}/`;
+  const length = ([, part]: [Entry, Part]) =>
     Math.max(
-      ...[entry.to, ...(entry.also ?? [])].map((to) =>
-        here === '/' ? (to === '' ? 1 : 0) : to && here.startsWith(`${to}/`) ? to.length : 0,
-      ),
+      ...[part.to, ...(part.also ?? [])].map((to) => (here.startsWith(`${to}/`) ? to.length : 0)),
     );
-  return MENU.flatMap(([, entries]) => entries)
-    .filter((entry) => length(entry) > 0)
-    .sort((a, b) => length(b) - length(a))[0];
+  return (
+    MENU.flatMap((entry) => (entry.parts ?? [entry]).map((part): [Entry, Part] => [entry, part]))
+      .filter((one) => length(one) > 0)
+      .sort((a, b) => length(b) - length(a))[0] ?? []
+  );
 }

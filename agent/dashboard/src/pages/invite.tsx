@@ -9,7 +9,7 @@ import { network } from './network.lang';
 export function Invite() {
   const t = network();
   const [invited, setInvited] = useState<Invited>();
-  const command = `cloudy setup --invitation ${invited?.code}`;
+
   const withdraw = async () => {
     await call('DELETE', path`/v1/invitations/${invited!.id}`);
     setInvited(undefined);
@@ -21,8 +21,7 @@ export function Invite() {
         <div role="status">
           <p>{t.inviteUntil(moment(invited.expires))}</p>
           <p class="row">
-            <code class="wrap">{command}</code>
-            <Copy text={command} />
+            <code class="wrap">{invited.code}</code> <Copy text={invited.code} />
           </p>
         </div>
       )}

@@ -97,22 +97,24 @@ function All() {
 function One({ id, below }: { id: string; below: boolean }) {
   const t = modules();
   const live = useLive<Module>(path`/v1/modules/${id}`, ofModule(id));
+  const page = Object.hasOwn(rooms, id) ? rooms[id]!.page : undefined;
   const deep = below && live.value?.phase === 'running';
   const operator = useMay('operator');
   return (
     <>
-      <Back to={['modules']}>{t.back}</Back>
+      {!page?.icon && <Back to={['modules']}>{t.back}</Back>}
       <Await live={live} title={id}>
         {(module) => (
-          <Page
-            title={titleOf(module)}
-            lead={module.summary[language()]}
-            actions={operator && module.enabled && <Deeds module={module} reload={live.reload} />}
-          >
+          <Page title={page?.title() ?? titleOf(module)} lead={module.summary[language()]}>
             <div class="grid">
-              {module.enabled && !deep && <Status module={module} />}
+              {module.enabled && !deep && module.health === 'failing' && (
+                <Status module={module} reload={live.reload} />
+              )}
               {module.phase === 'running' && (module.health === 'ok' || rooms[id]?.alone) && (
                 <Panel id={id} />
+              )}
+              {module.enabled && !deep && module.health !== 'failing' && (
+                <Status module={module} reload={live.reload} />
               )}
               {operator && !deep && <Settings module={module} reload={live.reload} />}
               {operator && module.enabled && !deep && <Log id={id} />}
@@ -164,11 +166,13 @@ function Deeds({ module, reload }: { module: Module; reload: () => Promise<void>
   );
 }
 
-function Status({ module }: { module: Module }) {
+function Status({ module, reload }: { module: Module; reload: () => Promise<void> }) {
   const t = modules();
+  const operator = useMay('operator');
   return (
     <Card
       title={t.status}
+      wide
       more={module.enabled ? <State state={module.health} /> : <State state="off" word={t.off} />}
     >
       <p class="wrap">{evidence(module.evidence, module.evidence_said)}</p>
@@ -185,6 +189,11 @@ function Status({ module }: { module: Module }) {
           ]}
         />
       </details>
+      {operator && (
+        <div class="row spaced">
+          <Deeds module={module} reload={reload} />
+        </div>
+      )}
     </Card>
   );
 }

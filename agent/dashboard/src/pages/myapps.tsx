@@ -1,5 +1,6 @@
 /** What is installed here, as tiles that open it. */
 import { useState } from 'preact/hooks';
+import rooms from 'rooms:index.ts';
 import { call, path } from '../api';
 import { common } from '../common.lang';
 import { language } from '../i18n';
@@ -8,7 +9,8 @@ import { plain } from '../plain';
 import { link } from '../router';
 import { useMay } from '../session';
 import type { AppLoginField as Part, Installed, Module } from '../types';
-import { Await, Button, Card, Copy, Empty, Icon, State } from '../ui';
+import { Await, Button, Copy, Empty, Icon, wordOf } from '../ui';
+import { Picture } from '../ui/tile';
 import { overview } from './overview.lang';
 
 type All = { installed: Installed[] };
@@ -19,69 +21,50 @@ export function useInstalled(): Live<All> {
 
 export function MyApps({ installed, modules }: { installed: Live<All>; modules: Module[] }) {
   const t = overview();
-  const operator = useMay('operator');
-  const running = modules.filter((one) => one.enabled);
+  const own = modules.flatMap(({ id, enabled }) => {
+    const page = Object.hasOwn(rooms, id) ? rooms[id]!.page : undefined;
+    return enabled && page && !page.icon ? [{ id, title: page.title() }] : [];
+  });
   return (
-    <Card
-      title={t.apps}
-      plain
-      more={
-        operator && (
-          <a class="button" href={link('apps')}>
-            <Icon name="plus" />
-            {t.add}
-          </a>
+    <Await live={installed}>
+      {({ installed }) =>
+        installed.length + own.length === 0 ? (
+          <Empty title={t.appsNone}>{t.appsNoneHow}</Empty>
+        ) : (
+          <ul class="apps">
+            {installed.map((app) => (
+              <App key={app.name} app={app} />
+            ))}
+            {own.map(({ id, title }) => (
+              <li key={id}>
+                <a href={link('modules', id)}>
+                  <Picture name={id} title={title} />
+                  {title}
+                </a>
+              </li>
+            ))}
+          </ul>
         )
       }
-    >
-      <Await live={installed}>
-        {({ installed }) =>
-          installed.length + running.length === 0 ? (
-            <Empty title={t.appsNone}>{t.appsNoneHow}</Empty>
-          ) : (
-            <ul class="tiles small">
-              {installed.map((app) => (
-                <App key={app.name} app={app} />
-              ))}
-              {running.map((module) => (
-                <li class="tile app" key={module.id}>
-                  <span class="app-icon letter">
-                    <Icon name="modules" />
-                  </span>
-                  <div class="grow">
-                    <a class="tile-name" href={link('modules', module.id)}>
-                      {module.title[language()] ?? module.id}
-                    </a>
-                    <State state={module.health} />
-                  </div>
-                </li>
-              ))}
-            </ul>
-          )
-        }
-      </Await>
-    </Card>
+    </Await>
   );
 }
 
+/** A press opens it; one that cannot be opened leads to its page. */
 function App({ app }: { app: Installed }) {
   const title = plain(app.title);
+  const url = app.state === 'ok' && wayTo(app.url, app.by_name);
   return (
-    <li class="tile app">
-      {app.icon ? (
-        <img class="app-icon" src={app.icon} alt="" width="48" height="48" loading="lazy" />
-      ) : (
-        <span class="app-icon letter" aria-hidden="true">
-          {[...title][0]?.toUpperCase()}
-        </span>
-      )}
-      <div class="grow">
-        <a class="tile-name" href={link('stacks', 'of', app.name)}>
-          {title}
-        </a>
-        <State state={app.state} />
-      </div>
-      <Entrance app={app} />
+    <li class={app.state === 'ok' ? '' : 'off'}>
+      <a
+        {...(url
+          ? { href: url.href, target: '_blank', rel: 'noopener noreferrer' }
+          : { href: link('stacks', 'of', app.name) })}
+      >
+        <Picture name={app.name} title={title} src={app.icon} />
+        {title}
+        {app.state !== 'ok' && <small>{wordOf(app.state)}</small>}
+      </a>
     </li>
   );
 }
@@ -114,11 +97,10 @@ export function Entrance({ app }: { app: Installed }) {
     <>
       {url && (
         <>
-          <span class="dim address clip">{url.host}</span>
           <a class="button primary" href={url.href} target="_blank" rel="noopener noreferrer">
-            <Icon name="open" />
-            {common().open}
+            <Icon name="open" /> {common().open}
           </a>
+          <span class="dim clip">{url.host}</span>
         </>
       )}
       {operator && app.login && <Login name={app.name} />}

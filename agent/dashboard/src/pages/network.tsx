@@ -23,6 +23,7 @@ import {
   Table,
   Search,
 } from '../ui';
+import { Picture } from '../ui/tile';
 import { Invite } from './invite';
 import type { Coordinate } from './map';
 import { Maps } from './maps';
@@ -100,9 +101,12 @@ function Members({ members }: { members: Member[] }) {
           {
             title: common().name,
             cell: (member) => (
-              <a class="clip" href={link('network', member.name)}>
-                {member.name}
-              </a>
+              <>
+                <a class="clip" href={link('network', member.name)}>
+                  {member.name}
+                </a>
+                <small class="wrap">{plain(member.tags['cloudy-title'] ?? '')}</small>
+              </>
             ),
           },
           { title: common().state, cell: (member) => <State state={member.status} /> },
@@ -160,7 +164,9 @@ function One({ name, member }: { name: string; member: Member | undefined }) {
         </Page>
       ) : (
         <Page
+          picture={<Picture name={member.name} size="l" />}
           title={member.name}
+          lead={plain(member.tags['cloudy-title'] ?? '')}
           actions={
             mayForget &&
             member.status === 'failed' && (

@@ -2,6 +2,7 @@ import { plural, texts } from '../i18n';
 
 export const nightly = texts(
   {
+    kept: { daily: 'Days to keep', weekly: 'Weeks to keep', monthly: 'Months to keep' },
     title: 'Backups',
     all: 'All backups',
     open: 'Find a file, restore',
@@ -23,6 +24,11 @@ export const nightly = texts(
       plural(count, '# app has no automatic backup', '# apps have no automatic backup'),
   },
   {
+    kept: {
+      daily: 'Dies que es conserven',
+      weekly: 'Setmanes que es conserven',
+      monthly: 'Mesos que es conserven',
+    },
     title: 'Còpies de seguretat',
     all: 'Totes les còpies',
     open: 'Cerca un fitxer, restaura',
@@ -52,6 +58,11 @@ export const nightly = texts(
       ),
   },
   {
+    kept: {
+      daily: 'Días que se conservan',
+      weekly: 'Semanas que se conservan',
+      monthly: 'Meses que se conservan',
+    },
     title: 'Copias de seguridad',
     all: 'Todas las copias',
     open: 'Buscar un archivo, restaurar',

@@ -2,9 +2,17 @@ import { plural, texts } from '../i18n';
 
 export const nights = texts(
   {
+    safe: 'If this box broke now, you would lose only today',
+    savedHere: 'All apps have a backup of the last day, on this box',
+    late: (count: number) =>
+      plural(count, '# app has no backup of the last day', '# apps have no backup of the last day'),
+    nightByNight: 'Night by night',
+    has: 'saved',
+    hasNone: 'none kept',
+    getBack: 'Get something back',
+    oneFile: 'Get a file out',
     lead: 'Choose an app to see its backups and what is in them.',
     title: (stack: string) => `Backups of ${stack}`,
-    count: (count: number) => plural(count, '# backup', '# backups'),
     kept: 'What is kept',
     lastNight: 'Last night',
     today: 'Today',
@@ -38,9 +46,21 @@ export const nights = texts(
     unknown: 'No such backup. It may have been deleted.',
   },
   {
+    safe: 'Si l’equip s’espatllés ara, només perdríeu el dia d’avui',
+    savedHere: 'Totes les aplicacions tenen còpia de l’últim dia, en aquest equip',
+    late: (count) =>
+      plural(
+        count,
+        '# aplicació no té còpia de l’últim dia',
+        '# aplicacions no tenen còpia de l’últim dia',
+      ),
+    nightByNight: 'Nit a nit',
+    has: 'amb còpia',
+    hasNone: 'sense còpia',
+    getBack: 'Recupera alguna cosa',
+    oneFile: 'Treu-ne un fitxer',
     lead: 'Trieu una aplicació per a veure’n les còpies i què contenen.',
     title: (stack) => `Còpies: ${stack}`,
-    count: (count) => plural(count, '# còpia', '# còpies'),
     kept: 'Còpies que es conserven',
     lastNight: 'Aquesta nit',
     today: 'Avui',
@@ -73,9 +93,21 @@ export const nights = texts(
     unknown: 'Aquesta còpia no existeix. Potser s’ha suprimit.',
   },
   {
+    safe: 'Si el equipo se rompiera ahora, solo perdería el día de hoy',
+    savedHere: 'Todas las aplicaciones tienen copia del último día, en este equipo',
+    late: (count) =>
+      plural(
+        count,
+        '# aplicación no tiene copia del último día',
+        '# aplicaciones no tienen copia del último día',
+      ),
+    nightByNight: 'Noche a noche',
+    has: 'con copia',
+    hasNone: 'sin copia',
+    getBack: 'Recuperar algo',
+    oneFile: 'Sacar un archivo',
     lead: 'Elija una aplicación para ver sus copias y qué contienen.',
     title: (stack) => `Copias de ${stack}`,
-    count: (count) => plural(count, '# copia', '# copias'),
     kept: 'Copias que se conservan',
     lastNight: 'Anoche',
     today: 'Hoy',

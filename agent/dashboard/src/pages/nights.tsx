@@ -1,7 +1,7 @@
 /** The backups of one app: which there are, what is in one, and how all of it comes back. */
 import { useRef } from 'preact/hooks';
 import { call, path } from '../api';
-import { clock } from '../i18n';
+
 import { begin, ended } from '../jobs';
 import { useLive } from '../live';
 import { link, onwards } from '../router';
@@ -123,55 +123,6 @@ function Whole({ backup }: { backup: Backup }) {
           {t.copy}
         </Button>
       </form>
-    </Card>
-  );
-}
-
-/** All apps that have backups, or could have. */
-export function BackedUp() {
-  const t = nights();
-  const operator = useMay('operator');
-  const live = useBackups();
-  const stacks = useLive<{ stacks: Stack[] }>('/v1/stacks', ['job']);
-  const managed = (stacks.value?.stacks ?? []).filter((one) => one.managed);
-  return (
-    <Card title={apps().backups} wide>
-      <Await live={live}>
-        {({ backups }) => {
-          const names = new Set(
-            [...backups, ...managed.map((one) => ({ stack: one.name }))].map((one) => one.stack),
-          );
-          return names.size === 0 ? (
-            <Empty title={apps().noBackups}>{apps().noBackupsHow}</Empty>
-          ) : (
-            <>
-              <p class="dim">{t.lead}</p>
-              <ul class="list">
-                {[...names].sort().map((stack) => {
-                  const own = backups.filter((one) => one.stack === stack);
-                  // What a restore replaced is had back on the page of the app.
-                  const newest = own.find((one) => one.reason !== 'before restore') ?? own[0];
-                  return (
-                    <li key={stack}>
-                      <a class="grow door" href={link('apps', 'backups', stack)}>
-                        <strong>{stack}</strong>{' '}
-                        <span class="dim line">
-                          {newest
-                            ? `${called(newest)}, ${clock(newest.made)} · ${t.count(own.length)}`
-                            : apps().noBackups}
-                        </span>
-                      </a>
-                      {operator && newest && (
-                        <Button onClick={() => restore(newest)}>{apps().restore}</Button>
-                      )}
-                    </li>
-                  );
-                })}
-              </ul>
-            </>
-          );
-        }}
-      </Await>
     </Card>
   );
 }

@@ -2,15 +2,27 @@ import { plural, texts } from '../i18n';
 
 export const overview = texts(
   {
-    title: 'Home',
-    lead: (node: string, community: string) => [node, community].filter(Boolean).join(' · '),
+    title: 'Your apps',
+    manage: 'Manage',
+    nearby: 'From your neighbours',
+    mend: 'Fix',
+    others: (count: number) => plural(count, '# more', '# more'),
+    newer: (version: string) => `Cloudy ${version} is out`,
+    allSaved: (count: number) =>
+      plural(count, 'Your app was backed up last night', 'All # apps were backed up last night'),
+    saved: (count: number) =>
+      plural(count, '# app was backed up last night', '# apps were backed up last night'),
+    updates: (count: number) =>
+      plural(count, '# app has a new version', '# apps have new versions'),
+    updateAll: 'Update all',
+    updateLoses: (apps: string) =>
+      `${apps}. Each is backed up first and is away for a moment. One that does not start goes back to its old version.`,
+    troubled: (apps: string) => `Neighbours had trouble with: ${apps}.`,
     needs: 'Needs attention',
     needsNothing: 'Everything works',
     advice: (count: number) => plural(count, '# recommendation', '# recommendations'),
     adviceHow: 'Nothing is broken, but this node could be safer or easier to reach.',
     seeAll: 'View',
-    room: 'Free up space',
-    changePassword: 'Change password',
     restart: 'Restart',
     backUp: 'Back up now',
     backupFailed: (name: string) => `Backup of ${name}`,
@@ -18,14 +30,12 @@ export const overview = texts(
     newKeyHow:
       'Its services are hidden until you allow the key. Do so only if the node was reinstalled.',
     allow: 'Allow',
-    apps: 'My apps',
     appsNone: 'No apps yet',
     appsNoneHow: 'Install photos, files, a wiki or a chat from the app store in a few minutes.',
     add: 'Add an app',
     login: 'Sign-in details',
     hideLogin: 'Hide sign-in details',
     noLogin: 'No sign-in details are stored for this app.',
-    nearby: 'Nearby',
     nearbyNone: 'Nothing shared yet',
     nearbyNoneHow: 'Services that other nodes share appear here, nearest first.',
     allServices: 'All services',
@@ -61,15 +71,35 @@ export const overview = texts(
     } as Record<string, string>,
   },
   {
-    title: 'Inici',
-    lead: (node, community) => [node, community].filter(Boolean).join(' · '),
+    title: 'Les vostres aplicacions',
+    manage: 'Gestiona',
+    nearby: 'Dels veïns',
+    mend: 'Arregla-ho',
+    others: (count) => plural(count, '# més', '# més'),
+    newer: (version) => `Ja hi ha Cloudy ${version}`,
+    allSaved: (count) =>
+      plural(
+        count,
+        'Aquesta nit s’ha fet còpia de l’aplicació',
+        'Aquesta nit s’ha fet còpia de totes # aplicacions',
+      ),
+    saved: (count) =>
+      plural(
+        count,
+        'Aquesta nit s’ha fet còpia d’# aplicació',
+        'Aquesta nit s’ha fet còpia de # aplicacions',
+      ),
+    updates: (count) =>
+      plural(count, '# aplicació té una versió nova', '# aplicacions tenen versions noves'),
+    updateAll: 'Actualitza-ho tot',
+    updateLoses: (apps) =>
+      `${apps}. Primer es fa còpia de cadascuna, i s’atura un moment. La que no arrenqui torna a la versió anterior.`,
+    troubled: (apps) => `Els veïns han tingut problemes amb: ${apps}.`,
     needs: 'Requereix atenció',
     needsNothing: 'Tot funciona',
     advice: (count) => plural(count, '# recomanació', '# recomanacions'),
     adviceHow: 'No hi ha res espatllat, però aquest node podria ser més segur o accessible.',
     seeAll: 'Mostra',
-    room: 'Allibera espai',
-    changePassword: 'Canvia la contrasenya',
     restart: 'Reinicia',
     backUp: 'Fes una còpia ara',
     backupFailed: (name) => `Còpia de seguretat de ${name}`,
@@ -77,7 +107,6 @@ export const overview = texts(
     newKeyHow:
       'Els seus serveis s’amaguen fins que permeteu la clau. Feu-ho només si el node s’ha reinstal·lat.',
     allow: 'Permet',
-    apps: 'Les meves aplicacions',
     appsNone: 'Encara no hi ha aplicacions',
     appsNoneHow:
       'Instal·leu fotos, fitxers, un wiki o un xat des de la botiga d’aplicacions en pocs minuts.',
@@ -85,7 +114,6 @@ export const overview = texts(
     login: 'Dades d’accés',
     hideLogin: 'Amaga les dades d’accés',
     noLogin: 'No hi ha dades d’accés desades per a aquesta aplicació.',
-    nearby: 'A prop',
     nearbyNone: 'Encara no es comparteix res',
     nearbyNoneHow:
       'Aquí apareixen els serveis que comparteixen altres nodes, els més propers primer.',
@@ -121,15 +149,39 @@ export const overview = texts(
     },
   },
   {
-    title: 'Inicio',
-    lead: (node, community) => [node, community].filter(Boolean).join(' · '),
+    title: 'Sus aplicaciones',
+    manage: 'Gestionar',
+    nearby: 'De los vecinos',
+    mend: 'Arreglar',
+    others: (count) => plural(count, '# más', '# más'),
+    newer: (version) => `Ya está Cloudy ${version}`,
+    allSaved: (count) =>
+      plural(
+        count,
+        'Anoche se hizo copia de la aplicación',
+        'Anoche se hizo copia de las # aplicaciones',
+      ),
+    saved: (count) =>
+      plural(
+        count,
+        'Anoche se hizo copia de # aplicación',
+        'Anoche se hizo copia de # aplicaciones',
+      ),
+    updates: (count) =>
+      plural(
+        count,
+        '# aplicación tiene una versión nueva',
+        '# aplicaciones tienen versiones nuevas',
+      ),
+    updateAll: 'Actualizar todo',
+    updateLoses: (apps) =>
+      `${apps}. Primero se hace copia de cada una, y se detiene un momento. La que no arranque vuelve a la versión anterior.`,
+    troubled: (apps) => `Los vecinos han tenido problemas con: ${apps}.`,
     needs: 'Requiere atención',
     needsNothing: 'Todo funciona',
     advice: (count) => plural(count, '# recomendación', '# recomendaciones'),
     adviceHow: 'No hay nada averiado, pero este nodo podría ser más seguro o accesible.',
     seeAll: 'Mostrar',
-    room: 'Liberar espacio',
-    changePassword: 'Cambiar la contraseña',
     restart: 'Reiniciar',
     backUp: 'Hacer una copia ahora',
     backupFailed: (name) => `Copia de seguridad de ${name}`,
@@ -137,15 +189,13 @@ export const overview = texts(
     newKeyHow:
       'Sus servicios se ocultan hasta que permita la clave. Hágalo solo si el nodo se ha reinstalado.',
     allow: 'Permitir',
-    apps: 'Mis aplicaciones',
     appsNone: 'Todavía no hay aplicaciones',
     appsNoneHow:
-      'Instale fotos, ficheros, un wiki o un chat desde la tienda de aplicaciones en pocos minutos.',
+      'Instale fotos, archivos, un wiki o un chat desde la tienda de aplicaciones en pocos minutos.',
     add: 'Añadir una aplicación',
     login: 'Datos de acceso',
     hideLogin: 'Ocultar los datos de acceso',
     noLogin: 'No hay datos de acceso guardados para esta aplicación.',
-    nearby: 'Cerca',
     nearbyNone: 'Todavía no se comparte nada',
     nearbyNoneHow:
       'Aquí aparecen los servicios que comparten otros nodos, los más cercanos primero.',

@@ -1,37 +1,56 @@
-/** Home: what needs attention, one's own apps, and what others offer nearby. */
+/** Home: one's own apps, what needs somebody, and what neighbours offer. */
+
 import { useLive } from '../live';
+import { plain } from '../plain';
 import { link } from '../router';
-import type { Agent, Module, Service } from '../types';
-import { Await, Card, Empty, Page } from '../ui';
+import { useMay } from '../session';
+import type { Agent, Member, Module, Service } from '../types';
+import { Await, Card, Empty, Icon, Page } from '../ui';
+import { Wall } from '../ui/tile';
 import { Attention } from './attention';
-import { MyApps, useInstalled } from './myapps';
+import { MyApps, useInstalled, wayTo } from './myapps';
 import { overview } from './overview.lang';
 import { Recent } from './recent';
-import { Tile } from './services';
-import { usedFirst } from './used';
+import { noteUse, usedFirst } from './used';
 
-const NEARBY = 6;
+const NEARBY = 4;
 /** How many are read for these: one's own are among them, and those that are used. */
 const LOOKED_AT = 60;
 
 export function Overview() {
   const t = overview();
-  const agent = useLive<Agent>('/v1/agent', ['member']);
+  const operator = useMay('operator');
+  const agent = useLive<Agent>('/v1/agent');
   const installed = useInstalled();
-  const modules = useLive<{ modules: Module[] }>('/v1/modules', ['module']);
-  const apps = installed.value?.installed ?? [];
-  const managed = modules.value?.modules ?? [];
+  const modules = useLive<{ modules: Module[] }>('/v1/modules', ['module']).value?.modules ?? [];
   return (
-    <Await live={agent} title={t.title}>
-      {(node) => (
-        <Page title={t.title} lead={t.lead(node.name, node.community)}>
-          <Attention node={node.name} apps={apps} modules={managed} />
-          <MyApps installed={installed} modules={managed} />
-          <Nearby node={node.name} />
-          <Recent />
-        </Page>
-      )}
-    </Await>
+    <Page
+      title={t.title}
+      actions={
+        <>
+          <a class="button quiet" href={link('stacks')}>
+            {t.manage}
+          </a>
+          {operator && (
+            <a class="button" href={link('apps')}>
+              <Icon name="plus" />
+              {t.add}
+            </a>
+          )}
+        </>
+      }
+    >
+      <MyApps installed={installed} modules={modules} />
+      <Await live={agent}>
+        {({ name }) => (
+          <>
+            <Attention node={name} apps={installed.value?.installed ?? []} modules={modules} />
+            <Nearby node={name} />
+            <Recent />
+          </>
+        )}
+      </Await>
+    </Page>
   );
 }
 
@@ -42,21 +61,58 @@ function Nearby({ node }: { node: string }) {
     'member',
   ]);
   return (
-    <Card title={t.nearby} plain more={<a href={link('services')}>{t.allServices}</a>}>
+    <Card
+      title={t.nearby}
+      more={
+        <a class="button quiet" href={link('services')}>
+          {t.allServices}
+        </a>
+      }
+    >
       <Await live={live}>
         {({ services }) => {
-          const others = usedFirst(services.filter((one) => one.node !== node));
+          const others = usedFirst(
+            services.filter((one) => one.node !== node).sort((a, b) => +!pageOf(a) - +!pageOf(b)),
+          );
           return others.length === 0 ? (
             <Empty title={t.nearbyNone}>{t.nearbyNoneHow}</Empty>
           ) : (
-            <ul class="tiles">
+            <ul class="covers">
               {others.slice(0, NEARBY).map((one) => (
-                <Tile key={`${one.node}/${one.id}`} service={one} />
+                <Cover key={`${one.node}/${one.id}`} service={one} />
               ))}
             </ul>
           );
         }}
       </Await>
     </Card>
+  );
+}
+
+/** What a browser shows of a service; a proxy has an address of the web, and no page. */
+function pageOf(service: Service): string | undefined {
+  const isPage = !['proxy3', 'copies', 'registry', 'cloudy-video'].includes(service.type);
+  return isPage ? wayTo(service.endpoints[0]?.url, service.by_name)?.href : undefined;
+}
+
+function Cover({ service }: { service: Service }) {
+  const url = pageOf(service);
+  const found = useLive<{ members: Member[] }>(
+    `/v1/members?name=${encodeURIComponent(service.node.replace(/[^\w -]/g, '.'))}`,
+  );
+  const title = found.value?.members.find((one) => one.name === service.node)?.tags['cloudy-title'];
+  return (
+    <li>
+      <a
+        {...(url
+          ? { href: url, target: '_blank', rel: 'noopener noreferrer' }
+          : { href: link('services', service.node, service.id) })}
+        onClick={() => noteUse(service)}
+      >
+        <Wall name={service.name} tile={64} />
+        {service.name}
+        <small>{plain(title || service.node)}</small>
+      </a>
+    </li>
   );
 }

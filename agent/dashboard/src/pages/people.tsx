@@ -96,7 +96,7 @@ function Password() {
       setError(refusal);
       return;
     }
-    form.current!.reset();
+    form.current?.reset();
     toast(t.changed);
   };
   return (
@@ -143,7 +143,7 @@ function Tokens() {
       days: Number(days.current!.value),
     });
     setSecret(made.token);
-    name.current!.value = '';
+    if (name.current) name.current.value = '';
     await live.reload();
   };
   const revoke = async (token: Token) => {
@@ -218,7 +218,7 @@ function Users() {
     if (!form.current!.reportValidity()) return;
     const data = new FormData(form.current!);
     await call('POST', '/v1/users', Object.fromEntries(data));
-    form.current!.reset();
+    form.current?.reset();
     await live.reload();
   };
   return (

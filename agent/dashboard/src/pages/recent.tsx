@@ -1,18 +1,22 @@
 /** What happened lately; of the same thing several times, one line. */
 import { useEffect, useState } from 'preact/hooks';
 import { get } from '../api';
+import { app } from '../app.lang';
 import { isOver } from '../jobs';
 import { taskName } from '../jobs.lang';
 import { type NodeEvent, useEvents } from '../live';
 import { plain } from '../plain';
+import { link } from '../router';
+import { useMay } from '../session';
 import { Ago, Card, Empty, Outcome, State } from '../ui';
 import { overview } from './overview.lang';
 
-const SHOWN = 8;
+const SHOWN = 5;
 const KEPT = 100;
 
 export function Recent() {
   const t = overview();
+  const admin = useMay('admin');
   const [events, set] = useState<NodeEvent[]>([]);
   const read = async () => {
     const types = Object.keys(t.events).map((type) => `&type=${type}`);
@@ -25,7 +29,21 @@ export function Recent() {
     else if (isNews(event)) set((before) => [event, ...before].slice(0, KEPT));
   });
   return (
-    <Card title={t.recent}>
+    <Card
+      title={t.recent}
+      more={
+        <div class="row">
+          <a class="button quiet" href={link('modules')}>
+            {app().pages.modules}
+          </a>
+          {admin && (
+            <a class="button quiet" href={link('activity')}>
+              {app().pages.activity}
+            </a>
+          )}
+        </div>
+      }
+    >
       {events.length === 0 ? (
         <Empty title={t.recentNone} />
       ) : (

@@ -165,6 +165,8 @@ export function Tile({ service }: { service: Service }) {
 }
 
 function Trust({ service }: { service: Service }) {
+  // It is what nearly all are.
+  if (service.trust === 'pinned') return null;
   const name = services().trusts[service.trust] ?? service.trust;
   return (
     <span class={`chip ${service.trust === 'verified' || service.trust === 'own' ? 'good' : ''}`}>

@@ -46,12 +46,12 @@ export const settings = texts(
   {
     title: 'Configuración',
     lead: 'La configuración de este nodo. No se muestran las contraseñas ni las claves.',
-    reload: 'Volver a cargar los ficheros',
+    reload: 'Volver a cargar los archivos',
     reloadHow:
       'Los servicios integrados y el registro aplican los cambios al volver a cargar. Para lo demás hay que reiniciar el agente.',
-    reloaded: 'Se han vuelto a cargar los ficheros de configuración.',
+    reloaded: 'Se han vuelto a cargar los archivos de configuración.',
     where:
-      'Edite /etc/cloudy/cloudy.yaml y los ficheros de conf.d que hay al lado. Los cambios hechos en el panel se guardan en conf.d/50-services-….yaml, un fichero por servicio.',
+      'Edite /etc/cloudy/cloudy.yaml y los archivos de conf.d que hay al lado. Los cambios hechos en el panel se guardan en conf.d/50-services-….yaml, un archivo por servicio.',
     modules: 'Cambiar la configuración de los servicios integrados',
     denied: 'Solo los administradores pueden ver la configuración.',
     empty: 'sin definir',

@@ -1,10 +1,12 @@
 /** One stack: how its services are, its file, its versions, its log. */
+import type { ComponentChildren } from 'preact';
 import { useRef, useState } from 'preact/hooks';
 import cards from 'rooms:stack.tsx';
 import { call, path } from '../api';
 import { common } from '../common.lang';
 import { begin, Running, useWorkOn } from '../jobs';
 import { useLive } from '../live';
+import { plain } from '../plain';
 import { link, onwards } from '../router';
 import { said } from '../said';
 import { useMay } from '../session';
@@ -16,12 +18,15 @@ import type {
   StackFile,
   StackVersion as Version,
 } from '../types';
-import { Ago, ask, Await, Back, Button, Card, Empty, Page, State, Table } from '../ui';
+import { Ago, ask, Await, Back, Button, Card, Empty, Fold, Page, State, Table } from '../ui';
 import { Log } from '../ui/log';
 
+import { Picture } from '../ui/tile';
 import { containers } from './containers.lang';
 import { Decision, useCheck } from './decision';
+import { useInstalled } from './myapps';
 import { StackBackups } from './nightly';
+import { MoveCard } from './space';
 import { AppCard } from './stackapp';
 
 /** What the policy says of a file, with the lines it means; nothing before it was asked. */
@@ -70,7 +75,7 @@ export function StackPage({ name }: { name: string }) {
   const making = made ? undefined : work.find((job) => MAKING.includes(job.action) && !job.ready);
   return making ? (
     <>
-      <Back to={['stacks']}>{t.back}</Back>
+      <Back to={['stacks']}>{t.allApps}</Back>
       <Page title={name}>
         <Running job={making} ready={() => setMade(true)} />
       </Page>
@@ -84,13 +89,17 @@ function MadeStack({ name, work }: { name: string; work: Job[] }) {
   const t = containers();
   const live = useLive<Stack>(path`/v1/stacks/${name}`, ['container', 'job']);
   const operator = useMay('operator');
+  const admin = useMay('admin');
+  const app = useInstalled().value?.installed.find((one) => one.name === name);
   return (
     <>
-      <Back to={['stacks']}>{t.back}</Back>
+      <Back to={['stacks']}>{t.allApps}</Back>
       <Await live={live} title={name}>
         {(stack) => (
           <Page
-            title={stack.name}
+            picture={<Picture name={name} title={app?.title ?? name} src={app?.icon} size="l" />}
+            // Who gave it a name knows it by that.
+            title={app && stack.app?.id === name ? plain(app.title) : name}
             lead={stack.problem && said(stack.problem, stack.problem_said)}
             actions={operator && work.length === 0 && <Deeds stack={stack} reload={live.reload} />}
           >
@@ -98,6 +107,12 @@ function MadeStack({ name, work }: { name: string; work: Job[] }) {
               <Running key={job.id} job={job} />
             ))}
             <div class="grid">
+              {stack.app && <AppCard stack={stack} app={stack.app} busy={work.length > 0} />}
+              {stack.managed && <StackBackups stack={stack.name} />}
+              {Object.entries(cards).map(([id, OfModule]) => (
+                <OfModule key={id} stack={stack.name} />
+              ))}
+              {admin && stack.managed && !stack.swarm && <MoveCard stack={name} />}
               <Card title={t.services} more={<State state={stack.state} />} wide>
                 <Table
                   caption={t.services}
@@ -141,16 +156,13 @@ function MadeStack({ name, work }: { name: string; work: Job[] }) {
                   ]}
                 />
               </Card>
-              {stack.app && <AppCard stack={stack} app={stack.app} busy={work.length > 0} />}
-              {stack.managed && <StackBackups stack={stack.name} />}
-              {Object.entries(cards).map(([id, OfModule]) => (
-                <OfModule key={id} stack={stack.name} />
-              ))}
-              {operator && stack.managed && (
-                <Editor key={stack.version} name={name} busy={work.length > 0} />
+              {stack.managed && (
+                <Insides folded={stack.app !== undefined}>
+                  {operator && <Editor key={stack.version} name={name} busy={work.length > 0} />}
+                  <Versions stack={stack} />
+                  <Exceptions name={name} />
+                </Insides>
               )}
-              {stack.managed && <Versions stack={stack} />}
-              {stack.managed && <Exceptions name={name} />}
               {operator && (
                 <Log
                   key={(stack.services ?? [])
@@ -162,10 +174,22 @@ function MadeStack({ name, work }: { name: string; work: Job[] }) {
                 />
               )}
             </div>
+            {operator && stack.managed && work.length === 0 && <Removal name={name} />}
           </Page>
         )}
       </Await>
     </>
+  );
+}
+
+/** Who installed an app from the store need not see its Compose file; who wrote one does. */
+function Insides({ folded, children }: { folded: boolean; children: ComponentChildren }) {
+  return folded ? (
+    <Fold title={containers().advanced}>
+      <div class="grid">{children}</div>
+    </Fold>
+  ) : (
+    <>{children}</>
   );
 }
 
@@ -177,15 +201,7 @@ function Deeds({ stack, reload }: { stack: Stack; reload: () => Promise<void> })
   const down = async () => {
     if (await ask(t.bringDown, t.downLoses(name), t.bringDown)) await run('down');
   };
-  const remove = async (data: 'keep' | 'remove') => {
-    const go = onwards();
-    const loses = data === 'keep' ? t.removeStackLoses(name) : t.removeDataLoses(name);
-    const word = data === 'keep' ? t.remove : t.removeData;
-    if (await ask(word, loses, word)) {
-      await begin('DELETE', path`/v1/stacks/${name}` + `?data=${data}`, undefined);
-      go('stacks');
-    }
-  };
+
   const adopt = async () => {
     await call('POST', path`/v1/stacks/${name}/adopt`, {});
     await reload();
@@ -214,14 +230,32 @@ function Deeds({ stack, reload }: { stack: Stack; reload: () => Promise<void> })
           {stack.problem && stack.version === 0 ? common().retry : t.bringUp}
         </Button>
       )}
-      <Button onClick={() => run('pull')}>{t.pull}</Button>
+    </>
+  );
+}
+
+/** What is seldom wanted, or cannot be undone. */
+function Removal({ name }: { name: string }) {
+  const t = containers();
+  const remove = async (data: 'keep' | 'remove') => {
+    const go = onwards();
+    const loses = data === 'keep' ? t.removeStackLoses(name) : t.removeDataLoses(name);
+    const word = data === 'keep' ? t.remove : t.removeData;
+    if (await ask(word, loses, word)) {
+      await begin('DELETE', path`/v1/stacks/${name}` + `?data=${data}`, undefined);
+      go('stacks');
+    }
+  };
+  return (
+    <div class="row">
+      <Button onClick={() => begin('POST', path`/v1/stacks/${name}/pull`)}>{t.pull}</Button>
       <Button kind="danger" onClick={() => remove('keep')}>
         {t.remove}
       </Button>
       <Button kind="danger" onClick={() => remove('remove')}>
         {t.removeData}
       </Button>
-    </>
+    </div>
   );
 }
 
@@ -326,7 +360,7 @@ function Exceptions({ name }: { name: string }) {
   const wanted = useRef<HTMLInputElement>(null);
   const allow = async () => {
     await call('POST', path`/v1/stacks/${name}/exceptions`, { exception: wanted.current!.value });
-    wanted.current!.value = '';
+    if (wanted.current) wanted.current.value = '';
     await live.reload();
   };
   const revoke = async (exception: string) => {

@@ -16,11 +16,7 @@ export function AppCard({ stack, app, busy }: { stack: Stack; app: StackApp; bus
   const t = apps();
   const operator = useMay('operator');
   return (
-    <Card
-      title={t.app}
-      more={app.newest && <span class="chip">{t.available(app.newest)}</span>}
-      wide
-    >
+    <Card title={t.app} more={app.newest && <span class="chip">{t.available(app.newest)}</span>}>
       <Facts
         facts={[
           [t.app, <a href={link('apps', 'of', app.catalogue, app.id)}>{app.id}</a>],

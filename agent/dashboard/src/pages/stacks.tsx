@@ -13,6 +13,9 @@ import { ContainerPage, Containers } from './container';
 import { containers } from './containers.lang';
 import { Images, Volumes } from './images';
 import { Decision, useCheck } from './decision';
+import { useInstalled } from './myapps';
+import { Picture } from '../ui/tile';
+import { overview } from './overview.lang';
 import { Refusals, StackPage } from './stack';
 
 const EXAMPLE = `services:
@@ -38,7 +41,7 @@ export function Stacks({ place }: { place: Place }) {
   ];
   const state = engine.value;
   return (
-    <Page title={t.title} lead={t.lead}>
+    <Page title={tab === 'stacks' ? t.manage : t.title} lead={t.lead}>
       <Tabs page="stacks" label={t.title} tabs={tabs} now={tab} />
       {engine.error !== undefined ? (
         <Failure error={engine.error} />
@@ -62,16 +65,18 @@ export function Stacks({ place }: { place: Place }) {
 function All() {
   const t = containers();
   const live = useLive<{ stacks: Stack[] }>('/v1/stacks', ['container', 'job']);
+  const installed = useInstalled().value?.installed;
+  const own = (name: string) => installed?.find((one) => one.name === name);
   const operator = useMay('operator');
   return (
     <>
       {operator && (
         <div class="row">
-          <a class="button primary" href={link('stacks', 'new')}>
-            {t.make}
+          <a class="button primary" href={link('apps')}>
+            {overview().add}
           </a>
-          <a class="button" href={link('apps')}>
-            + App
+          <a class="button" href={link('stacks', 'new')}>
+            {t.make}
           </a>
         </div>
       )}
@@ -83,8 +88,13 @@ function All() {
             <ul class="tiles">
               {stacks.map((stack) => (
                 <li class="tile" key={stack.name}>
-                  <div class="tile-head">
-                    <a class="tile-name" href={link('stacks', 'of', stack.name)}>
+                  <div class="row">
+                    <Picture
+                      name={stack.name}
+                      title={own(stack.name)?.title ?? stack.name}
+                      src={own(stack.name)?.icon}
+                    />
+                    <a class="tile-name grow" href={link('stacks', 'of', stack.name)}>
                       {stack.name}
                     </a>
                     <State state={stack.state} />

@@ -1,27 +1,45 @@
 /** What the node says in English, in the words of the reader: by the code that it gives with a text. */
-import { language } from '../i18n';
+import { type Language, language } from '../i18n';
 import type { Said } from '../types';
 
 /** Sentences by their codes, in which {} or {2} stands for a value. */
 type Words = Record<string, string>;
 
-const CATALOGUES: Record<
-  string,
-  () => Promise<[{ default: Words }, { default: Record<string, Words> }]>
-> = {
-  ca: () => Promise.all([import('./ca.json'), import('rooms:said/ca.json')]),
-  es: () => Promise.all([import('./es.json'), import('rooms:said/es.json')]),
+/** What the doctor finds and advises, by its codes. */
+type Findings = Record<string, string[]>;
+
+type Catalogue = [
+  own: { default: Words },
+  rooms?: { default: Record<string, Words> },
+  findings?: { default: Findings },
+];
+
+const CATALOGUES: Record<Language, () => Promise<Catalogue>> = {
+  // Steps of work as people say them, and sentences without their commands.
+  en: () => Promise.all([import('./en.json')]),
+  ca: () =>
+    Promise.all([import('./ca.json'), import('rooms:said/ca.json'), import('../checks/ca.json')]),
+  es: () =>
+    Promise.all([import('./es.json'), import('rooms:said/es.json'), import('../checks/es.json')]),
 };
 
-let known: { language: string; words: Words } = { language: 'en', words: {} };
+let known: { language: string; words: Words; findings: Findings } = {
+  language: '',
+  words: {},
+  findings: {},
+};
+
+export function findings(): Findings {
+  return known.language === language() ? known.findings : {};
+}
 
 /** Fetches what the reader's language needs; until then the node's own words are shown. */
 export async function learn(): Promise<void> {
   const wanted = language();
   if (wanted === known.language) return;
-  const [own, rooms] = (await CATALOGUES[wanted]?.()) ?? [];
-  const words: Words = Object.assign({}, own?.default, ...Object.values(rooms?.default ?? {}));
-  known = { language: wanted, words };
+  const [own, rooms, found] = await CATALOGUES[wanted]();
+  const words: Words = Object.assign({}, own.default, ...Object.values(rooms?.default ?? {}));
+  known = { language: wanted, words, findings: found?.default ?? {} };
 }
 
 /** Returns a text of the node in the reader's language, or as it is if nobody knows what it says. */

@@ -6,10 +6,11 @@ import { common } from '../common.lang';
 import { ago, moment } from '../i18n';
 import { said } from '../said';
 import { Icon, type IconName } from './icons';
-import { toast } from './dialogs';
+import { toast, trouble } from './notices';
 
 export { Icon } from './icons';
-export { ask, toast, Dialogs } from './dialogs';
+export { ask, Dialogs } from './dialogs';
+export { toast } from './notices';
 export { Back, BelowHead, Page, Tabs } from './page';
 
 type Tone = 'ok' | 'bad' | 'warn' | 'none';
@@ -62,6 +63,16 @@ export function State({ state, word }: { state: string; word?: string }) {
   );
 }
 
+/** The same by colour and mark, before a sentence that says it. */
+export function Mark({ state }: { state: string }) {
+  const tone = toneOf(state);
+  return (
+    <span class={`state ${tone}`}>
+      <Icon name={MARKS[tone]} />
+    </span>
+  );
+}
+
 /** How something ended that was to be done. */
 export function Outcome({ outcome }: { outcome: string }) {
   return (
@@ -76,19 +87,22 @@ export function Card({
   more,
   children,
   wide,
-  plain,
+  kind,
 }: {
   title?: ComponentChildren;
   more?: ComponentChildren;
   children: ComponentChildren;
   wide?: boolean;
-  /** Without a frame, for what has frames of its own. */
-  plain?: boolean;
+  /** `most` takes the larger part of a row. */
+  kind?: 'most';
 }) {
   const id = useId();
-  const kind = plain ? 'plain-card' : wide ? 'card wide' : 'card';
+
   return (
-    <section class={kind} aria-labelledby={title ? id : undefined}>
+    <section
+      class={`card ${wide ? 'wide' : (kind ?? '')}`}
+      aria-labelledby={title ? id : undefined}
+    >
       {title && (
         <div class="card-head">
           <h2 id={id}>{title}</h2>
@@ -123,7 +137,7 @@ export function Empty({ title, children }: { title: string; children?: Component
   );
 }
 
-function messageOf(error: unknown): string {
+export function messageOf(error: unknown): string {
   if (error instanceof Problem) return said(error.detail, error.said);
   if (error instanceof Unreachable) return common().unreachable;
   return String(error);
@@ -193,36 +207,49 @@ type ButtonProps = Omit<JSX.HTMLAttributes<HTMLButtonElement>, 'onClick' | 'icon
 };
 
 /**
- * A button that is out of use while what it began is not over, and says what went wrong. With
- * another text it is for something else, and of use again.
+ * A button that is out of use while what it began is not over, and says behind it what went wrong.
+ * With another text it is for something else, and of use again.
  */
 export function Button({ kind, icon, onClick, disabled, children, ...rest }: ButtonProps) {
   const [begun, begin] = useState<string>();
+  const [failure, fail] = useState<{ deed: string; error: unknown }>();
+  const button = useRef<HTMLButtonElement>(null);
   const deed = typeof children === 'string' ? children : '';
   const busy = begun === deed;
   const click = async () => {
     if (!onClick || busy) return;
     begin(deed);
+    fail(undefined);
     try {
       await onClick();
     } catch (error) {
-      toast(messageOf(error), 'bad');
+      const text = messageOf(error);
+      if (button.current?.isConnected) fail({ deed, error });
+      else trouble({ id: text, text });
     } finally {
       begin((now) => (now === deed ? undefined : now));
     }
   };
   return (
-    <button
-      type="button"
-      {...rest}
-      class={`button ${kind ?? ''}`}
-      disabled={disabled ?? false}
-      aria-busy={busy}
-      onClick={onClick ? () => void click() : undefined}
-    >
-      {icon && <Icon name={icon} />}
-      {children}
-    </button>
+    <>
+      <button
+        ref={button}
+        type="button"
+        {...rest}
+        class={`button ${kind ?? ''}`}
+        disabled={disabled ?? false}
+        aria-busy={busy}
+        onClick={onClick ? () => void click() : undefined}
+      >
+        {icon && <Icon name={icon} />}
+        {children}
+      </button>
+      {failure?.deed === deed && (
+        <span class="failure" role="alert">
+          {messageOf(failure.error)}
+        </span>
+      )}
+    </>
   );
 }
 
@@ -232,6 +259,8 @@ export function Copy({ text, label }: { text: string; label?: string }) {
       kind="quiet"
       icon="copy"
       onClick={async () => {
+        // Browsers have none for pages without a padlock.
+        if (!navigator.clipboard) throw common().copyByHand;
         await navigator.clipboard.writeText(text);
         toast(common().copied);
       }}

@@ -8,11 +8,13 @@ import { Icon } from './icons';
 export const BelowHead = createContext<ComponentChildren>(null);
 
 export function Page({
+  picture,
   title,
   lead,
   actions,
   children,
 }: {
+  picture?: ComponentChildren;
   title: ComponentChildren;
   lead?: ComponentChildren;
   actions?: ComponentChildren;
@@ -24,9 +26,11 @@ export function Page({
   return (
     <>
       <header class="page-head">
-        <div>
-          <h1 tabIndex={-1}>{title}</h1>
-          {lead && <p class="lead">{lead}</p>}
+        <div class="about">
+          {picture}
+          <div>
+            <h1 tabIndex={-1}>{title}</h1> {lead && <p class="lead">{lead}</p>}
+          </div>
         </div>
         {actions && <div class="row">{actions}</div>}
       </header>

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +43,32 @@ final class SaidTest {
   void everySentenceIsStillSaid(Path room) throws IOException {
     Set<String> said = Sentences.of(room.endsWith(".") ? Path.of("..") : room);
     assertThat(read(room.resolve(PHRASES))).extracting(JsonNode::textValue).isSubsetOf(said);
+  }
+
+  /** People are addressed as vós and usted, and an app is no battery. */
+  @Test
+  void pagesHaveOneFormOfAddress() throws IOException {
+    List<Path> folders =
+        new ArrayList<>(List.of(Path.of("dashboard/src"), Path.of("src/main/resources")));
+    Reference.modules()
+        .forEach(
+            module ->
+                folders.addAll(
+                    List.of(module.resolve("dashboard"), module.resolve("src/main/resources"))));
+    for (Path folder : folders.stream().filter(Files::isDirectory).toList()) {
+      try (Stream<Path> files = Files.walk(folder)) {
+        for (Path file :
+            files
+                .filter(it -> it.toString().matches(".*(\\.lang\\.ts|\\b(words_)?(ca|es)\\.\\w+)"))
+                .toList()) {
+          assertThat(Files.readString(file).lines())
+              .as("%s", file)
+              .noneMatch(
+                  Pattern.compile("(?iU)\\b(tú|tus?|teus?|tev(a|es)|pil(as?|es)|ficheros?)\\b")
+                      .asPredicate());
+        }
+      }
+    }
   }
 
   @Test

@@ -3,6 +3,7 @@ package community.cloudy.agent.containers;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.agent.events.EventLog;
 import community.cloudy.agent.events.EventType;
+import community.cloudy.containers.data.Carrier;
 import community.cloudy.containers.engine.EngineEvent;
 import community.cloudy.containers.engine.EngineListener;
 import community.cloudy.containers.engine.EngineStatus;
@@ -20,7 +21,9 @@ public record EngineEvents(EventLog log) implements EngineListener {
   @Override
   public void event(EngineEvent event) {
     String action = event.action().split(":", 2)[0];
-    if (event.kind().equals("container") && TOLD.contains(action)) {
+    // Those in which the node reads and writes data are nobody's news.
+    boolean isOwn = event.attributes().containsKey(Carrier.LABEL);
+    if (event.kind().equals("container") && TOLD.contains(action) && !isOwn) {
       log.publish(
           EventType.CONTAINER,
           Json.object()

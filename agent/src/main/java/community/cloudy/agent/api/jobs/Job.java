@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.agent.api.call.Problem;
 import community.cloudy.services.spi.json.Doc;
 import community.cloudy.services.spi.json.RecordJson;
+import community.cloudy.services.spi.json.Sentence;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
@@ -31,7 +32,7 @@ public record Job(
     @Doc("What it does that to.") String object,
     @Doc("Who asked for it.") String by,
     State state,
-    @Doc("What it is at, for people.") String step,
+    @Doc("What it is at, for people.") @Sentence String step,
     @Doc("How much of the step is done.") long done,
     @Doc("How much the step is, where that is known.") Optional<Long> total,
     @Doc("Whether what was asked for is there. The job may still watch whether it stays so.")

@@ -1,0 +1,170 @@
+/** What would be lost if the box broke now, and the backups of all apps night by night. */
+
+import hooks from 'rooms:backups.tsx';
+import { app } from '../app.lang';
+import { clock, day, language } from '../i18n';
+import { begin } from '../jobs';
+import { useLive } from '../live';
+import { link } from '../router';
+import { useMay } from '../session';
+import type { Backup, BackupSchedule } from '../types';
+import { Await, Button, Card, Empty, Page } from '../ui';
+import { Picture } from '../ui/tile';
+import { apps } from './apps.lang';
+import { called, restore, useBackups } from './backup';
+import { useInstalled } from './myapps';
+import { useChoices } from './nightly';
+import { nightly } from './nightly.lang';
+import { nights } from './nights.lang';
+
+const NIGHTS = 14;
+/** A day, and the time that a night's backups may take. */
+const FRESH = 30 * 3_600_000;
+
+const isFresh = (time: string | undefined) => Date.now() - Date.parse(time ?? '') < FRESH;
+
+export function Safe() {
+  const t = nights();
+  const operator = useMay('operator');
+  const live = useBackups();
+  const unsaved = useChoices().value?.stacks;
+  const schedules = useLive<{ schedules: BackupSchedule[] }>('/v1/backup-schedules', ['job']).value
+    ?.schedules;
+  // The same hooks in the same order each time: the list is made by the build.
+  const elsewhere = Object.entries(hooks).map(([id, useCopies]) => ({ id, ...useCopies() }));
+  const backups = live.value?.backups ?? [];
+  const due = (schedules ?? []).map((one) => one.stack);
+  const late = due.filter((stack) => !isFresh(backups.find((one) => one.stack === stack)?.made));
+  const answer = () => {
+    if (!live.value || !unsaved || !schedules) return app().pages.backups;
+    if (unsaved.length > 0) return nightly().missing(unsaved.length);
+    if (due.length === 0) return app().pages.backups;
+    if (late.length > 0) return t.late(late.length);
+    return due.every((stack) => elsewhere.some(({ newest }) => isFresh(newest[stack])))
+      ? t.safe
+      : t.savedHere;
+  };
+  const saveAll = async () => {
+    for (const stack of [...due, ...(unsaved ?? []).map((one) => one.stack)])
+      await begin('POST', '/v1/backups', { stack });
+  };
+  return (
+    <Page
+      title={answer()}
+      lead={t.lead}
+      actions={
+        <>
+          <a class="button quiet" href={link('apps', 'schedules')}>
+            {apps().schedules}
+          </a>
+          {operator && due.length + (unsaved?.length ?? 0) > 0 && (
+            <Button onClick={saveAll}>{nightly().now}</Button>
+          )}
+        </>
+      }
+    >
+      <div class="grid">
+        <Card title={t.nightByNight} kind="most">
+          <Await live={live}>{() => <Calendar backups={backups} />}</Await>
+        </Card>
+        {elsewhere.map(({ card }) => card)}
+        {operator && backups.length > 0 && <Newest backups={backups} />}
+      </div>
+    </Page>
+  );
+}
+
+function Calendar({ backups }: { backups: Backup[] }) {
+  const t = nights();
+  const installed = (useInstalled().value?.installed ?? []).filter((one) => one.managed);
+  const names = [
+    ...new Set([...backups.map((one) => one.stack), ...installed.map((one) => one.name)]),
+  ].sort();
+  const days = Array.from({ length: NIGHTS }, (_, i) => {
+    const date = new Date();
+    date.setDate(date.getDate() - NIGHTS + 1 + i);
+    return date;
+  });
+  const saved = new Set(backups.map((one) => `${one.stack} ${new Date(one.made).toDateString()}`));
+  const weekday = new Intl.DateTimeFormat(language(), { weekday: 'narrow' });
+  if (names.length === 0) return <Empty title={apps().noBackups}>{apps().noBackupsHow}</Empty>;
+  return (
+    <table class="nights">
+      <thead>
+        <tr>
+          <th scope="col">
+            <span class="unseen">{apps().app}</span>
+          </th>
+          {days.map((date) => (
+            <th scope="col" title={day(date)}>
+              {weekday.format(date)}
+              <br />
+              {date.getDate()}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {names.map((stack) => (
+          <tr key={stack}>
+            <th scope="row">
+              <a href={link('apps', 'backups', stack)}>
+                <Picture
+                  name={stack}
+                  title={stack}
+                  size="s"
+                  src={installed.find((one) => one.name === stack)?.icon}
+                />
+                {stack}
+              </a>
+            </th>
+            {days.map((date) => {
+              const has = saved.has(`${stack} ${date.toDateString()}`);
+              return (
+                <td>
+                  <span class={has ? 'night' : 'night gap'}>
+                    <span class="unseen">{has ? t.has : t.hasNone}</span>
+                  </span>
+                </td>
+              );
+            })}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+/** The newest backup of each app, to go back to or to take a file from. */
+function Newest({ backups }: { backups: Backup[] }) {
+  const t = nights();
+  // What a restore replaced is had back on the page of the app.
+  const own = backups.filter((one) => one.reason !== 'before restore');
+  const newest = [...new Map(own.reverse().map((one) => [one.stack, one])).values()].sort((a, b) =>
+    a.stack.localeCompare(b.stack),
+  );
+  return (
+    <Card title={t.getBack} wide>
+      <ul class="list">
+        {newest.map((one) => (
+          <li key={one.stack}>
+            <span class="grow">
+              <strong>{one.stack}</strong>
+              <small>
+                {called(one)}, {clock(one.made)}
+              </small>
+            </span>
+            <a
+              class="button quiet"
+              href={link('apps', 'backups', one.stack, one.id)}
+              aria-label={`${t.oneFile}: ${one.stack}`}
+            >
+              {t.oneFile}
+            </a>
+            <Button onClick={() => restore(one)}>{apps().restore}</Button>
+          </li>
+        ))}
+      </ul>
+    </Card>
+  );
+}

@@ -1,0 +1,73 @@
+/** Where the copies are, beside the backups. */
+
+import { bytes, texts } from 'cloudy/i18n';
+import { ofModule, useLive } from 'cloudy/live';
+import { plain } from 'cloudy/plain';
+import type { Elsewhere } from 'cloudy/rooms';
+import { link } from 'cloudy/router';
+import { useMay } from 'cloudy/session';
+import type { Module } from 'cloudy/types';
+import { Card, State } from 'cloudy/ui';
+import { Picture } from 'cloudy/ui/tile';
+import type { View } from './panel';
+
+const words = texts(
+  {
+    title: 'Where the copies are',
+    none: 'Nowhere else yet: if this box’s disk broke, the backups would go with it.',
+    more: 'Add a neighbour or a disk',
+    empty: 'No copy yet',
+  },
+  {
+    title: 'On són les còpies',
+    none: 'Encara enlloc més: si el disc de l’equip s’espatllés, també es perdrien les còpies.',
+    more: 'Afegeix un veí o un disc',
+    empty: 'Encara cap còpia',
+  },
+  {
+    title: 'Dónde están las copias',
+    none: 'Todavía en ningún otro sitio: si se rompiera el disco del equipo, también se perderían las copias.',
+    more: 'Añadir un vecino o un disco',
+    empty: 'Todavía sin copia',
+  },
+);
+
+export default function useCopies(): ReturnType<Elsewhere> {
+  const t = words();
+  const operator = useMay('operator');
+  const module = useLive<Module>('/v1/modules/copies', ofModule('copies')).value;
+  const view = useLive<View>(
+    operator && module?.phase === 'running' ? '/v1/modules/copies/copies' : undefined,
+    ofModule('copies'),
+  ).value;
+  const places = (view?.neighbours ?? []).filter((one) => one.said === 'yes');
+  const all = places
+    .filter((one) => !one.damage)
+    .flatMap((one) => one.copies)
+    .filter((copy) => !copy.node)
+    .sort((a, b) => Date.parse(a.made) - Date.parse(b.made));
+  const isKnown = view !== undefined || module?.enabled === false;
+  return {
+    newest: Object.fromEntries(all.map((copy) => [copy.name, copy.made])),
+    card: operator && (
+      <Card title={t.title}>
+        {isKnown && places.length === 0 && <p class="dim">{t.none}</p>}
+        <ul class="list">
+          {places.map((one) => (
+            <li key={one.node}>
+              <Picture name={one.node} />
+              <span class="grow">
+                {plain(one.node)}
+                <small>{one.copies.length > 0 ? bytes(one.used) : t.empty}</small>
+              </span>
+              {(one.problem || one.damage) && <State state="failing" />}
+            </li>
+          ))}
+        </ul>
+        <a class="button spaced" href={link('modules', 'copies')}>
+          {t.more}
+        </a>
+      </Card>
+    ),
+  };
+}
