@@ -1,5 +1,7 @@
 package community.cloudy.containers.engine;
 
+import community.cloudy.base.Printable;
+
 /** What programs said, made fit for a message to a person. */
 final class Words {
   private Words() {}
@@ -9,7 +11,7 @@ final class Words {
     String head = text.length() > 4 * most ? text.substring(0, 4 * most) : text;
     String line =
         head.codePoints()
-            .map(point -> isControl(point) ? ' ' : point)
+            .map(point -> Printable.unsafe(point) ? ' ' : point)
             .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
             .toString()
             .strip()
@@ -17,17 +19,5 @@ final class Words {
     return line.codePointCount(0, line.length()) <= most
         ? line
         : line.substring(0, line.offsetByCodePoints(0, most - 1)) + "…";
-  }
-
-  private static boolean isControl(int point) {
-    return switch (Character.getType(point)) {
-      case Character.CONTROL,
-          Character.FORMAT,
-          Character.SURROGATE,
-          Character.LINE_SEPARATOR,
-          Character.PARAGRAPH_SEPARATOR ->
-          true;
-      default -> false;
-    };
   }
 }

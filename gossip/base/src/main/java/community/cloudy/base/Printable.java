@@ -54,7 +54,8 @@ public final class Printable {
         .toString();
   }
 
-  private static boolean unsafe(int point) {
+  /** Tells whether it moves a cursor, breaks a line or reorders text. */
+  public static boolean unsafe(int point) {
     return switch (Character.getType(point)) {
       case Character.CONTROL,
           Character.FORMAT,
