@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -71,7 +72,21 @@ final class SettingsIT {
                 "")) {
       assertThat(found(attic))
           .contains("config-open-gossip", "config-insecure", "config-plain-ldap", "gossip-alone");
-      assertThat(post(attic, "agent/settings", "{`title`: `Cal Joan: #1`}")).contains("false");
+      for (int i = 1; i < 9; i++) {
+        assertThat(
+                post(
+                    attic,
+                    "announcements",
+                    "{`type`: `kind%d`, `name`: `%s`, `endpoints`: [{`scheme`: `tcp`, `port`: 9}], `check`: {`kind`: `none`}}"
+                        .formatted(i, UUID.randomUUID())))
+            .doesNotContain("detail");
+      }
+      await("the tags are full")
+          .atMost(SOON)
+          .until(() -> attic.log().contains("has no room for services"));
+      assertThat(
+              post(attic, "agent/settings", "{`title`: `Cal Joan: #1, the house by the old mill`}"))
+          .contains("false");
       change(roof, "{`gossip_key`: `%s`}".formatted(key));
       change(
           attic,

@@ -221,7 +221,7 @@ public final class SerfCommunity implements Community {
 
   @Override
   public CompletableFuture<Void> updateTags(Map<String, String> set, Set<String> remove) {
-    return serf.updateTags(set, remove);
+    return discovery.updateTags(set, remove);
   }
 
   @Override

@@ -147,6 +147,7 @@ public final class Discovery implements AutoCloseable {
       } else {
         neighbours.member(change.member());
       }
+      mirror.heard(change.member());
       witnessing.member(change.member(), reaped);
       dads.member(change.member(), reaped);
     }
@@ -162,6 +163,11 @@ public final class Discovery implements AutoCloseable {
           alarm.taken());
     }
     listener.onEvent(witnessing.heard(event));
+  }
+
+  /** Changes the owner's tags, which come before what legacy nodes are told. */
+  public CompletableFuture<Void> updateTags(Map<String, String> set, Set<String> remove) {
+    return mirror.updateTags(set, remove);
   }
 
   private void tell(Map<String, String> tags) {

@@ -7,13 +7,16 @@ import community.cloudy.gossip.discovery.catalogue.Dads;
 import community.cloudy.gossip.discovery.legacy.LegacyService;
 import community.cloudy.gossip.discovery.legacy.LegacyTag;
 import community.cloudy.gossip.discovery.legacy.Mirror;
+import community.cloudy.gossip.serf.Member;
 import community.cloudy.gossip.serf.Serf;
 import community.cloudy.gossip.serf.transport.Scheduler;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -52,6 +55,28 @@ final class LegacyMirror {
     if (config.legacyTag() && !due) {
       due = true;
       scheduler.schedule(DELAY, this::choose);
+    }
+  }
+
+  /** Changes tags; where they have no room beside it, the legacy tag goes until {@link #heard}. */
+  CompletableFuture<Void> updateTags(Map<String, String> set, Set<String> remove) {
+    Map<String, String> tags = new HashMap<>(serf.localMember().tags());
+    tags.keySet().removeAll(remove);
+    tags.putAll(set);
+    tags.put(Dads.TAG, LONGEST_TAG);
+    Set<String> gone = new HashSet<>(remove);
+    if (config.legacyTag() && !set.containsKey(LegacyTag.KEY) && !Serf.fit(tags)) {
+      gone.add(LegacyTag.KEY);
+    }
+    return serf.updateTags(set, gone);
+  }
+
+  /** Takes the room that is left, if the legacy tag has had to go. On the event loop. */
+  void heard(Member member) {
+    if (member.name().equals(config.node())
+        && !member.tags().containsKey(LegacyTag.KEY)
+        && !wanted.isEmpty()) {
+      show(wanted);
     }
   }
 
