@@ -175,9 +175,10 @@ function Folders({ live, run }: { live: Live<{ folders: Folder[] }>; run: Run })
               {folders.map((folder) => (
                 <li key={folder.id} class="tall">
                   <span class="grow">
-                    <strong>{plain(folder.label)}</strong>{' '}
-                    <code class="wrap">{plain(folder.path)}</code>
-                    <br />
+                    <strong>{plain(folder.label)}</strong>
+                    <small class="clip" title={plain(folder.path)}>
+                      {plain(folder.path)}
+                    </small>
                     <span class="dim">
                       {bytes(folder.bytes)}
                       {folder.bytes_needed > 0 && `, ${t.missing(bytes(folder.bytes_needed))}`}

@@ -132,14 +132,17 @@ function Access({ site, show }: { site: Site; show: (invited: UserInvited) => vo
           <Field label={t.logins} hint={t.loginsHint}>
             <input name="logins" disabled={!admin} defaultValue={site.allow?.logins.join(' ')} />
           </Field>
-          <Field label={t.groups} hint={t.groupsHint}>
-            <textarea
-              name="groups"
-              rows={2}
-              disabled={!admin}
-              defaultValue={site.allow?.groups.join('\n')}
-            />
-          </Field>
+          <details class="field" open={(site.allow?.groups.length ?? 0) > 0}>
+            <summary>{t.groups}</summary>
+            <Field label={t.groups} hint={t.groupsHint}>
+              <textarea
+                name="groups"
+                rows={2}
+                disabled={!admin}
+                defaultValue={site.allow?.groups.join('\n')}
+              />
+            </Field>
+          </details>
         </>
       )}
       {who !== 'everybody' && site.around && <Around stack={site.stack!} />}

@@ -79,8 +79,10 @@ describe('apps', { skip: IMAGE ? false : 'needs a container engine' }, () => {
     const t = words('ca').apps;
     const page = await open({ locale: 'ca' });
     await goTo(page, 'apps/backups');
-    await row(page, 'recipes').getByText(t.noBackups).waitFor();
+    await row(page, 'recipes').getByRole('link').waitFor();
+    assert.equal(await page.locator('.night:not(.gap)').count(), 0);
     await row(page, 'recipes').getByRole('link').click();
+    await card(page, words('ca').nights.kept).waitFor();
     await button(page, words('ca').nightly.now).click();
     const backups = card(page, words('ca').nights.kept).getByRole('listitem');
     await backups.first().waitFor();
@@ -96,7 +98,7 @@ describe('apps', { skip: IMAGE ? false : 'needs a container engine' }, () => {
       ),
     );
     await workOver();
-    await page.locator('.tabs').getByRole('link', { name: t.schedules }).click();
+    await page.getByRole('link', { name: t.schedules }).click();
     await page.getByLabel(t.stack).selectOption('recipes');
     await page.getByLabel(t.every).fill('04:15');
     await button(page, t.set).click();
@@ -108,8 +110,8 @@ describe('apps', { skip: IMAGE ? false : 'needs a container engine' }, () => {
     await row(page, 'recipes')
       .filter({ has: button(page, t.end) })
       .waitFor();
-    await page.locator('.tabs').getByRole('link', { name: t.backups }).click();
-    await backup.getByRole('link').click();
+    await page.locator('.back').click();
+    await page.locator('.nights').getByRole('link', { name: 'recipes' }).click();
     await backups.first().waitFor();
     const before = await backups.count();
     await backups.first().getByRole('link').click();
@@ -164,6 +166,7 @@ describe('apps', { skip: IMAGE ? false : 'needs a container engine' }, () => {
     await publish(3, '1.2', { name: 'MOTTO', type: 'string', label, default: 'none' });
     const page = await open({ locale: 'ca' });
     await goTo(page, 'stacks/of/recipes');
+    await page.locator('summary', { hasText: t.containers.advanced }).click();
     const text = page.getByLabel(t.containers.files, { exact: true }).locator('textarea');
     await text.fill(`${await text.inputValue()}\n# mine\n`);
     await button(page, t.containers.saveStack).click();

@@ -123,6 +123,8 @@ describe('what others write', () => {
     for (const one of all.filter((one) => one.node !== 'attic')) {
       await inert(page, `services/${encodeURIComponent(one.node)}/${one.id}`, one.type);
     }
+    await stage.roof.call('PUT', '/v1/agent/tags', { set: { 'cloudy-title': SCRIPT } });
+    await attic.cloudy('event', MARKUP);
     await inert(page, '', 'globalThis');
     await inert(page, 'network', 'img');
     const { members } = await attic.get('/v1/members');

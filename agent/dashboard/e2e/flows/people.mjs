@@ -53,7 +53,7 @@ describe('users of this node', () => {
     await form.getByLabel(words('en').common.name).fill('short');
     await form.getByLabel(t.password).fill('short');
     await button(form, t.add).click();
-    const notice = page.getByRole('status').filter({ hasText: 'characters' });
+    const notice = page.getByRole('alert').filter({ hasText: 'characters' });
     await notice.waitFor();
     await button(notice, words('en').common.close).click();
     await notice.waitFor({ state: 'detached' });

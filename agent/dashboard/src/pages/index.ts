@@ -44,8 +44,18 @@ export interface Entry extends Part {
 
 const titled = (name: keyof ReturnType<typeof app>['pages']) => () => app().pages[name];
 
+/** Modules that people use as they use apps. */
+const AMONG_APPS = Object.entries(rooms).flatMap(([id, { page }]) =>
+  page && !page.icon ? [`modules/${id}`] : [],
+);
+
 export const MENU: Entry[] = [
-  { to: '', also: ['overview', 'stacks', 'apps'], icon: 'overview', title: titled('overview') },
+  {
+    to: '',
+    also: ['overview', 'stacks', 'apps', ...AMONG_APPS],
+    icon: 'overview',
+    title: titled('overview'),
+  },
   {
     to: 'services',
     icon: 'services',

@@ -23,7 +23,7 @@ export function Invited({ invited }: { invited: UserInvited }) {
   const url = location.origin + location.pathname + link(...to);
   const until = moment(invited.expires);
   return (
-    <div role="status">
+    <div class="spaced" role="status">
       {isForOthers ? (
         <>
           <p>{t.sendLink(until)}</p>
@@ -38,6 +38,7 @@ export function Invited({ invited }: { invited: UserInvited }) {
       )}
       <p>
         {t.byPhone} <code class="invitation">{invited.code}</code>
+        {invited.login && ` (${t.login}: ${invited.login})`}
       </p>
     </div>
   );

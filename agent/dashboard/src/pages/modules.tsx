@@ -102,7 +102,7 @@ function One({ id, below }: { id: string; below: boolean }) {
   const operator = useMay('operator');
   return (
     <>
-      {!page?.icon && <Back to={['modules']}>{t.back}</Back>}
+      {!page && <Back to={['modules']}>{t.back}</Back>}
       <Await live={live} title={id}>
         {(module) => (
           <Page title={page?.title() ?? titleOf(module)} lead={module.summary[language()]}>

@@ -1,4 +1,5 @@
 /** What is backed up each night by itself, and how people turn that on and off. */
+import type { ComponentChildren } from 'preact';
 import { call } from '../api';
 import { bytes, language } from '../i18n';
 import { begin } from '../jobs';
@@ -6,7 +7,7 @@ import { type Live, useLive } from '../live';
 import { link } from '../router';
 import { said } from '../said';
 import { useMay } from '../session';
-import type { BackupChoice, BackupSchedule } from '../types';
+import type { Backup, BackupChoice, BackupSchedule } from '../types';
 import { Ago, Button, Card, Failure, State } from '../ui';
 import { Replaced, useBackups } from './backup';
 import { nightly } from './nightly.lang';
@@ -66,7 +67,15 @@ function when({ at, day }: BackupSchedule): string {
  * How one stack is backed up, with the press that turns it off or on; `inside` the page that its link
  * leads to.
  */
-export function StackBackups({ stack, inside }: { stack: string; inside?: boolean }) {
+export function StackBackups({
+  stack,
+  inside,
+  nights,
+}: {
+  stack: string;
+  inside?: boolean;
+  nights?: (backups: Backup[]) => ComponentChildren;
+}) {
   const t = nightly();
   const operator = useMay('operator');
   const schedules = useLive<{ schedules: BackupSchedule[] }>('/v1/backup-schedules', ['job']);
@@ -84,8 +93,10 @@ export function StackBackups({ stack, inside }: { stack: string; inside?: boolea
   return (
     <Card
       title={t.title}
+      kind="most"
       more={newest && !inside && <a href={link('apps', 'backups', stack)}>{t.open}</a>}
     >
+      {newest && nights?.(backups.value!.backups)}
       <p>{schedule ? when(schedule) : t.none}</p>
       {schedule?.problem && (
         <p role="alert">

@@ -74,12 +74,15 @@ export function Safe() {
   );
 }
 
-function Calendar({ backups }: { backups: Backup[] }) {
+/** The last two weeks of all apps, or of one. */
+export function Calendar({ backups, only }: { backups: Backup[]; only?: string }) {
   const t = nights();
   const installed = (useInstalled().value?.installed ?? []).filter((one) => one.managed);
   const names = [
     ...new Set([...backups.map((one) => one.stack), ...installed.map((one) => one.name)]),
-  ].sort();
+  ]
+    .filter((name) => name === (only ?? name))
+    .sort();
   const days = Array.from({ length: NIGHTS }, (_, i) => {
     const date = new Date();
     date.setDate(date.getDate() - NIGHTS + 1 + i);

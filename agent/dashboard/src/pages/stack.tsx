@@ -26,6 +26,7 @@ import { containers } from './containers.lang';
 import { Decision, useCheck } from './decision';
 import { useInstalled } from './myapps';
 import { StackBackups } from './nightly';
+import { Calendar } from './safe';
 import { MoveCard } from './space';
 import { AppCard } from './stackapp';
 
@@ -107,8 +108,13 @@ function MadeStack({ name, work }: { name: string; work: Job[] }) {
               <Running key={job.id} job={job} />
             ))}
             <div class="grid">
+              {stack.managed && (
+                <StackBackups
+                  stack={name}
+                  nights={(backups) => <Calendar backups={backups} only={name} />}
+                />
+              )}
               {stack.app && <AppCard stack={stack} app={stack.app} busy={work.length > 0} />}
-              {stack.managed && <StackBackups stack={stack.name} />}
               {Object.entries(cards).map(([id, OfModule]) => (
                 <OfModule key={id} stack={stack.name} />
               ))}
