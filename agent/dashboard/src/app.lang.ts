@@ -91,7 +91,7 @@ export const app = texts(
     code: 'Codi de la vostra aplicació',
     usePasskey: 'Fes servir una clau d’accés',
     passkeyElsewhere:
-      'La clau d’accés funciona quan obres aquesta pàgina pel seu nom, amb cadenat.',
+      'La clau d’accés funciona quan obriu aquesta pàgina pel seu nom, amb cadenat.',
     startAgain: 'Torna a començar',
     haveAccount: 'Ja tinc un compte',
     invitation: 'Invitació',
@@ -159,7 +159,7 @@ export const app = texts(
     code: 'Código de su aplicación',
     usePasskey: 'Usar una llave de acceso',
     passkeyElsewhere:
-      'La llave de acceso funciona cuando abres esta página por su nombre, con candado.',
+      'La llave de acceso funciona cuando abre esta página por su nombre, con candado.',
     startAgain: 'Volver a empezar',
     haveAccount: 'Ya tengo una cuenta',
     invitation: 'Invitación',

@@ -215,7 +215,7 @@ export const copies = texts(
     places: 'Las copias están en',
     code: 'Clave y lugares, para la cámara de un teléfono',
     steps:
-      'En un equipo nuevo con Debian, conectado a la red de la comunidad, escribe como root. El equipo viejo no debe funcionar más.',
+      'En un equipo nuevo con Debian, conectado a la red de la comunidad, escriba como root. El equipo viejo no debe funcionar más.',
     guests: 'Espacio para vecinos',
     noGuests: 'Nadie tiene espacio aquí',
     noGuestsHow: 'Indique cuánto ofrece en la configuración de abajo; luego los vecinos lo piden.',

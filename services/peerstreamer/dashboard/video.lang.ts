@@ -79,7 +79,7 @@ export const video = texts(
     scene: 'Què es mostra',
     scenes: { camera: 'Càmera i micròfon', screen: 'Pantalla i micròfon' },
     liveKbit: 'Com a molt kbit/s (el vostre enllaç ho envia dues vegades)',
-    onAir: 'Estàs en directe',
+    onAir: 'Esteu en directe',
     shareHow:
       'Envieu aquest enllaç a qui pugui entrar aquí. Als altres nodes, el canal surt a la llista d’aquesta pàgina.',
     end: 'Acaba',
@@ -123,7 +123,7 @@ export const video = texts(
     scene: 'Qué se muestra',
     scenes: { camera: 'Cámara y micrófono', screen: 'Pantalla y micrófono' },
     liveKbit: 'Como mucho kbit/s (su enlace lo envía dos veces)',
-    onAir: 'Estás en directo',
+    onAir: 'Está en directo',
     shareHow:
       'Envíe este enlace a quien pueda entrar aquí. En los demás nodos, el canal está en la lista de esta página.',
     end: 'Terminar',

@@ -29,7 +29,7 @@ export const relay = texts(
     refuse: 'Rebutja',
     off: 'Desactiva',
     answer: 'Respon',
-    wish: (node) => `${node} et demana que hi portis la gent des d’Internet.`,
+    wish: (node) => `${node} us demana que hi porteu la gent des d’Internet.`,
   },
   {
     title: 'Nombres que llevan a los vecinos',
@@ -44,6 +44,6 @@ export const relay = texts(
     refuse: 'Rechazar',
     off: 'Desactivar',
     answer: 'Responder',
-    wish: (node) => `${node} te pide que lleves allí a la gente desde Internet.`,
+    wish: (node) => `${node} le pide que lleve allí a la gente desde Internet.`,
   },
 );

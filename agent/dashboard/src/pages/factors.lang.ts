@@ -46,8 +46,8 @@ export const factors = texts(
     addPasskey: 'Afegeix una clau d’accés',
     addCode: 'Afegeix una aplicació de codis',
     needsName:
-      'Pots afegir claus d’accés quan obres aquesta pàgina pel seu nom, amb cadenat. Un administrador ho activa a la configuració de la porta d’entrada.',
-    scan: 'Escaneja-ho amb una aplicació d’autenticació, o escriu-hi la clau:',
+      'Podeu afegir claus d’accés quan obriu aquesta pàgina pel seu nom, amb cadenat. Un administrador ho activa a la configuració de la porta d’entrada.',
+    scan: 'Escanegeu-ho amb una aplicació d’autenticació, o escriviu-hi la clau:',
     shows: 'El codi que mostra',
     where: 'A quin dispositiu és?',
     yours: 'La vostra contrasenya, per a confirmar',
@@ -65,7 +65,7 @@ export const factors = texts(
     device: 'Per a quin dispositiu és?',
     make: 'Crea la contrasenya',
     made: 'Escriviu-la ara a l’aplicació, amb el vostre nom d’usuari: no es tornarà a mostrar.',
-    inAddress: 'Si l’aplicació té un inici de sessió propi, afegeix això a l’adreça del servidor:',
+    inAddress: 'Si l’aplicació té un inici de sessió propi, afegiu això a l’adreça del servidor:',
     revokeLoses: (name) => `${name} deixa de poder entrar ara mateix.`,
   },
   {
@@ -79,11 +79,11 @@ export const factors = texts(
     addPasskey: 'Añadir una llave de acceso',
     addCode: 'Añadir una aplicación de códigos',
     needsName:
-      'Puedes añadir llaves de acceso cuando abres esta página por su nombre, con candado. Un administrador lo activa en los ajustes de la puerta de entrada.',
-    scan: 'Escanéalo con una aplicación de autenticación, o escribe en ella la clave:',
+      'Puede añadir llaves de acceso cuando abre esta página por su nombre, con candado. Un administrador lo activa en los ajustes de la puerta de entrada.',
+    scan: 'Escanéelo con una aplicación de autenticación, o escriba en ella la clave:',
     shows: 'El código que muestra',
     where: '¿En qué dispositivo está?',
-    yours: 'Tu contraseña, para confirmar',
+    yours: 'Su contraseña, para confirmar',
     add: 'Añadir',
     remove: 'Quitar',
     added: 'Añadida. Se ha cerrado la sesión en los demás dispositivos.',
@@ -99,7 +99,7 @@ export const factors = texts(
     make: 'Crear contraseña',
     made: 'Escríbala ahora en la aplicación, con su nombre de usuario: no se volverá a mostrar.',
     inAddress:
-      'Si la aplicación tiene su propio inicio de sesión, añade esto a la dirección del servidor:',
+      'Si la aplicación tiene su propio inicio de sesión, añada esto a la dirección del servidor:',
     revokeLoses: (name) => `${name} deja de poder entrar ahora mismo.`,
   },
 );

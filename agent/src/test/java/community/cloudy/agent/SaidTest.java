@@ -64,7 +64,8 @@ final class SaidTest {
           assertThat(Files.readString(file).lines())
               .as("%s", file)
               .noneMatch(
-                  Pattern.compile("(?iU)\\b(tú|tus?|teus?|tev(a|es)|pil(as?|es)|ficheros?)\\b")
+                  Pattern.compile(
+                          "(?iU)\\b(tú|tus?|te|teus?|tev(a|es)|pots|puedes|pil(as?|es)|ficheros?)\\b")
                       .asPredicate());
         }
       }
