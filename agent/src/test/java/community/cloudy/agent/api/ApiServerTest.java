@@ -94,7 +94,7 @@ final class ApiServerTest {
 
     assertThat(agent.toString())
         .isEqualTo(
-            "{\"name\":\"attic\",\"version\":\"1.2\",\"community\":\"guifi\","
+            "{\"name\":\"attic\",\"title\":\"attic\",\"version\":\"1.2\",\"community\":\"guifi\","
                 + "\"key_fingerprint\":\"f00d\",\"uptime_seconds\":90,"
                 + "\"gossip_address\":\"10.0.0.1:7946\",\"status\":\"alive\",\"profile\":\"lan\","
                 + "\"encrypted\":false,"

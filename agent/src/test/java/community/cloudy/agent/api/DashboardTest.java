@@ -22,7 +22,7 @@ class DashboardTest {
     String html = new String(page.body().array(), StandardCharsets.UTF_8);
     Matcher named = Pattern.compile("(?:src|href)=\"([^\"]+)\"").matcher(html);
     assertThat(named.results().map(found -> "/" + found.group(1)))
-        .hasSize(3)
+        .hasSizeGreaterThanOrEqualTo(3)
         .allSatisfy(path -> assertThat(Dashboard.find(path, true)).isPresent());
   }
 

@@ -97,7 +97,7 @@ final class CatalogueCommandsTest {
       assertThat(shell.out()).contains("broken", "a has no image: it is built");
       assertThat(shell.run("catalogue", "refresh", "garden")).isZero();
       assertThat(shell.run("app", "ls", "W\u00edki")).isZero();
-      assertThat(shell.out()).contains("wiki   garden").doesNotContain("etherpad");
+      assertThat(shell.out()).containsPattern("(?m)^wiki +garden").doesNotContain("etherpad");
       assertThat(shell.run("app", "ls", "--catalogue", "cloudy", "--category", "chat")).isZero();
       assertThat(shell.out()).contains("matrix");
       assertThat(shell.run("app", "show", "wiki", "--catalogue", "garden")).isZero();
