@@ -1,6 +1,5 @@
 package community.cloudy.agent.containers;
 
-import community.cloudy.agent.backup.UsbDisks;
 import community.cloudy.agent.config.AppsConfig;
 import community.cloudy.agent.config.ContainersConfig;
 import community.cloudy.agent.timing.Recurring;

@@ -4,7 +4,7 @@ import community.cloudy.agent.api.call.Blocking;
 import community.cloudy.agent.api.call.Call;
 import community.cloudy.agent.api.call.Node;
 import community.cloudy.agent.api.call.Reply;
-import community.cloudy.agent.backup.UsbDisks;
+import community.cloudy.agent.containers.UsbDisks;
 import community.cloudy.containers.Mounted;
 import community.cloudy.services.spi.json.Doc;
 import java.util.List;

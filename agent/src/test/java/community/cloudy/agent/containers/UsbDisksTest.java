@@ -1,4 +1,4 @@
-package community.cloudy.agent.backup;
+package community.cloudy.agent.containers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

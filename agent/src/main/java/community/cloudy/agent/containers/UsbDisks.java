@@ -1,4 +1,4 @@
-package community.cloudy.agent.backup;
+package community.cloudy.agent.containers;
 
 import community.cloudy.containers.Mounted;
 import community.cloudy.services.spi.json.Doc;
