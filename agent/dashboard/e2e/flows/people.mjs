@@ -53,9 +53,9 @@ describe('users of this node', () => {
     await form.getByLabel(words('en').common.name).fill('short');
     await form.getByLabel(t.password).fill('short');
     await button(form, t.add).click();
-    const notice = page.getByRole('alert').filter({ hasText: 'characters' });
+    const notice = form.getByRole('alert').filter({ hasText: 'characters' });
     await notice.waitFor();
-    await button(notice, words('en').common.close).click();
+    await goTo(page, 'nodes');
     await notice.waitFor({ state: 'detached' });
     await closed(page, /400|422/);
   });

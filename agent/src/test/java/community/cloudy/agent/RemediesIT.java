@@ -129,7 +129,7 @@ final class RemediesIT {
             .formatted(node.run("ps").output().replaceAll("(?s).*(notes.app.1).*", "$1")));
     assertThat(type("stack-ill", 0)).contains("out of bread");
     engine.killEngine();
-    assertThat(type("stacks-unknown", 0)).contains(engine.socket().toString());
+    assertThat(type("stacks-unknown", 0)).contains("Connection refused", "systemctl start docker");
     engine.startEngine();
     await().atMost(SOON).until(() -> remedy("stacks-unknown").isEmpty());
   }
