@@ -25,6 +25,7 @@
     <module>squid</module>
     <module>syncthing</module>
     <module>time</module>
+    <module>watch</module>
     <module>web</module>
   </modules>
 
@@ -72,6 +73,11 @@
     <dependency>
       <groupId>community.cloudy</groupId>
       <artifactId>cloudy-services-time</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>community.cloudy</groupId>
+      <artifactId>cloudy-services-watch</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>

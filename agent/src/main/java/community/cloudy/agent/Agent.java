@@ -2,6 +2,7 @@ package community.cloudy.agent;
 
 import community.cloudy.agent.alerts.Alerts;
 import community.cloudy.agent.alerts.Courier;
+import community.cloudy.agent.alerts.HostMessenger;
 import community.cloudy.agent.api.ApiServer;
 import community.cloudy.agent.api.call.Node;
 import community.cloudy.agent.backup.HostArchives;
@@ -157,6 +158,7 @@ final class Agent implements AutoCloseable {
                             clock,
                             new SecureRandom())));
     containers.ifPresent(host -> changes.onChange(() -> host.follow(community.address())));
+    Courier courier = new Courier(config.alerts(), clock);
     ModuleHost modules =
         parts.add(
             ModuleHost.start(
@@ -171,6 +173,7 @@ final class Agent implements AutoCloseable {
                 new SecureRandom(),
                 new KeyPair(identity.publicKey(), identity.privateKey()),
                 new HostArchives(config, files.main(), version, containers),
+                new HostMessenger(identity.name(), courier),
                 new ModuleEvents(events)));
     containers.ifPresent(
         host -> {
@@ -222,7 +225,7 @@ final class Agent implements AutoCloseable {
         Alerts.start(
             identity.name(),
             config.alerts().to(),
-            new Courier(config.alerts(), clock)::send,
+            courier::send,
             api::problems,
             state.file("alerts.json")));
     config

@@ -112,6 +112,9 @@ final class DashboardIT {
       assertThat(run.waitFor(24, TimeUnit.MINUTES)).as("the tests end").isTrue();
       assertThat(run.exitValue()).as(failures(Files.readAllLines(output))).isZero();
       assertThat(Files.readString(output)).contains("# skipped 0", "# todo 0");
+      Files.readAllLines(output).stream()
+          .filter(line -> line.matches(" *# .*(presses|Mbit/s).*"))
+          .forEach(System.out::println);
     }
   }
 

@@ -1,5 +1,6 @@
 package community.cloudy.agent.config;
 
+import community.cloudy.services.spi.settings.AlertAddress;
 import community.cloudy.settings.Section;
 import java.net.URI;
 import java.util.Locale;
@@ -7,8 +8,6 @@ import java.util.Set;
 
 /** Binds the section {@code alerts}. */
 final class AlertsBinding {
-  private static final String ADDRESS = "[^\\s@<>,;\"\\p{Cntrl}]{1,64}@[A-Za-z0-9.-]{1,255}";
-  private static final Set<String> TARGETS = Set.of("http", "https", "ntfy");
   private static final Set<String> SERVERS = Set.of("smtp", "smtps");
 
   private AlertsBinding() {}
@@ -16,7 +15,7 @@ final class AlertsBinding {
   static AlertsConfig alerts(Section alerts) {
     AlertsConfig config =
         new AlertsConfig(
-            alerts.list("to", AlertsBinding::target),
+            alerts.list("to", text -> new AlertAddress(text).uri()),
             alerts.valueOr("mail_server", "smtp://127.0.0.1", AlertsBinding::server),
             alerts.optional("mail_password_file", text -> KeyFile.secret(Binding.path(text))),
             alerts.optional("mail_password_file", Binding::path),
@@ -28,22 +27,12 @@ final class AlertsBinding {
     return config;
   }
 
-  private static URI target(String text) {
-    String written = text.strip().replaceFirst("^(?i)mailto:", "");
-    return written.matches(ADDRESS)
-        ? URI.create("mailto:" + written)
-        : uri(written, TARGETS, "must be an address of mail, https://… or ntfy://host/topic");
-  }
-
   private static URI server(String text) {
-    return uri(text.strip(), SERVERS, "must be smtp://host or smtps://user@host");
-  }
-
-  private static URI uri(String text, Set<String> schemes, String refusal) {
+    String refusal = "must be smtp://host or smtps://user@host";
     try {
-      URI uri = URI.create(text);
+      URI uri = URI.create(text.strip());
       String scheme = String.valueOf(uri.getScheme()).toLowerCase(Locale.ROOT);
-      if (uri.getHost() != null && schemes.contains(scheme)) {
+      if (uri.getHost() != null && SERVERS.contains(scheme)) {
         return uri;
       }
     } catch (IllegalArgumentException e) {
@@ -53,7 +42,7 @@ final class AlertsBinding {
   }
 
   private static String address(String text) {
-    if (!text.strip().matches(ADDRESS)) {
+    if (!text.strip().matches(AlertAddress.MAIL)) {
       throw new IllegalArgumentException("must be an address of mail, such as ana@example.org");
     }
     return text.strip();

@@ -11,6 +11,7 @@ import community.cloudy.gossip.discovery.NodeKey;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.services.spi.Archives;
 import community.cloudy.services.spi.Catalogue;
+import community.cloudy.services.spi.Messenger;
 import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.ModuleSignature;
 import community.cloudy.services.spi.People;
@@ -69,6 +70,7 @@ record HostContext(Shared shared, String id, Path folder, RunMode mode, Workload
       RandomGenerator random,
       KeyPair keys,
       Archives archives,
+      Messenger messenger,
       Consumer<String> changed,
       DashboardWay dashboard,
       Supplier<Optional<ServiceEndpoint>> publicPage) {}
@@ -111,6 +113,11 @@ record HostContext(Shared shared, String id, Path folder, RunMode mode, Workload
   @Override
   public Archives archives() {
     return shared.archives();
+  }
+
+  @Override
+  public Messenger messenger() {
+    return shared.messenger();
   }
 
   @Override

@@ -13,6 +13,7 @@ import community.cloudy.base.SafeFile;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.gossip.serf.DaemonThreads;
 import community.cloudy.services.spi.Archives;
+import community.cloudy.services.spi.Messenger;
 import community.cloudy.services.spi.Resource;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
@@ -114,6 +115,7 @@ public final class ModuleHost implements AutoCloseable {
       RandomGenerator random,
       KeyPair keys,
       Archives archives,
+      Messenger messenger,
       ModuleEvents events) {
     try {
       passable(folder);
@@ -133,6 +135,7 @@ public final class ModuleHost implements AutoCloseable {
             random,
             keys,
             archives,
+            messenger,
             host::changed,
             host.dashboard,
             () -> host.publicPage.get());

@@ -1,6 +1,8 @@
 package community.cloudy.agent.api;
 
 import community.cloudy.agent.FakeCommunity;
+import community.cloudy.agent.alerts.Courier;
+import community.cloudy.agent.alerts.HostMessenger;
 import community.cloudy.agent.api.call.Blocking;
 import community.cloudy.agent.api.call.Node;
 import community.cloudy.agent.api.jobs.Jobs;
@@ -156,6 +158,7 @@ public final class ApiRig implements AutoCloseable {
         new SecureRandom(),
         keys(),
         new HostArchives(config, folder.resolve("cloudy.yaml"), "", Optional.empty()),
+        new HostMessenger("attic", new Courier(config.alerts(), InstantSource.system())),
         new ModuleEvents(community.events()));
   }
 

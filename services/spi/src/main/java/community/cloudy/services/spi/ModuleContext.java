@@ -63,6 +63,12 @@ public interface ModuleContext {
         ServiceException.Code.UNAVAILABLE, "This node lends its backups to no module.");
   }
 
+  /** Returns how this node sends alerts. */
+  default Messenger messenger() {
+    throw new ServiceException(
+        ServiceException.Code.UNAVAILABLE, "This node sends no alerts for its modules.");
+  }
+
   /**
    * Makes a process to supervise; it runs once {@link Workload#start} is called, and if it ran
    * before this agent began, it goes on then.

@@ -47,6 +47,12 @@ public final class TestCatalogue implements Catalogue {
         .findFirst();
   }
 
+  /** Takes a node's address and tags away, as when it has failed. */
+  public void gone(String node) {
+    addresses.remove(node);
+    tags.values().forEach(byNode -> byNode.remove(node));
+  }
+
   /** Sets what a node says by a tag. */
   public void tag(String node, String key, String value) {
     tags.computeIfAbsent(key, k -> new ConcurrentHashMap<>()).put(node, value);

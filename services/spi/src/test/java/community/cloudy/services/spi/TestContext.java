@@ -49,6 +49,7 @@ public final class TestContext implements ModuleContext, AutoCloseable {
   private volatile InetAddress address = InetAddress.getLoopbackAddress();
   private volatile List<ContainerService> containerServices = List.of();
   private volatile Optional<Archives> archives = Optional.empty();
+  private volatile Optional<Messenger> messenger = Optional.empty();
   private volatile ImageSource images = ImageSource.NONE;
   private volatile Optional<ServiceEndpoint> dashboard = Optional.empty();
   private volatile Optional<ServiceEndpoint> publicPage = Optional.empty();
@@ -170,6 +171,16 @@ public final class TestContext implements ModuleContext, AutoCloseable {
   /** Sets what the node has of backups. */
   public void archives(Archives kept) {
     archives = Optional.of(kept);
+  }
+
+  @Override
+  public Messenger messenger() {
+    return messenger.orElseThrow();
+  }
+
+  /** Sets how the node sends alerts. */
+  public void messenger(Messenger by) {
+    messenger = Optional.of(by);
   }
 
   private static KeyPair newKeys() {

@@ -1,0 +1,44 @@
+package community.cloudy.services.spi.settings;
+
+import java.net.URI;
+import java.util.Locale;
+import java.util.Set;
+
+/**
+ * Where alerts go.
+ *
+ * @param text an address of mail, {@code ntfy://host/topic}, or a web address
+ */
+public record AlertAddress(String text) {
+  /** An address of mail. */
+  public static final String MAIL = "[^\\s@<>,;\"\\p{Cntrl}]{1,64}@[A-Za-z0-9.-]{1,255}";
+
+  private static final Set<String> SCHEMES = Set.of("http", "https", "ntfy");
+  private static final String REFUSAL =
+      "must be an address of mail, https://… or ntfy://host/topic";
+
+  /** Checks that it is one. */
+  public AlertAddress {
+    text = text.strip().replaceFirst("^(?i)mailto:", "");
+    URI uri = parsed(text);
+    boolean isWeb =
+        uri.getHost() != null
+            && SCHEMES.contains(String.valueOf(uri.getScheme()).toLowerCase(Locale.ROOT));
+    if (!isWeb && !text.matches(MAIL)) {
+      throw new IllegalArgumentException(REFUSAL);
+    }
+  }
+
+  /** Returns it with its scheme, which is {@code mailto} for mail. */
+  public URI uri() {
+    return parsed(text);
+  }
+
+  private static URI parsed(String text) {
+    try {
+      return URI.create(text.matches(MAIL) ? "mailto:" + text : text);
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(REFUSAL, e);
+    }
+  }
+}

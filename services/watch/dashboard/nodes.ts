@@ -1,0 +1,11 @@
+import { ofModule, useLive } from 'cloudy/live';
+
+export const NODES = '/v1/modules/watch/nodes';
+
+export interface Watching {
+  watchers: { node: string; answer: 'absent' | 'asked' | 'watches' }[];
+  nodes: { node: string; state: 'asks' | 'watched' | 'silent' | 'refused' }[];
+}
+
+export const useWatching = (may: boolean) =>
+  useLive<Watching>(may ? NODES : undefined, ofModule('watch'));

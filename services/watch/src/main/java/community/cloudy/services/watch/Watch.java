@@ -1,0 +1,231 @@
+package community.cloudy.services.watch;
+
+import community.cloudy.gossip.discovery.Health;
+import community.cloudy.gossip.discovery.Service;
+import community.cloudy.gossip.discovery.ServiceSpec;
+import community.cloudy.gossip.serf.DaemonThreads;
+import community.cloudy.services.spi.ModuleContext;
+import community.cloudy.services.spi.ServiceException;
+import community.cloudy.services.spi.ServiceException.Code;
+import community.cloudy.services.spi.ServiceInstance;
+import community.cloudy.services.spi.Status;
+import community.cloudy.services.spi.json.Doc;
+import community.cloudy.services.spi.json.StateFile;
+import community.cloudy.services.watch.Announced.Request;
+import community.cloudy.services.watch.Wards.Ward;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The watch at work: it asks neighbours to watch this node, and watches those that ask it. */
+final class Watch implements ServiceInstance<WatchSettings> {
+  /** Looks for which a node that is there may ask no more: it may be starting. */
+  private static final int UNASKED = 10;
+
+  private static final Logger log = LoggerFactory.getLogger(Watch.class);
+
+  private final ModuleContext context;
+  private final Seal seal;
+  private final Wards wards;
+  private final Vigil vigil;
+  private final Map<String, Integer> unasked = new HashMap<>();
+  private final List<ModuleContext.Cancellable> running = new ArrayList<>();
+  private volatile WatchSettings settings;
+  private volatile Requests requests;
+  private volatile Status status = Status.of(Health.unchecked());
+
+  enum State {
+    /** The owner has not answered. */
+    ASKS,
+    /** It is watched, and heard. */
+    WATCHED,
+    /** It is watched, and not heard. */
+    SILENT,
+    /** The owner has said no. */
+    REFUSED
+  }
+
+  record WatchedNode(String node, State state) {}
+
+  record Watching(
+      @Doc("Whom this node asks to watch it.") List<Requests.AskedWatcher> watchers,
+      @Doc("Who asks this node.") List<WatchedNode> nodes) {}
+
+  /** Looks at nothing before {@link #begin}. */
+  Watch(WatchSettings settings, ModuleContext context, Routes.Tracer tracer) {
+    this.context = context;
+    this.settings = settings;
+    requests = new Requests(settings, context);
+    seal =
+        new StateFile<>(context.folder().resolve("seal.json"), Seal.class, new Seal("", ""))
+            .change(it -> it.open().isEmpty() ? Seal.make() : it);
+    wards = new Wards(context.folder());
+    vigil = new Vigil(context, wards, seal, new Routes(tracer));
+    refresh();
+  }
+
+  /** Looks on a thread of its own: a mail server may take a minute. */
+  Watch begin() {
+    ExecutorService looker = Executors.newSingleThreadExecutor(new DaemonThreads("watch"));
+    AtomicBoolean isLooking = new AtomicBoolean();
+    Runnable once =
+        () -> {
+          try {
+            look();
+          } catch (RuntimeException e) {
+            log.warn("Could not keep watch", e);
+          } finally {
+            isLooking.set(false);
+          }
+        };
+    running.add(
+        context.every(
+            Vigil.LOOK,
+            () -> {
+              if (isLooking.compareAndSet(false, true)) {
+                looker.execute(once);
+              }
+            }));
+    running.add(looker::shutdownNow);
+    return this;
+  }
+
+  void look() {
+    List<Service> services = context.catalogue().services();
+    List<Request> asked = Announced.requests(services, context.node());
+    asked.stream().filter(it -> wards.word(it).orElse(settings.everybody())).forEach(wards::take);
+    for (Ward ward : wards.all()) {
+      boolean stillAsks =
+          asked.contains(ward.request()) || context.catalogue().address(ward.node()).isEmpty();
+      int looks = unasked.merge(ward.node(), 1, Integer::sum);
+      boolean isOver = !wards.word(ward.request()).orElse(settings.everybody());
+      if (isOver || (!stillAsks && looks > UNASKED)) {
+        wards.forget(ward.node());
+      }
+      if (stillAsks) {
+        unasked.remove(ward.node());
+      }
+    }
+    unasked.keySet().retainAll(wards.all().stream().map(Ward::node).toList());
+    vigil.look(services);
+    refresh();
+  }
+
+  private synchronized void refresh() {
+    List<Service> services = context.catalogue().services();
+    List<Ward> all = wards.all();
+    List<ServiceSpec> specs = new ArrayList<>(requests.specs(services));
+    specs.add(
+        Announced.watcher(
+            seal.open(),
+            all.stream().map(Ward::node).toList(),
+            all.stream().filter(vigil::isTold).map(Ward::node).toList()));
+    Watching now = watching(services);
+    long watchers =
+        now.watchers().stream().filter(it -> it.answer() == Requests.Answer.WATCHES).count();
+    // Never failing: a request that is would be hidden from who is to answer it.
+    Health health =
+        watchers == 0 && !now.watchers().isEmpty()
+            ? new Health(Health.State.UNKNOWN, "no neighbour watches this box now")
+            : new Health(
+                Health.State.OK, "watchers: %d; nodes watched: %d".formatted(watchers, all.size()));
+    Status next =
+        new Status(
+            health,
+            List.of(),
+            specs,
+            new TreeMap<>(),
+            new TreeMap<>(
+                Map.of(
+                    "watchers", (double) watchers,
+                    "watched", (double) all.size(),
+                    "asking", count(now, State.ASKS),
+                    "silent", count(now, State.SILENT),
+                    "messages_total", (double) vigil.sent())));
+    if (!next.equals(status)) {
+      status = next;
+      context.changed();
+    }
+  }
+
+  private static double count(Watching now, State state) {
+    return (double) now.nodes().stream().filter(it -> it.state() == state).count();
+  }
+
+  Watching watching() {
+    return watching(context.catalogue().services());
+  }
+
+  private Watching watching(List<Service> services) {
+    Map<String, State> states = new TreeMap<>();
+    List<Ward> all = wards.all();
+    all.forEach(it -> states.put(it.node(), vigil.isSilent(it) ? State.SILENT : State.WATCHED));
+    for (Request request : Announced.requests(services, context.node())) {
+      if (all.stream().noneMatch(it -> it.request().key().equals(request.key()))) {
+        states.put(request.node(), wards.word(request).orElse(true) ? State.ASKS : State.REFUSED);
+      }
+    }
+    return new Watching(
+        requests.answers(services),
+        states.entrySet().stream().map(it -> new WatchedNode(it.getKey(), it.getValue())).toList());
+  }
+
+  /** Keeps the owner's yes or no to a node that asks. */
+  Watching answer(String node, boolean yes) {
+    Request request =
+        Stream.concat(
+                Announced.requests(context.catalogue().services(), context.node()).stream(),
+                wards.all().stream().map(Ward::request))
+            .filter(it -> it.node().equals(node))
+            .findFirst()
+            .orElseThrow(
+                () ->
+                    new ServiceException(
+                        Code.NOT_FOUND,
+                        "%s does not ask to be watched. See who does: cloudy watch"
+                            .formatted(node)));
+    wards.say(request, yes);
+    if (yes && !wards.take(request)) {
+      throw new ServiceException(
+          Code.CONFLICT,
+          "A node watches %d others at most. End one watch first.".formatted(Announced.MOST_WARDS));
+    }
+    refresh();
+    return watching();
+  }
+
+  @Override
+  public void reload(WatchSettings wanted) {
+    requests = new Requests(wanted, context);
+    settings = wanted;
+    refresh();
+  }
+
+  @Override
+  public Status status() {
+    return status;
+  }
+
+  @Override
+  public List<String> log(int lines) {
+    return Stream.of(vigil.trouble()).filter(it -> !it.isEmpty()).limit(lines).toList();
+  }
+
+  @Override
+  public void stop() {
+    close();
+  }
+
+  @Override
+  public void close() {
+    running.forEach(ModuleContext.Cancellable::close);
+  }
+}

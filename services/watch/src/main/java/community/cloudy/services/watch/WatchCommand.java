@@ -1,0 +1,61 @@
+package community.cloudy.services.watch;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import community.cloudy.services.spi.cli.RequestPath;
+import community.cloudy.services.spi.cli.Table;
+import community.cloudy.services.spi.cli.Terminal;
+import community.cloudy.services.spi.json.Json;
+import java.util.Map;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** Says who watches whom. */
+@Command(
+    name = "watch",
+    description = "Lists who watches this node, whom it watches, and who asks it to.",
+    synopsisSubcommandLabel = "[allow|refuse]")
+final class WatchCommand implements Runnable {
+  private static final String PATH = "/v1/modules/watch/nodes";
+  private static final Map<String, String> WORDS =
+      Map.of(
+          "watches", "watches this node",
+          "asked", "is asked to watch this node, and has not said yes",
+          "absent", "is to watch this node, but is not there or has its watch off",
+          "asks", "asks to be watched",
+          "watched", "is watched from here",
+          "silent", "is watched from here, and silent",
+          "refused", "asks to be watched, and was refused");
+
+  private final Terminal cloudy;
+
+  WatchCommand(Terminal cloudy) {
+    this.cloudy = cloudy;
+  }
+
+  @Override
+  public void run() {
+    JsonNode answer = cloudy.client().get(PATH);
+    Table table = cloudy.table(answer, "NODE", "STATE");
+    answer.path("watchers").forEach(one -> add(table, one, "answer"));
+    answer.path("nodes").forEach(one -> add(table, one, "state"));
+    table.print();
+  }
+
+  private static void add(Table table, JsonNode one, String field) {
+    String word = one.path(field).asText();
+    table.add(one.path("node").asText(), WORDS.getOrDefault(word, word));
+  }
+
+  @Command(name = "allow", description = "Watches a node that asks for it.")
+  void allow(@Parameters(paramLabel = "NODE") String node) {
+    cloudy.print(
+        cloudy.client().post(PATH, Json.object().put("node", node)), node + " is watched.");
+  }
+
+  @Command(name = "refuse", description = "Says no to a node that asks, or watches it no more.")
+  void refuse(@Parameters(paramLabel = "NODE") String node) {
+    cloudy.print(
+        cloudy.client().delete(new RequestPath(PATH).at(node).toString()),
+        node + " is not watched.");
+  }
+}

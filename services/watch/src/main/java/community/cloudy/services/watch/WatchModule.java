@@ -1,0 +1,80 @@
+package community.cloudy.services.watch;
+
+import community.cloudy.services.spi.Access;
+import community.cloudy.services.spi.Descriptor;
+import community.cloudy.services.spi.ModuleContext;
+import community.cloudy.services.spi.Resource;
+import community.cloudy.services.spi.RunMode;
+import community.cloudy.services.spi.ServiceModule;
+import community.cloudy.services.spi.cli.Terminal;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Has neighbours tell this box's owner when it goes silent, and does the same for them. */
+public final class WatchModule implements ServiceModule<WatchSettings, Watch> {
+  @Override
+  public Descriptor descriptor() {
+    return new Descriptor(
+        "watch",
+        Map.of(
+            "en",
+            "Neighbourhood watch",
+            "ca",
+            "Vigilància entre veïns",
+            "es",
+            "Vigilancia entre vecinos"),
+        Map.of(
+            "en",
+            "Neighbours tell you when this box goes silent, and it does the same for them.",
+            "ca",
+            "Els veïns us avisen quan aquest equip deixa de respondre, i ell fa el mateix per ells.",
+            "es",
+            "Los vecinos le avisan cuando este equipo deja de responder, y él hace lo mismo por ellos."),
+        Set.of(RunMode.PROCESS),
+        Set.of(Announced.WATCH, Announced.REQUEST));
+  }
+
+  @Override
+  public Class<WatchSettings> settings() {
+    return WatchSettings.class;
+  }
+
+  @Override
+  public Watch start(WatchSettings settings, ModuleContext context) {
+    return new Watch(settings, context, new Traceroute()).begin();
+  }
+
+  @Override
+  public List<Resource<Watch>> resources() {
+    return List.of(
+        Resource.<Watch>get(
+                Access.OPERATOR,
+                "/nodes",
+                "Who watches this node, whom it watches, and who asks it to.",
+                (watch, call) -> Resource.Answer.json(watch.watching()))
+            .answering(Watch.Watching.class),
+        Resource.<Watch>change(
+                "POST",
+                Access.ADMIN,
+                "/nodes",
+                "allow",
+                "Agrees to watch a node that asks for it.",
+                (watch, call) -> Resource.Answer.json(watch.answer(call.text("node"), true)))
+            .taking("node")
+            .answering(Watch.Watching.class),
+        Resource.<Watch>change(
+                "DELETE",
+                Access.ADMIN,
+                "/nodes/{node}",
+                "refuse",
+                "Says no to a node that asks to be watched, or watches it no more.",
+                (watch, call) -> Resource.Answer.json(watch.answer(call.at("node"), false)))
+            .answering(Watch.Watching.class));
+  }
+
+  @Override
+  public List<Object> commands(Terminal cloudy) {
+    return List.of(new WatchCommand(cloudy));
+  }
+}
