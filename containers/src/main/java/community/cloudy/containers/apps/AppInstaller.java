@@ -1,5 +1,6 @@
 package community.cloudy.containers.apps;
 
+import community.cloudy.base.RefusedException;
 import community.cloudy.base.RefusedException.Code;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.policy.Grant;
@@ -180,9 +181,16 @@ public final class AppInstaller {
    * for one of those that come with Cloudy, if there is one of that name.
    */
   public Optional<Standing> standing(Stack stack) {
-    return stack.managed()
-        ? installed(stack.name()).flatMap(installed -> standing(stack.name(), installed))
-        : Optional.empty();
+    try {
+      return stack.managed()
+          ? installed(stack.name()).flatMap(installed -> standing(stack.name(), installed))
+          : Optional.empty();
+    } catch (StackException e) {
+      if (e.reason() == RefusedException.Code.NOT_FOUND) { // It was removed since it was listed.
+        return Optional.empty();
+      }
+      throw e;
+    }
   }
 
   private Optional<InstalledApp> installed(String stack) {

@@ -35,7 +35,10 @@ final class Overview {
     List<Stack> stacks = new ArrayList<>();
     for (String name : store.names()) {
       if (!isTrial(name)) {
-        stacks.add(view(name, running.map(all -> all.getOrDefault(name, List.of()))));
+        store
+            .unlessGone(
+                name, () -> view(name, running.map(all -> all.getOrDefault(name, List.of()))))
+            .ifPresent(stacks::add);
       }
     }
     running.ifPresent(
@@ -53,7 +56,7 @@ final class Overview {
   Optional<Stack> get(String name) {
     Optional<List<Container>> containers = running().map(all -> all.getOrDefault(name, List.of()));
     if (StackNames.isOne(name) && store.exists(name)) {
-      return Optional.of(view(name, containers));
+      return store.unlessGone(name, () -> view(name, containers));
     }
     return containers.filter(made -> !made.isEmpty()).map(made -> foreign(name, made));
   }

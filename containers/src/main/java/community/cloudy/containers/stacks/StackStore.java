@@ -16,6 +16,8 @@ import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -91,7 +93,26 @@ final class StackStore {
 
   /** Forgets a stack; its folder stays. */
   void forget(String name) {
+    Path journal = state(name).resolve("stack.json");
+    try {
+      // First, so that whoever misses one of its other files finds that the stack is gone.
+      Files.deleteIfExists(journal);
+    } catch (IOException e) {
+      throw failed("delete", journal, e);
+    }
     new StackFolder(state(name)).delete();
+  }
+
+  /** Reads of a stack without its lock; empty if it is gone, or goes meanwhile. */
+  <T> Optional<T> unlessGone(String name, Supplier<T> reading) {
+    try {
+      return Optional.of(reading.get());
+    } catch (StackException e) {
+      if (exists(name)) {
+        throw e;
+      }
+      return Optional.empty();
+    }
   }
 
   /** Returns where a stack's files are: an adopted one's are elsewhere. */

@@ -603,7 +603,9 @@ public final class Stacks {
   /** Returns the files of a stack that its containers were made of. */
   public StackFiles appliedFiles(String name) {
     int version = managed(name).applied();
-    return version == 0 ? files(name) : store.versions(name).files(version);
+    return store
+        .unlessGone(name, () -> version == 0 ? files(name) : store.versions(name).files(version))
+        .orElseThrow(() -> unknown(name));
   }
 
   /** Returns the names of the images that stacks need to come up, whether they are up or down. */
@@ -695,10 +697,7 @@ public final class Stacks {
 
   private Journal managed(String name) {
     StackNames.check(name);
-    if (!store.exists(name)) {
-      throw unknown(name);
-    }
-    return store.journal(name);
+    return store.unlessGone(name, () -> store.journal(name)).orElseThrow(() -> unknown(name));
   }
 
   private static StackException unknown(String name) {
