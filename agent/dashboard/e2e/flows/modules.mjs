@@ -4,7 +4,7 @@ import { describe, it } from 'node:test';
 import { button, card, field, goTo, row, sure } from '../browser.mjs';
 import { run, until } from '../community.mjs';
 import { openSettings, settings, titled, turnOn } from '../forms.mjs';
-import { closed, LDAP, open, PEOPLE, stage } from '../stage.mjs';
+import { closed, LDAP, looked, open, PEOPLE, stage } from '../stage.mjs';
 import { words } from '../words.mjs';
 
 /** What a module tells of is not there while it starts. */
@@ -53,6 +53,29 @@ describe('a module', () => {
     const config = await stage.attic.get('/v1/modules/squid/config');
     assert.deepEqual(config.name_servers ?? [], []);
     await closed(page, /400|422|409|503/);
+  });
+});
+
+describe('the watch', () => {
+  it('shows who asks for it on the first page, and one press agrees', async () => {
+    const { watch: t } = words('es');
+    const page = await open({ locale: 'es', size: 'phone' });
+    await turnOn(page, 'watch', words('es'));
+    await stage.cellar.cloudy('module', 'enable', 'watch');
+    await stage.cellar.cloudy('module', 'config', 'watch', 'watchers=attic', 'to=ana@example.org');
+    await until('cellar asks', async () => /asks/.test(await stage.attic.cloudy('watch')));
+    await goTo(page, '');
+    await page.locator('li', { hasText: 'pide que su equipo' }).getByRole('link').click();
+    await button(page, t.allow).waitFor();
+    await looked(page, 'modules/watch', 'phone');
+    await button(page, t.allow).click();
+    await row(page, 'cellar').getByText(t.watched, { exact: true }).waitFor();
+    await page.setViewportSize({ width: 1440, height: 900 });
+    await looked(page, 'modules/watch', 'desk');
+    await button(page, t.off).click();
+    await row(page, 'cellar').getByText(t.refused).waitFor();
+    await closed(page, RESTARTS);
+    for (const node of [stage.attic, stage.cellar]) await node.cloudy('module', 'disable', 'watch');
   });
 });
 

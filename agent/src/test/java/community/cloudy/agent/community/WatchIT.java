@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(1800)
 final class WatchIT {
   private static final String SPACE = "cw" + ProcessHandle.current().pid();
-  private static final int PACE = Integer.getInteger("cloudy.pace", 30);
+  private static final int PACE = Integer.getInteger("cloudy.pace", 15);
   private static final Duration SOON = Duration.ofMinutes(PACE == 1 ? 10 : 3);
   private static final List<String> SPACES = List.of("cellar", "mast", "chat", "attic", "mill");
   private static final String NETWORK =

@@ -13,6 +13,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -146,25 +147,26 @@ final class Vigil {
   private void tellSilent(URI to, List<Ward> those, Map<String, Cause> causes) {
     List<Ward> silent =
         those.stream()
-            .filter(
-                it ->
-                    seen(it).silent.get() >= SILENT - NEAR
-                        && !seen(it).toldByOther
-                        && !knows(to, it))
+            .filter(it -> isSilent(it) && !seen(it).toldByOther && !knows(to, it))
+            .sorted(Comparator.comparing(it -> -seen(it).silent.get()))
             .toList();
     if (resting.containsKey(to) || silent.stream().noneMatch(this::isDue)) {
       return;
     }
     Map<Cause, List<Ward>> byCause = new LinkedHashMap<>();
     for (Ward ward : silent) {
-      if (!causes.containsKey(ward.node())) {
-        causes.put(ward.node(), routes.cause(ward.route(), causes.values()));
+      // Gossip may take minutes to miss all who are behind a dead router.
+      if (seen(ward).silent.get() >= SILENT - NEAR
+          || byCause.keySet().stream().anyMatch(it -> ward.route().contains(it.router()))) {
+        if (!causes.containsKey(ward.node())) {
+          causes.put(ward.node(), routes.cause(ward.route(), causes.values()));
+        }
+        byCause.computeIfAbsent(causes.get(ward.node()), any -> new ArrayList<>()).add(ward);
       }
-      byCause.computeIfAbsent(causes.get(ward.node()), any -> new ArrayList<>()).add(ward);
     }
     SortedMap<String, String> begun = new TreeMap<>();
     byCause.forEach((cause, group) -> begun.put(subject(cause, group), text(cause, group)));
-    send(to, silent, begun, new TreeSet<>());
+    send(to, byCause.values().stream().flatMap(List::stream).toList(), begun, new TreeSet<>());
   }
 
   private boolean isDue(Ward ward) {
@@ -182,14 +184,14 @@ final class Vigil {
   }
 
   private String text(Cause cause, List<Ward> group) {
-    int least = group.stream().mapToInt(it -> seen(it).silent.get()).min().orElseThrow();
     boolean isAlone =
         context.catalogue().tags("cloudy").keySet().stream().allMatch(context.node()::equals);
-    return "%s has not heard %s for %d minutes.%s%s"
+    return "%s has not heard %s for %s%d minutes.%s%s"
         .formatted(
             context.node(),
-            group.stream().map(Ward::node).collect(Collectors.joining(", ")),
-            LOOK.multipliedBy(least).toMinutes(),
+            group.stream().map(Ward::node).sorted().collect(Collectors.joining(", ")),
+            group.size() > 1 ? "up to " : "",
+            LOOK.multipliedBy(seen(group.get(0)).silent.get()).toMinutes(),
             cause.sentence(),
             isAlone
                 ? " "

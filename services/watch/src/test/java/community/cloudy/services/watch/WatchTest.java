@@ -227,7 +227,7 @@ final class WatchTest {
     deadRouters.add("10.0.0.2");
     for (int i = 0; i < nodes.size(); i++) {
       kill(nodes.get(i));
-      look(i % 3 == 2 ? 1 : 0); // Gossip misses them one after the other.
+      look(1); // Gossip misses them one after the other.
     }
     look(50);
     assertThat(sent)
