@@ -662,6 +662,18 @@ export interface Modules {
   refused_plugins: RefusedPlugin[];
 }
 
+export interface Notice {
+  node: string;
+  text: string;
+  until: string;
+  own: boolean;
+}
+
+export interface NoticeList {
+  /** Five at most. */
+  notices: Notice[];
+}
+
 export interface OwnFactors {
   factors: Factor[];
   /** Whether admins only look until they have one. */

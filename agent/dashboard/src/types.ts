@@ -32,6 +32,7 @@ export type {
   Job,
   Member,
   Module,
+  NoticeList,
   OwnFactors,
   Refusal,
   Refusals,

@@ -1,10 +1,10 @@
 // The community at a glance, its map, and one node of it.
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { button, card, goTo, row, sure } from '../browser.mjs';
+import { button, card, goTo, row, sure, visit } from '../browser.mjs';
 import { until } from '../community.mjs';
 import { oldNode } from '../parts.mjs';
-import { closed, open, stage } from '../stage.mjs';
+import { closed, looked, open, stage } from '../stage.mjs';
 import { words } from '../words.mjs';
 
 describe('home', () => {
@@ -75,6 +75,24 @@ describe('the network', () => {
     await button(invite, t.withdraw).waitFor({ state: 'detached' });
     assert.deepEqual((await stage.attic.call('GET', '/v1/invitations')).invitations, []);
     await closed(page);
+  });
+
+  it('puts up a notice that a neighbour sees at once, and takes it down', async () => {
+    const text = 'Saturday at 10 the mast is off for two hours';
+    const theirs = await visit(stage.browser, stage.cellar, { size: 'phone', locale: 'ca' });
+    const page = await open({ locale: 'en' });
+    await goTo(page, 'network');
+    const form = card(page, 'A notice to everybody');
+    await form.getByLabel('Notice').fill(text);
+    await looked(page, 'network', 'notice');
+    await page.keyboard.press('Enter');
+    await form.getByText(text).waitFor();
+    await theirs.getByText(text).waitFor();
+    await looked(theirs, 'overview', 'notice');
+    await button(form, 'Take down').click();
+    await theirs.getByText(text).waitFor({ state: 'detached' });
+    await closed(page);
+    await closed(theirs, /503|404/);
   });
 
   it('has a map of places for who tells theirs, and lists who does not', async () => {

@@ -12,8 +12,8 @@ import type { Line } from '../rooms';
 import { link } from '../router';
 import { said } from '../said';
 import { useMay } from '../session';
-import type { Announcement, Check, Installed, Module } from '../types';
-import { ask, Button, Mark } from '../ui';
+import type { Announcement, Check, Installed, Module, NoticeList } from '../types';
+import { ask, Button, Icon, Mark } from '../ui';
 import { Way } from '../ui/way';
 import { asked, Question, useChoices } from './nightly';
 import { nightly } from './nightly.lang';
@@ -37,6 +37,7 @@ export function Attention({
   const operator = useMay('operator');
   const live = useLive<{ checks: Check[] }>(operator ? '/v1/doctor' : undefined, ['module', 'job']);
   const own = useLive<{ announcements: Announcement[] }>('/v1/announcements', ['service']);
+  const notices = useLive<NoticeList>('/v1/notices', ['service']).value?.notices ?? [];
   const keys = useKeys();
   // The same hooks in the same order each time: the list is made by the build.
   const ofModules = Object.entries(hooks).flatMap(([id, useLines]) =>
@@ -102,6 +103,15 @@ export function Attention({
   return (
     <section class="near" aria-label={t.needs}>
       <ul>
+        {notices.map(({ node, text }) => (
+          <li key={node}>
+            <Icon name="bell" />
+            <p>
+              {plain(text)}
+              <span class="dim">{` (${plain(node)})`}</span>
+            </p>
+          </li>
+        ))}
         {shown.map((line) => (
           <li key={line.id}>
             <Mark state={line.state} />

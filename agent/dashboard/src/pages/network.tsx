@@ -28,6 +28,7 @@ import { Invite } from './invite';
 import type { Coordinate } from './map';
 import { Maps } from './maps';
 import { network } from './network.lang';
+import { PostNotice } from './notice';
 import { overview } from './overview.lang';
 
 const PAGE = 50;
@@ -38,7 +39,7 @@ const TOLD = ['member-join', 'member-leave', 'member-failed', 'member-update', '
 export function Network({ place }: { place: Place }) {
   const t = network();
   const name = place.parts[1];
-  const admin = useMay('admin');
+  const [operator, admin] = [useMay('operator'), useMay('admin')];
   const live = useLive<{ members: Member[] }>('/v1/members?limit=10000', ['member']);
   const where = useLive<{ coordinates: Coordinate[] }>(name ? undefined : '/v1/coordinates', [
     'member',
@@ -53,6 +54,7 @@ export function Network({ place }: { place: Place }) {
             <Maps members={members} coordinates={where.value?.coordinates ?? NONE} />
             <Members members={members} />
             {admin && <Invite />}
+            {operator && <PostNotice />}
           </Page>
         )
       }

@@ -72,7 +72,9 @@ function Nearby({ node }: { node: string }) {
       <Await live={live}>
         {({ services }) => {
           const others = usedFirst(
-            services.filter((one) => one.node !== node).sort((a, b) => +!pageOf(a) - +!pageOf(b)),
+            services
+              .filter((one) => one.node !== node && isForPeople(one))
+              .sort((a, b) => +!pageOf(a) - +!pageOf(b)),
           );
           return others.length === 0 ? (
             <Empty title={t.nearbyNone}>{t.nearbyNoneHow}</Empty>
@@ -88,6 +90,9 @@ function Nearby({ node }: { node: string }) {
     </Card>
   );
 }
+
+/** What nodes say to each other is kept from guests, and has no page. */
+const isForPeople = (service: Service) => service.attributes?.guests !== 'no' || pageOf(service);
 
 /** What a browser shows of a service; a proxy has an address of the web, and no page. */
 function pageOf(service: Service): string | undefined {

@@ -9,6 +9,7 @@ import community.cloudy.agent.backup.HostArchives;
 import community.cloudy.agent.community.Changes;
 import community.cloudy.agent.community.Community;
 import community.cloudy.agent.community.NeighbourTime;
+import community.cloudy.agent.community.Notices;
 import community.cloudy.agent.community.SerfCommunity;
 import community.cloudy.agent.config.AgentConfig;
 import community.cloudy.agent.config.ApiConfig;
@@ -228,6 +229,9 @@ final class Agent implements AutoCloseable {
             courier::send,
             api::problems,
             state.file("alerts.json")));
+    Notices notices =
+        new Notices(community.services(), !config.discovery().trustedKeys().isEmpty(), clock);
+    parts.add(notices.tidy());
     config
         .publicPage()
         .listen()
@@ -235,7 +239,12 @@ final class Agent implements AutoCloseable {
             listen -> {
               PublicPage page =
                   PublicPage.open(
-                      config.publicPage(), listen, community, clock.running(), modules::takesPort);
+                      config.publicPage(),
+                      listen,
+                      community,
+                      notices,
+                      clock.running(),
+                      modules::takesPort);
               modules.publicPageAt(page::behind);
               parts.add(page);
             });

@@ -117,6 +117,7 @@ final class Commands {
         new LeaveCommand(cloudy),
         new ForceLeaveCommand(cloudy),
         new TagsCommand(cloudy),
+        new NoticeCommand(cloudy),
         new RttCommand(cloudy),
         new EventCommand(cloudy),
         new QueryCommand(cloudy),

@@ -1,6 +1,7 @@
 package community.cloudy.agent.pages;
 
 import community.cloudy.agent.community.Community;
+import community.cloudy.agent.community.Notices;
 import community.cloudy.agent.config.PublicPageConfig;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.gossip.serf.DaemonThreads;
@@ -38,18 +39,22 @@ public final class PublicPage implements AutoCloseable {
 
   private final PublicPageConfig config;
   private final Community community;
+  private final Notices notices;
   private final InstantSource clock;
   private final Listener door = new Listener(this::answer);
   private final ScheduledExecutorService looking =
       Executors.newSingleThreadScheduledExecutor(new DaemonThreads("public-page"));
   private List<Offered> known = List.of();
+  private volatile List<Notices.Notice> standing = List.of();
   private Instant until = Instant.MIN;
   private String told = "";
   private volatile boolean lent;
 
-  private PublicPage(PublicPageConfig config, Community community, InstantSource clock) {
+  private PublicPage(
+      PublicPageConfig config, Community community, Notices notices, InstantSource clock) {
     this.config = config;
     this.community = community;
+    this.notices = notices;
     this.clock = clock;
   }
 
@@ -63,9 +68,10 @@ public final class PublicPage implements AutoCloseable {
       PublicPageConfig config,
       HostPort listen,
       Community community,
+      Notices notices,
       InstantSource clock,
       IntPredicate isWanted) {
-    PublicPage page = new PublicPage(config, community, clock);
+    PublicPage page = new PublicPage(config, community, notices, clock);
     InetSocketAddress place = new InetSocketAddress(listen.host(), listen.port());
     page.look(place, isWanted);
     var unused =
@@ -120,19 +126,25 @@ public final class PublicPage implements AutoCloseable {
     String none = words.text(asked.isEmpty() ? "offers.none" : "offers.nothing", asked);
     String more = found.size() > MOST ? "<p>" + words.text("offers.more", MOST, found.size()) : "";
     return """
-    <h1>%s</h1>
-    <form role="search"><input type="search" name="q" value="%s" aria-label="%s" placeholder="%3$s">
+    <h1>%s</h1>%s
+    <form role="search"><input type="search" name="q" value="%s" aria-label="%s" placeholder="%4$s">
     <button>%s</button></form>
     %s
     %s
     """
         .formatted(
             title,
+            standing.stream().map(one -> notice(words, one)).collect(Collectors.joining()),
             Html.escaped(asked),
             words.text("offers.search"),
             words.text("offers.find"),
             found.isEmpty() ? "<p>" + none : list + more,
             lent ? DOOR.formatted(words.language().code(), words.text("offers.door")) : "");
+  }
+
+  private static String notice(Words words, Notices.Notice one) {
+    return "<p class=\"notice\">%s<br><small>%s</small></p>"
+        .formatted(Html.escaped(one.text()), words.text("offers.notice", one.node()));
   }
 
   private static String item(Words words, Offered one) {
@@ -149,6 +161,7 @@ public final class PublicPage implements AutoCloseable {
     Instant now = clock.instant();
     if (!now.isBefore(until)) {
       known = Offered.by(community);
+      standing = notices.all();
       until = now.plus(FRESH);
     }
     return known;

@@ -62,6 +62,7 @@ final class TypesReferenceTest {
           "Stacks",
           "Tokens",
           "UpdateList",
+          "NoticeList",
           "UsbDisks",
           "UserInvitations",
           "UserInvited",

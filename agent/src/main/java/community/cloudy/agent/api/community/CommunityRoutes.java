@@ -31,6 +31,7 @@ public final class CommunityRoutes {
     CommunityEndpoints changes = new CommunityEndpoints(node);
     KeysEndpoint keys = new KeysEndpoint(node);
     InvitationsEndpoint invitations = new InvitationsEndpoint(node);
+    NoticesEndpoint notices = new NoticesEndpoint(node);
     TagsEndpoint tags = new TagsEndpoint(node.community());
     ServicesEndpoint services =
         new ServicesEndpoint(
@@ -100,6 +101,10 @@ public final class CommunityRoutes {
             "/v1/trust",
             call -> CompletableFuture.completedFuture(trust.answer())),
         Route.post("acceptKey", ADMIN, "/v1/trust", new Deed("key.trust", "node"), trust::accept),
+        Route.get("notices", VIEWER, "/v1/notices", notices::list),
+        Route.post("postNotice", OPERATOR, "/v1/notices", Deed.of("notice.post"), notices::post),
+        Route.delete(
+            "removeNotice", OPERATOR, "/v1/notices", Deed.of("notice.remove"), notices::remove),
         Route.get("events", VIEWER, "/v1/events", EventsEndpoint.PARAMETERS, events::get),
         Route.post(
             "sendEvent", OPERATOR, "/v1/events", new Deed("event.send", "name"), events::send),

@@ -10,6 +10,14 @@ public final class CommunityWords {
     api.tells("tags", "Tells this node's tags.", TagsEndpoint.Tags.class);
     api.tells("changeTags", "Changes this node's tags, until it restarts.", TagsEndpoint.Tags.class)
         .asks(TagsEndpoint.TagsChange.class);
+    api.tells(
+        "notices", "Lists the notices to everybody that stand.", NoticesEndpoint.NoticeList.class);
+    api.tells(
+            "postNotice",
+            "Puts up this node's notice, in place of the one before.",
+            NoticesEndpoint.NoticeList.class)
+        .asks(NoticesEndpoint.NoticePost.class);
+    api.tells("removeNotice", "Takes this node's notice down.", NoticesEndpoint.NoticeList.class);
     api.tells("members", "Lists the nodes of the community.", MembersEndpoint.Members.class)
         .asks(MembersEndpoint.Asked.class)
         .watched()

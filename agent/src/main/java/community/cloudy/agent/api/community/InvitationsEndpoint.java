@@ -67,7 +67,8 @@ final class InvitationsEndpoint {
     return key().thenApply(key -> made(valid, key));
   }
 
-  private static Duration valid(String text) {
+  /** Reads a time from a minute to thirty days. */
+  static Duration valid(String text) {
     Duration time = Values.time(text);
     if (time.compareTo(SHORTEST) < 0 || time.compareTo(LONGEST) > 0) {
       throw new IllegalArgumentException("must be a time from 1m to 30d");

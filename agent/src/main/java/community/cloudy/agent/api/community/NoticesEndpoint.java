@@ -1,0 +1,60 @@
+package community.cloudy.agent.api.community;
+
+import community.cloudy.agent.api.call.ApiException;
+import community.cloudy.agent.api.call.Body;
+import community.cloudy.agent.api.call.Call;
+import community.cloudy.agent.api.call.Node;
+import community.cloudy.agent.api.call.Problem;
+import community.cloudy.agent.api.call.Reply;
+import community.cloudy.agent.community.Notices;
+import community.cloudy.services.spi.json.Doc;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** Answers the community's notices, and puts up this node's. */
+final class NoticesEndpoint {
+  private static final int MOST_TEXT = 200;
+
+  private final Notices notices;
+
+  record NoticeList(@Doc("Five at most.") List<Notices.Notice> notices) {}
+
+  record NoticePost(
+      @Doc("200 characters at most.") String text,
+      @Doc(value = "A time from 1m to 30d.", fallback = "24h") String valid) {}
+
+  NoticesEndpoint(Node node) {
+    notices =
+        new Notices(
+            node.community().services(),
+            !node.config().discovery().trustedKeys().isEmpty(),
+            node.clock());
+  }
+
+  CompletableFuture<Reply> list(Call call) {
+    return CompletableFuture.completedFuture(Reply.json(new NoticeList(notices.all())));
+  }
+
+  CompletableFuture<Reply> post(Call call) {
+    NoticePost asked = call.body().as(NoticePost.class);
+    String text = asked.text().strip();
+    Duration valid = Body.made("valid", () -> InvitationsEndpoint.valid(asked.valid()));
+    try {
+      if (text.isEmpty()) {
+        throw new IllegalArgumentException("it is blank");
+      }
+      notices.post(text, valid);
+    } catch (IllegalArgumentException e) {
+      String detail =
+          "must have 1 to %d characters, without <, > or invisible ones".formatted(MOST_TEXT);
+      throw ApiException.badRequest(List.of(Problem.Fault.pointer("#/text", detail)));
+    }
+    return list(call);
+  }
+
+  CompletableFuture<Reply> remove(Call call) {
+    notices.remove();
+    return list(call);
+  }
+}
