@@ -35,7 +35,7 @@ export const watch = texts(
   },
   {
     watchers: 'Quién vigila este equipo',
-    nobody: 'Todavía nadie. Indique un vecino en los ajustes.',
+    nobody: 'Todavía nadie. Indique un vecino en la configuración.',
     absent: 'No está, o tiene la vigilancia desactivada',
     asked: 'Aún no ha dicho que sí',
     watches: 'Vigila',

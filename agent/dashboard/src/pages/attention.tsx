@@ -105,7 +105,9 @@ export function Attention({
       <ul>
         {notices.map(({ node, text }) => (
           <li key={node}>
-            <Icon name="bell" />
+            <span class="state">
+              <Icon name="bell" />
+            </span>
             <p>
               {plain(text)}
               <span class="dim">{` (${plain(node)})`}</span>

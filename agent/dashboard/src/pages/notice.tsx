@@ -51,6 +51,7 @@ export function PostNotice() {
   };
   return (
     <Card title={t.title}>
+      <p class="dim">{t.how}</p>
       {own ? (
         <div class="row" role="status">
           <p class="grow">
@@ -62,7 +63,6 @@ export function PostNotice() {
         </div>
       ) : (
         <form ref={form} onSubmit={(event) => event.preventDefault()}>
-          <p class="dim">{t.how}</p>
           <Field label={t.text}>
             <input name="text" required maxLength={200} />
           </Field>
