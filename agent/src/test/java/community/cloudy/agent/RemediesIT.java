@@ -68,11 +68,31 @@ final class RemediesIT {
   void whatIsAdvisedMendsOrNamesTheCause() throws Exception {
     Dockerd.needed();
     assumeTrue(Files.isExecutable(Path.of("/usr/bin/docker-compose")), "needs docker-compose");
-    try (Dockerd engine = Dockerd.start(Files.createDirectory(folder.resolve("engine")));
-        RunningAgent agent = RunningAgent.beside(engine, "10.9.8.7", "", folder, TROUBLES)) {
-      node = agent;
-      ofTheNode();
-      ofAStack(engine);
+    try (Dockerd engine = Dockerd.start(Files.createDirectory(folder.resolve("engine")))) {
+      try (RunningAgent agent = RunningAgent.beside(engine, "10.9.8.7", "", folder, TROUBLES)) {
+        node = agent;
+        ofTheNode();
+        ofAStack(engine);
+      }
+      Bash bash = new Bash(folder);
+      // As an upgraded box has it.
+      bash.said(
+          "find state -name backup-schedules.json -delete -o -name backup-choices.json -delete");
+      try (RunningAgent agent = RunningAgent.beside(engine, "10.9.8.8", "", folder, "")) {
+        node = agent;
+        mends("backups-open", 0);
+      }
+      // As a night leaves it in which the disk was full.
+      bash.said(
+          """
+          file=$(find state -name backup-schedules.json)
+          jq '.notes += {last: (now | todate), problem: "No space left on device"}' $file > night
+          cat night > $file
+          """);
+      try (RunningAgent agent = RunningAgent.beside(engine, "10.9.8.9", "", folder, "")) {
+        node = agent;
+        mends("backup-missed", 0);
+      }
     }
   }
 

@@ -152,6 +152,12 @@ final class WitnessIT {
     }
     assertThat(attic.cloudy("why", "page")).contains("Reached by 0 of 2 neighbours, not by");
     assertThatThrownBy(() -> attic.cloudy("doctor"))
-        .hasMessageContaining("works here, but neighbours do not reach it");
+        .hasMessageContaining("works here, but neighbours do not reach it")
+        .hasMessageContaining("Let its port through the firewall, and see: cloudy why ");
+
+    for (String box : List.of("valley", "barn")) {
+      assertThat(run(command(box, "iptables", "-F"))).isZero();
+    }
+    within(Duration.ofSeconds(90), () -> attic.cloudy("why", "page").contains("Reached by 2 of 2"));
   }
 }
