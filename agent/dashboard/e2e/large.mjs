@@ -97,6 +97,7 @@ export async function largeCommunity(memberCount, serviceCount) {
     '/v1/modules': () => ({ modules: [] }),
     '/v1/backup-choices': () => ({ stacks: [] }),
     '/v1/announcements': () => ({ announcements: [] }),
+    '/v1/notices': () => ({ notices: [] }),
     '/v1/events': () => ({ events: [] }),
   };
   const community = { members, services, bytes: 0 };
