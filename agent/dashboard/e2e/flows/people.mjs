@@ -55,7 +55,7 @@ describe('users of this node', () => {
     await button(form, t.add).click();
     const notice = form.getByRole('alert').filter({ hasText: 'characters' });
     await notice.waitFor();
-    await goTo(page, 'nodes');
+    await goTo(page, 'network');
     await notice.waitFor({ state: 'detached' });
     await closed(page, /400|422/);
   });
