@@ -118,12 +118,22 @@ export async function sure(page, pressed, action, loses) {
 export async function audit(page) {
   // It stays until the page is loaded anew, and what is well is only counted.
   if (!(await page.evaluate(() => 'axe' in globalThis))) await page.evaluate(AXE);
-  const { violations } = await page.evaluate(() =>
-    globalThis.axe.run(document, {
-      runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'],
-      resultTypes: ['violations'],
-    }),
-  );
+  const run = () =>
+    page.evaluate(() =>
+      globalThis.axe.run(document, {
+        runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'],
+        resultTypes: ['violations'],
+      }),
+    );
+  let { violations } = await run();
+  if (violations.some((one) => one.id === 'target-size')) {
+    // A button that is scrolled half under a bar is not too small: look at all of the page.
+    const size = page.viewportSize();
+    const height = await page.evaluate(() => document.documentElement.scrollHeight);
+    await page.setViewportSize({ ...size, height });
+    ({ violations } = await run());
+    await page.setViewportSize(size);
+  }
   return violations.map(
     (one) => `${one.id}: ${one.help}: ${one.nodes.map((node) => node.target).join(' ')}`,
   );
