@@ -89,11 +89,7 @@ public record StackData(List<Place> own, List<Place> others) {
     }
     for (Place place : own) {
       if (place.kind() == Place.Kind.VOLUME) {
-        Optional<Path> moved =
-            engine.volumes().list().stream()
-                .filter(it -> it.name().equals(place.source()))
-                .findFirst()
-                .flatMap(Moved::folder);
+        Optional<Path> moved = engine.volumes().find(place.source()).flatMap(Moved::folder);
         Sizes.removeVolume(engine, place.source());
         try {
           if (moved.isPresent()) {

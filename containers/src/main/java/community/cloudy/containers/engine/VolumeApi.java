@@ -2,6 +2,7 @@ package community.cloudy.containers.engine;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * What can be done with volumes. May be called from any thread, and blocks; all methods throw
@@ -22,6 +23,11 @@ public final class VolumeApi {
             Raw.of(client.listVolumesCmd().exec()).objects("Volumes").stream()
                 .map(VolumeApi::read)
                 .toList());
+  }
+
+  /** Returns the volume of that name, if there is one. */
+  public Optional<Volume> find(String name) {
+    return list().stream().filter(it -> it.name().equals(name)).findFirst();
   }
 
   /** Returns one. */

@@ -116,8 +116,7 @@ final class Moves {
   }
 
   private void exchange(String name, Place place, Path folder) throws IOException {
-    Optional<Volume> old =
-        engine.volumes().list().stream().filter(it -> it.name().equals(place.source())).findFirst();
+    Optional<Volume> old = engine.volumes().find(place.source());
     Optional<Path> before = old.flatMap(Moved::folder);
     if (before.equals(Optional.of(folder))) {
       return;
