@@ -229,8 +229,7 @@ final class Agent implements AutoCloseable {
             courier::send,
             api::problems,
             state.file("alerts.json")));
-    Notices notices =
-        new Notices(community.services(), !config.discovery().trustedKeys().isEmpty(), clock);
+    Notices notices = Notices.of(community, config.discovery(), clock);
     parts.add(notices.tidy());
     config
         .publicPage()

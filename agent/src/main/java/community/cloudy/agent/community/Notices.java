@@ -1,5 +1,6 @@
 package community.cloudy.agent.community;
 
+import community.cloudy.agent.config.DiscoveryConfig;
 import community.cloudy.agent.timing.Recurring;
 import community.cloudy.gossip.discovery.Announcement;
 import community.cloudy.gossip.discovery.Health;
@@ -42,6 +43,11 @@ public record Notices(Services services, boolean listedOnly, InstantSource clock
    * @param until when it is gone
    */
   public record Notice(String node, String text, Instant until, boolean own) {}
+
+  /** Returns those of a node: where it lists trusted keys, only theirs count. */
+  public static Notices of(Community community, DiscoveryConfig config, InstantSource clock) {
+    return new Notices(community.services(), !config.trustedKeys().isEmpty(), clock);
+  }
 
   /** Returns those that stand: this node's, then those that end first. */
   public List<Notice> all() {
@@ -92,7 +98,7 @@ public record Notices(Services services, boolean listedOnly, InstantSource clock
         new Announcement.Offer(
             "notice",
             "Notice",
-            text.strip(),
+            text,
             // An announcement must have one; nothing is asked there.
             List.of(new ServiceEndpoint("udp", "", 7946, "")),
             new TreeMap<>(Map.of(UNTIL, until.toString())),

@@ -25,11 +25,7 @@ final class NoticesEndpoint {
       @Doc(value = "A time from 1m to 30d.", fallback = "24h") String valid) {}
 
   NoticesEndpoint(Node node) {
-    notices =
-        new Notices(
-            node.community().services(),
-            !node.config().discovery().trustedKeys().isEmpty(),
-            node.clock());
+    notices = Notices.of(node.community(), node.config().discovery(), node.clock());
   }
 
   CompletableFuture<Reply> list(Call call) {
