@@ -50,12 +50,11 @@ final class Cinema {
 
   /** The same, for which nobody waits. */
   void finishSoon(String film) {
-    new DaemonThreads("film")
-        .newThread(
-            () -> {
-              String unused = finished(film);
-            })
-        .start();
+    DaemonThreads.start(
+        "film",
+        () -> {
+          String unused = finished(film);
+        });
   }
 
   private synchronized String mp4(String name) {

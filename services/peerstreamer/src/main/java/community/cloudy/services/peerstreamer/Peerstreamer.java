@@ -17,7 +17,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -59,7 +58,7 @@ final class Peerstreamer implements ServiceInstance<PeerstreamerSettings> {
     this.settings = settings;
     file = new ChannelFile(context.folder().resolve("channels.json"));
     listing = new Listing(context.catalogue());
-    FilmLinks links = new FilmLinks(context.folder().resolve("links"), media(), new SecureRandom());
+    FilmLinks links = new FilmLinks(context.folder().resolve("links"), media(), context.random());
     mesh = new Mesh(context, this::tools, listing, links);
     cinema = new Cinema(this, links, mesh);
     daemon = new NgDaemon(settings.address());
