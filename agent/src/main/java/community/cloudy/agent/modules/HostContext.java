@@ -20,6 +20,7 @@ import community.cloudy.services.spi.Readiness;
 import community.cloudy.services.spi.RunMode;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
+import community.cloudy.services.spi.Tally;
 import community.cloudy.services.spi.Workload;
 import community.cloudy.services.spi.render.ManagedFolder;
 import community.cloudy.services.spi.workload.Workloads;
@@ -71,6 +72,7 @@ record HostContext(Shared shared, String id, Path folder, RunMode mode, Workload
       KeyPair keys,
       Archives archives,
       Messenger messenger,
+      HostTally tally,
       Consumer<String> changed,
       DashboardWay dashboard,
       Supplier<Optional<ServiceEndpoint>> publicPage) {}
@@ -118,6 +120,16 @@ record HostContext(Shared shared, String id, Path folder, RunMode mode, Workload
   @Override
   public Messenger messenger() {
     return shared.messenger();
+  }
+
+  @Override
+  public Tally tally() {
+    return shared.tally();
+  }
+
+  @Override
+  public Cancellable keepTally(Tally keeper) {
+    return shared.tally().keep(keeper);
   }
 
   @Override

@@ -136,6 +136,7 @@ public final class ModuleHost implements AutoCloseable {
             keys,
             archives,
             messenger,
+            new HostTally(),
             host::changed,
             host.dashboard,
             () -> host.publicPage.get());

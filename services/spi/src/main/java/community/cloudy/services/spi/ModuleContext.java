@@ -69,6 +69,20 @@ public interface ModuleContext {
         ServiceException.Code.UNAVAILABLE, "This node sends no alerts for its modules.");
   }
 
+  /** Returns where to note what nodes give each other; it forgets while no module keeps that. */
+  default Tally tally() {
+    return Tally.NONE;
+  }
+
+  /**
+   * Has all that modules note in {@link #tally} go to {@code keeper}.
+   *
+   * @return ends it
+   */
+  default Cancellable keepTally(Tally keeper) {
+    return () -> {};
+  }
+
   /**
    * Makes a process to supervise; it runs once {@link Workload#start} is called, and if it ran
    * before this agent began, it goes on then.

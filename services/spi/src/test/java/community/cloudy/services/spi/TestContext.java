@@ -50,6 +50,7 @@ public final class TestContext implements ModuleContext, AutoCloseable {
   private volatile List<ContainerService> containerServices = List.of();
   private volatile Optional<Archives> archives = Optional.empty();
   private volatile Optional<Messenger> messenger = Optional.empty();
+  private volatile Tally tally = Tally.NONE;
   private volatile ImageSource images = ImageSource.NONE;
   private volatile Optional<ServiceEndpoint> dashboard = Optional.empty();
   private volatile Optional<ServiceEndpoint> publicPage = Optional.empty();
@@ -181,6 +182,17 @@ public final class TestContext implements ModuleContext, AutoCloseable {
   /** Sets how the node sends alerts. */
   public void messenger(Messenger by) {
     messenger = Optional.of(by);
+  }
+
+  @Override
+  public Tally tally() {
+    return tally;
+  }
+
+  @Override
+  public Cancellable keepTally(Tally keeper) {
+    tally = keeper;
+    return () -> tally = Tally.NONE;
   }
 
   private static KeyPair newKeys() {
