@@ -3,6 +3,7 @@ package community.cloudy.services.watch;
 import community.cloudy.gossip.discovery.Service;
 import community.cloudy.gossip.discovery.ServiceSpec;
 import community.cloudy.services.spi.ModuleContext;
+import community.cloudy.services.spi.Seal;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.settings.AlertAddress;
 import java.net.URI;

@@ -3,6 +3,7 @@ package community.cloudy.services.watch;
 import community.cloudy.gossip.discovery.Service;
 import community.cloudy.gossip.discovery.store.Sha256;
 import community.cloudy.services.spi.ModuleContext;
+import community.cloudy.services.spi.Seal;
 import community.cloudy.services.spi.settings.AlertAddress;
 import community.cloudy.services.watch.Routes.Cause;
 import community.cloudy.services.watch.Wards.Ward;

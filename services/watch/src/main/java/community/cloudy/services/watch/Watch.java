@@ -5,12 +5,12 @@ import community.cloudy.gossip.discovery.Service;
 import community.cloudy.gossip.discovery.ServiceSpec;
 import community.cloudy.gossip.serf.DaemonThreads;
 import community.cloudy.services.spi.ModuleContext;
+import community.cloudy.services.spi.Seal;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
 import community.cloudy.services.spi.ServiceInstance;
 import community.cloudy.services.spi.Status;
 import community.cloudy.services.spi.json.Doc;
-import community.cloudy.services.spi.json.StateFile;
 import community.cloudy.services.watch.Announced.Request;
 import community.cloudy.services.watch.Wards.Ward;
 import java.util.ArrayList;
@@ -64,9 +64,7 @@ final class Watch implements ServiceInstance<WatchSettings> {
     this.context = context;
     this.settings = settings;
     requests = new Requests(settings, context);
-    seal =
-        new StateFile<>(context.folder().resolve("seal.json"), Seal.class, new Seal("", ""))
-            .change(it -> it.open().isEmpty() ? Seal.make() : it);
+    seal = Seal.in(context.folder());
     wards = new Wards(context.folder());
     vigil = new Vigil(context, wards, seal, new Routes(tracer));
     refresh();

@@ -8,6 +8,7 @@ import community.cloudy.gossip.discovery.Service;
 import community.cloudy.gossip.discovery.ServiceSpec;
 import community.cloudy.services.spi.Messenger;
 import community.cloudy.services.spi.RunMode;
+import community.cloudy.services.spi.Seal;
 import community.cloudy.services.spi.TestCatalogue;
 import community.cloudy.services.spi.TestContext;
 import community.cloudy.services.spi.settings.AlertAddress;

@@ -1,7 +1,9 @@
-package community.cloudy.services.watch;
+package community.cloudy.services.spi;
 
+import community.cloudy.services.spi.json.StateFile;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyPair;
@@ -25,12 +27,18 @@ import javax.crypto.spec.SecretKeySpec;
  * @param open the key that others seal to
  * @param secret the key that opens
  */
-record Seal(String open, String secret) {
+public record Seal(String open, String secret) {
   private static final String CURVE = "X25519";
   private static final int KEY = 44;
 
+  /** Returns those that are kept in a module's folder; they are made the first time. */
+  public static Seal in(Path folder) {
+    return new StateFile<>(folder.resolve("seal.json"), Seal.class, new Seal("", ""))
+        .change(it -> it.open().isEmpty() ? make() : it);
+  }
+
   /** Makes new keys. */
-  static Seal make() {
+  public static Seal make() {
     KeyPair keys = keys();
     return new Seal(text(keys.getPublic().getEncoded()), text(keys.getPrivate().getEncoded()));
   }
@@ -40,7 +48,7 @@ record Seal(String open, String secret) {
    *
    * @param from the node that says it: in another's name it does not open
    */
-  static Optional<String> to(String open, String from, String plain) {
+  public static Optional<String> to(String open, String from, String plain) {
     try {
       KeyPair once = keys();
       byte[] head = once.getPublic().getEncoded();
@@ -54,7 +62,7 @@ record Seal(String open, String secret) {
   }
 
   /** Returns what {@code from} has sealed; empty if it is not for this key, or was changed. */
-  Optional<String> read(String from, String sealed) {
+  public Optional<String> read(String from, String sealed) {
     try {
       byte[] all = bytes(sealed);
       byte[] head = Arrays.copyOf(all, KEY);
