@@ -7,6 +7,8 @@ import type { IconName } from './ui/icons';
 export interface Room {
   /** What it shows beside what all modules have; fetched when it is opened. */
   panel: () => Promise<ComponentType>;
+  /** What it has for the first page while it is on; fetched only then. */
+  waiting?: () => Promise<{ default: Attention }>;
   /** What people call its page: with an icon that is in the menu, else among the apps while it is on. */
   page?: { title: () => string; icon?: IconName };
   /** The panel can tell something even while what the module manages does not answer. */
@@ -28,7 +30,7 @@ export interface Line {
   way: ComponentChildren;
 }
 
-/** What its `attention.tsx` gives, if it has one: a hook. */
+/** What its `attention.tsx` gives, if it has something to say while it is off, too: a hook. */
 export type Attention = (module: Module | undefined) => Line[];
 
 /** What its `backups.tsx` gives, if it has one: a hook that tells of copies that are not on this box. */

@@ -4,6 +4,7 @@ import type { Room } from 'cloudy/rooms';
 export default {
   page: { title: texts('Folders', 'Carpetes', 'Carpetas') },
   panel: () => import('./panel').then((it) => it.SyncthingPanel),
+  waiting: () => import('./waiting'),
   questions: ['paths', 'global_discovery', 'relays'],
   uses: ({ type }) => (type === 'syncthing' ? 'Syncthing' : undefined),
 } satisfies Room;

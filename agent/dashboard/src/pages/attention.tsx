@@ -20,6 +20,7 @@ import { nightly } from './nightly.lang';
 import { overview } from './overview.lang';
 import { pressFor } from './remedies';
 import { useUpdates } from './updateall';
+import { useWaiting } from './waiting';
 
 /** More than so many become "4 more". */
 const FEW = 3;
@@ -43,6 +44,7 @@ export function Attention({
   const ofModules = Object.entries(hooks).flatMap(([id, useLines]) =>
     useLines(modules.find((one) => one.id === id)),
   );
+  const [waiting, listening] = useWaiting(modules);
   const backups = useBackups();
   const updates = useUpdates();
   const [all, showAll] = useState(false);
@@ -75,6 +77,7 @@ export function Attention({
       })),
     ...keys,
     ...ofModules,
+    ...waiting,
     ...backups,
 
     ...updates,
@@ -102,6 +105,7 @@ export function Attention({
     ?.seen.stacks?.split(',').length;
   return (
     <section class="near" aria-label={t.needs}>
+      {listening}
       <ul>
         {notices.map(({ node, text }) => (
           <li key={node}>
