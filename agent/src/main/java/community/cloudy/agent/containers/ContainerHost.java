@@ -147,10 +147,10 @@ public final class ContainerHost implements AutoCloseable {
     return host;
   }
 
-  /** Has stacks stop when their disk goes, and start when it is back. */
+  /** Has stacks stop when their disk goes, and start when it is back or nobody answers for them. */
   private void lookAtDisks() {
     Set<Path> now = stacks.missingDisks();
-    if (!now.equals(missingDisks)) {
+    if (stacks.relief().hasLapsed() || !now.equals(missingDisks)) {
       missingDisks = now;
       keeper.lookAgain();
     }

@@ -10,16 +10,21 @@ import community.cloudy.containers.data.Sizes;
 import community.cloudy.containers.data.StackData;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.engine.EngineException;
+import community.cloudy.containers.policy.Exceptions;
 import community.cloudy.containers.policy.Grant;
 import community.cloudy.containers.stacks.Saving;
 import community.cloudy.containers.stacks.StackException;
 import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.Stacks;
 import community.cloudy.gossip.serf.DaemonThreads;
+import community.cloudy.settings.Identifiers;
+import java.io.BufferedOutputStream;
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -371,7 +376,7 @@ public final class Backups {
   }
 
   /** Returns the places of a stack that are saved; of an app's volumes, those that it names. */
-  private List<Place> places(String stack, Optional<App> app) {
+  List<Place> places(String stack, Optional<App> app) {
     return stacks.data(stack).own().stream()
         .filter(
             place ->
@@ -426,8 +431,7 @@ public final class Backups {
     }
   }
 
-  private void restore(
-      Restoring restoring, String stack, boolean replace, String by, Progress progress) {
+  void restore(Restoring restoring, String stack, boolean replace, String by, Progress progress) {
     if (stacks.list().stream().anyMatch(it -> it.name().equals(stack))) {
       restoring.replace(replace, by, () -> saveBeforeRestore(stack, progress));
     } else {
@@ -444,7 +448,7 @@ public final class Backups {
   }
 
   /** Returns how much data may come onto the engine's disk. */
-  private long room() {
+  long room() {
     return floor.room(Path.of(engine.info().root()));
   }
 
@@ -491,6 +495,41 @@ public final class Backups {
         new PlainBackups(folder, floor).write(id, out);
       }
     }
+  }
+
+  /**
+   * Returns the copies of a stack that go to another node and come from it.
+   *
+   * @param name tells it from other parcels; letters, digits and dashes
+   */
+  public Parcel parcel(String name, String password) {
+    Path own = folder.resolve("parcels").resolve(Identifiers.of(name, 80));
+    return new ResticParcel(own, password, this, engine, stacks, floor, clock);
+  }
+
+  /** Writes what lies in another repository among the archives. */
+  void takeIn(String id, Laid laid) throws IOException {
+    Path file = shelf.path(id);
+    Path coming = file.resolveSibling(id + ".zip.new");
+    SafeFile.write(coming, new byte[0], "rw-------");
+    try (FileOutputStream out = new FileOutputStream(coming.toFile())) {
+      BufferedOutputStream buffered = new BufferedOutputStream(out);
+      ZipParts zip = new ZipParts(buffered);
+      zip.end(laid.write(zip, watched(Progress.NONE)));
+      buffered.flush();
+      out.getFD().sync();
+      Files.move(coming, file, StandardCopyOption.ATOMIC_MOVE);
+      SafeFile.sync(folder);
+    } finally {
+      Files.deleteIfExists(coming);
+    }
+  }
+
+  /** Removes a stack with its data, but not what an admin has allowed it. */
+  public void discard(String stack) {
+    List<Exceptions.Granted> allowed = stacks.granted(stack).granted();
+    stacks.remove(stack, false, Progress.NONE);
+    allowed.forEach(it -> stacks.grant(stack, it.grant(), it.by()));
   }
 
   private Laid laid(Night night) {

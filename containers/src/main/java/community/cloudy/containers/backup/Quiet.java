@@ -30,6 +30,7 @@ final class Quiet {
   private final Optional<App.Hook> after;
   private final Progress progress;
   private final boolean stopped;
+  private boolean frozen;
 
   private Quiet(
       Engine engine,
@@ -81,6 +82,18 @@ final class Quiet {
     return new Quiet(engine, stacks, stack, Optional.empty(), progress, false);
   }
 
+  /** Begins without stopping anything: by the app's own command, or by freezing it. */
+  static Quiet brief(
+      Engine engine, Stacks stacks, String stack, Optional<App> app, Progress progress) {
+    if (app.flatMap(it -> it.backup().before()).isPresent()) {
+      return begin(engine, stacks, stack, app, progress);
+    }
+    Quiet quiet = of(engine, stacks, stack, progress);
+    quiet.frozen = true;
+    stacks.relief().freeze(stack);
+    return quiet;
+  }
+
   private void run(App.Hook hook) {
     Container container =
         engine
@@ -112,6 +125,9 @@ final class Quiet {
    */
   void end(boolean goOn) {
     after.ifPresent(this::run);
+    if (frozen) {
+      stacks.relief().thaw(stack);
+    }
     if (stopped && goOn) {
       stacks.goOn(stack, progress);
     }

@@ -108,12 +108,21 @@ final class Restoring {
 
   /** Brings it up as a trial, cut off from every network. Whatever comes of it is to be removed. */
   void tryOut(String by) {
+    tryOut(by, false);
+  }
+
+  /** Does the same; one that is {@code shown} is reached by the node itself. */
+  void tryOut(String by, boolean shown) {
     String composeFile = archive.manifest().composeFile();
     if (composeFile.isEmpty()) {
       throw conflict("it holds only data that a stack left");
     }
     try {
-      stacks.tryOut(stack, composeFile, files(), by, saving(() -> {}), progress);
+      if (shown) {
+        stacks.relief().show(stack, composeFile, files(), by, saving(() -> {}), progress);
+      } else {
+        stacks.tryOut(stack, composeFile, files(), by, saving(() -> {}), progress);
+      }
     } catch (RuntimeException e) {
       letGo();
       if (!stacks.isTrial(stack)) {

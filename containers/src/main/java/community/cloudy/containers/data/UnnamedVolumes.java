@@ -49,7 +49,7 @@ public final class UnnamedVolumes {
   }
 
   /** Returns what a service has mounted, as far as it is written in a form this node knows. */
-  static List<community.cloudy.containers.policy.Mount> mounts(Yaml.Fields service) {
+  public static List<community.cloudy.containers.policy.Mount> mounts(Yaml.Fields service) {
     return entries(service).stream()
         .flatMap(entry -> community.cloudy.containers.policy.Mount.of(entry).stream())
         .toList();

@@ -1,5 +1,6 @@
 package community.cloudy.containers.engine;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.ListContainersCmd;
 import com.github.dockerjava.api.command.TopContainerResponse;
@@ -113,6 +114,21 @@ public final class ContainerApi {
   /** Freezes one. */
   public void pause(String container) {
     act("pause", container, client -> client.pauseContainerCmd(container).exec());
+  }
+
+  /** Says when the engine starts it by itself, as Compose does: {@code on-failure:3}, for one. */
+  public void restartWhen(String container, String policy) {
+    // The library's own "no" has an empty name, which the engine takes for no change.
+    String[] parts = policy.split(":", 2);
+    var parsed =
+        new ObjectMapper()
+            .convertValue(
+                Map.of("Name", parts[0], "MaximumRetryCount", parts.length > 1 ? parts[1] : "0"),
+                com.github.dockerjava.api.model.RestartPolicy.class);
+    act(
+        "change",
+        container,
+        client -> client.updateContainerCmd(container).withRestartPolicy(parsed).exec());
   }
 
   /** Lets a frozen one go on. */

@@ -33,6 +33,7 @@ final class AppliedStacks {
   private final StackImages images;
   private final Disks disks;
   private final Moves moves;
+  private final Holds holds;
   private final Swarm swarm;
   private final Supplier<Optional<Compose>> compose;
   private final Function<Compose, Deployment> deployments;
@@ -50,6 +51,7 @@ final class AppliedStacks {
     images = new StackImages(engine);
     disks = new Disks(store, Mounted::all);
     moves = new Moves(store, engine);
+    holds = new Holds(store, engine);
     this.swarm = swarm;
     this.compose = compose;
     this.deployments = deployments;
@@ -229,6 +231,11 @@ final class AppliedStacks {
     moves.finish(name, () -> down(name, store.journal(name)));
   }
 
+  /** Returns what keeps stacks from starting. */
+  Holds holds() {
+    return holds;
+  }
+
   /** Returns the disks of what stacks mount. */
   Disks disks() {
     return disks;
@@ -274,6 +281,7 @@ final class AppliedStacks {
   }
 
   void restart(String name, Progress progress) {
+    holds.check(name);
     Journal journal = store.journal(name);
     disks.check(name, run(name, journal));
     progress.report("restart", 0, Progress.UNKNOWN);

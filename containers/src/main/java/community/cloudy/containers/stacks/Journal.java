@@ -23,6 +23,7 @@ import java.util.Set;
  * @param swarm whether the Swarm runs it that this node manages
  * @param trial whether it is a copy that only proves a backup, cut off from all else
  * @param halted whether it was stopped for a while only, where no version says that it should run
+ * @param shown whether the node itself reaches the trial, to show it to people
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 record Journal(
@@ -37,7 +38,8 @@ record Journal(
     Map<String, String> ports,
     boolean swarm,
     boolean trial,
-    boolean halted) {
+    boolean halted,
+    boolean shown) {
   static final Journal NEW = of(false, "", StackFiles.COMPOSE);
 
   Journal {
@@ -52,7 +54,8 @@ record Journal(
   }
 
   static Journal of(boolean up, String folder, String file) {
-    return new Journal(up, 0, 0, folder, file, "", Set.of(), false, Map.of(), false, false, false);
+    return new Journal(
+        up, 0, 0, folder, file, "", Set.of(), false, Map.of(), false, false, false, false);
   }
 
   Optional<Path> adopted() {
@@ -96,35 +99,40 @@ record Journal(
         ports,
         swarm,
         trial,
-        halted && nowUp && nowApplied == 0);
+        halted && nowUp && nowApplied == 0,
+        shown);
   }
 
   Journal ended(Set<String> services) {
     return new Journal(
-        up, applied, intended, folder, file, problem, services, copy, ports, swarm, trial, halted);
+        up, applied, intended, folder, file, problem, services, copy, ports, swarm, trial, halted,
+        shown);
   }
 
   /** Returns this of a copy whose ports were moved so. */
   Journal copied(Map<String, String> moved) {
     return new Journal(
-        up, applied, intended, folder, file, problem, ended, true, moved, swarm, trial, halted);
+        up, applied, intended, folder, file, problem, ended, true, moved, swarm, trial, halted,
+        shown);
   }
 
   /** Returns this of a stack that the Swarm runs, if {@code shared}. */
   Journal inSwarm(boolean shared) {
     return new Journal(
-        up, applied, intended, folder, file, problem, ended, copy, ports, shared, trial, halted);
+        up, applied, intended, folder, file, problem, ended, copy, ports, shared, trial, halted,
+        shown);
   }
 
   /** Returns this of a trial, which publishes nothing. */
-  Journal tried() {
+  Journal tried(boolean reached) {
     return new Journal(
-        up, applied, intended, folder, file, problem, ended, true, Map.of(), false, true, false);
+        up, applied, intended, folder, file, problem, ended, true, Map.of(), false, true, false,
+        reached);
   }
 
   /** Returns this of a stack that is stopped for a while, or goes on. */
   Journal halted(boolean now) {
     return new Journal(
-        up, applied, intended, folder, file, problem, ended, copy, ports, swarm, trial, now);
+        up, applied, intended, folder, file, problem, ended, copy, ports, swarm, trial, now, shown);
   }
 }

@@ -17,11 +17,13 @@ final class Recovery {
   private final StackStore store;
   private final Updates updates;
   private final Locks locks;
+  private final Holds holds;
 
   /** Those that were here at the start, and were not seen to yet. */
   private final Set<String> waiting = ConcurrentHashMap.newKeySet();
 
-  Recovery(StackStore store, Updates updates, Locks locks) {
+  Recovery(StackStore store, Updates updates, Locks locks, Holds holds) {
+    this.holds = holds;
     this.store = store;
     this.updates = updates;
     this.locks = locks;
@@ -47,10 +49,18 @@ final class Recovery {
     }
   }
 
+  /** Does so for one, whose lock the caller has. */
+  void restoreUnlessHeld(String name) {
+    holds.thawLeft(name);
+    if (!holds.waits(name)) {
+      updates.restore(name);
+    }
+  }
+
   private void restore(String name) {
     try {
       // A backup that was missed may have begun before.
-      locks.runAfterOthers(name, () -> updates.restore(name));
+      locks.runAfterOthers(name, () -> restoreUnlessHeld(name));
     } catch (RuntimeException e) {
       log.warn("Could not restore the stack {}: {}", name, e.getMessage());
     } finally {

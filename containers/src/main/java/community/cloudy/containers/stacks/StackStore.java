@@ -143,6 +143,11 @@ final class StackStore {
     return state(name).resolve("made");
   }
 
+  /** Returns the file that is there while it asks before it starts. */
+  Path asks(String name) {
+    return state(name).resolve("asks");
+  }
+
   /** Returns the file that says on which disks the folders are that it mounts. */
   Path disks(String name) {
     return state(name).resolve("disks");

@@ -72,7 +72,7 @@ public final class Stacks {
     updates = new Updates(store, engine, policy, applied, clock);
     wishes = new Wishes(store, updates, clock);
     overview = new Overview(store, projects, applied, locks::isSaved);
-    recovery = new Recovery(store, updates, locks);
+    recovery = new Recovery(store, updates, locks, applied.holds());
     allowances = new Allowances(store, locks, clock);
   }
 
@@ -142,7 +142,7 @@ public final class Stacks {
         });
   }
 
-  private void refuseExisting(String name) {
+  void refuseExisting(String name) {
     if (overview.get(name).isPresent()) {
       throw new StackException(
           Code.EXISTS, "There is a stack " + name + " already. Choose another name.");
@@ -188,8 +188,13 @@ public final class Stacks {
         name,
         () -> {
           refuseExisting(name);
-          updates.tryOut(name, file, files, by, saving, progress);
+          updates.tryOut(name, file, files, false, by, saving, progress);
         });
+  }
+
+  /** Returns what is done to stacks that another node may run in this one's place. */
+  public Relief relief() {
+    return new Relief(this, store, applied, updates, locks, recovery);
   }
 
   /** Tells whether {@link #tryOut} made that stack. */
@@ -695,7 +700,7 @@ public final class Stacks {
     return recovery.isOver(name);
   }
 
-  private Journal managed(String name) {
+  Journal managed(String name) {
     StackNames.check(name);
     return store.unlessGone(name, () -> store.journal(name)).orElseThrow(() -> unknown(name));
   }

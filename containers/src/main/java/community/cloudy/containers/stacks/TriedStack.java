@@ -68,6 +68,27 @@ final class TriedStack {
     return new Yaml.Fields(0, whole);
   }
 
+  /**
+   * Returns the same with an address of the node's in each network, by which a proxy there reaches
+   * it. Nothing is led on from it, and no name of its own leads to the node.
+   */
+  static Yaml.Fields shown(Yaml.Fields model, Path folder) {
+    Yaml.Fields tried = of(model, folder);
+    Map<String, Yaml.Field> networks = new TreeMap<>(tried.object("networks").fields());
+    networks.replaceAll((name, before) -> field(Map.of("internal", YES)));
+    Yaml.Fields all = tried.object("services");
+    Map<String, Yaml.Field> services = new LinkedHashMap<>();
+    for (String name : all.fields().keySet()) {
+      Map<String, Yaml.Field> fields = new LinkedHashMap<>(all.object(name).fields());
+      fields.remove("extra_hosts");
+      services.put(name, field(fields));
+    }
+    Map<String, Yaml.Field> whole = new LinkedHashMap<>(tried.fields());
+    whole.put("services", field(services));
+    whole.put("networks", field(networks));
+    return new Yaml.Fields(0, whole);
+  }
+
   private static Yaml.Field field(Map<String, Yaml.Field> fields) {
     return new Yaml.Field(0, new Yaml.Fields(0, fields));
   }

@@ -133,8 +133,19 @@ final class Updates {
 
   /** Makes a stack of another's files that is cut off from all else. */
   void tryOut(
-      String name, String file, StackFiles files, String by, Saving saving, Progress progress) {
-    change(name, Journal.of(true, "", file).tried(), files, by, saving, progress);
+      String name,
+      String file,
+      StackFiles files,
+      boolean shown,
+      String by,
+      Saving saving,
+      Progress progress) {
+    change(name, Journal.of(true, "", file).tried(shown), files, by, saving, progress);
+  }
+
+  /** Throws what the policy has against a copy of another's files; nothing is changed. */
+  void judge(String name, String file, StackFiles files) {
+    String unused = resolve(name, Journal.of(true, "", file).copied(Map.of()), files).text();
   }
 
   private RuntimeException refused(String name, Journal journal, StackFiles files) {
@@ -163,6 +174,7 @@ final class Updates {
       Progress progress) {
     resolved.notes().forEach(progress::note);
     if (journal.up()) {
+      stacks.holds().check(name);
       // Before anything changes: the version before could not start without its disk either.
       resolved.run().ifPresent(run -> stacks.disks().check(name, run));
     }
@@ -358,6 +370,7 @@ final class Updates {
   }
 
   void up(String name, Progress progress) {
+    stacks.holds().check(name);
     Journal journal = store.journal(name).up(true);
     if (journal.applied() == 0) {
       int version = stacks.newest(name, journal);

@@ -1,0 +1,255 @@
+package community.cloudy.containers.backup;
+
+import community.cloudy.base.SafeFile;
+import community.cloudy.containers.Progress;
+import community.cloudy.containers.apps.App;
+import community.cloudy.containers.data.Changes;
+import community.cloudy.containers.engine.Engine;
+import community.cloudy.containers.stacks.StackFiles;
+import community.cloudy.containers.stacks.Stacks;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** A parcel that is a restic repository, in a folder beside the node's backups. */
+final class ResticParcel implements Parcel {
+  private static final String REASON = "for a neighbour";
+  private static final String BY = "cloudy";
+
+  private final Path folder;
+  private final String password;
+  private final Backups backups;
+  private final Engine engine;
+  private final Stacks stacks;
+  private final DiskFloor floor;
+  private final InstantSource clock;
+  private final Repository repository;
+  private final Mirror mirror;
+
+  ResticParcel(
+      Path folder,
+      String password,
+      Backups backups,
+      Engine engine,
+      Stacks stacks,
+      DiskFloor floor,
+      InstantSource clock) {
+    this.folder = folder;
+    this.password = password;
+    this.backups = backups;
+    this.engine = engine;
+    this.stacks = stacks;
+    this.floor = floor;
+    this.clock = clock;
+    Keeping keeping = new Keeping(Optional.of(Form.REPOSITORY), key(), Keeping.RESTIC);
+    repository = new Repository(folder.resolve("repository"), keeping, clock);
+    mirror = new Mirror(repository.restic().repository(), repository.restic().work(), floor);
+  }
+
+  private Path key() {
+    return folder.resolve("key");
+  }
+
+  private void make() throws IOException {
+    backups.disk().check("keep a copy");
+    SafeFile.createFolder(folder);
+    if (!Files.exists(key())) {
+      SafeFile.write(key(), password.getBytes(StandardCharsets.UTF_8), "rw-------");
+    }
+    repository.make(engine, stacks.work());
+    repository.sweep(engine);
+  }
+
+  @Override
+  public Copy pack(String stack, Progress progress) {
+    return stacks.backUp(
+        stack,
+        () -> {
+          try {
+            make();
+            return store(stack, progress);
+          } catch (IOException e) {
+            throw Shelf.failed("copy " + stack, e);
+          } catch (UncheckedIOException e) {
+            throw Shelf.failed("copy " + stack, Objects.requireNonNull(e.getCause()));
+          } finally {
+            goOn(stack);
+          }
+        });
+  }
+
+  private Copy store(String stack, Progress progress) throws IOException {
+    StackFiles files = stacks.appliedFiles(stack);
+    Optional<App> app = App.among(files.content());
+    Content what =
+        new Content(
+            stack, REASON, stacks.composeFile(stack), files, backups.places(stack, app), false);
+    Progress watched =
+        (step, done, total) -> {
+          progress.report(step, done, total);
+          floor.check("copy " + stack, folder, 0);
+        };
+    watched.report("copy " + stack, 0, Progress.UNKNOWN);
+    AtomicReference<Changes> then = new AtomicReference<>(Changes.NONE);
+    try (var data = new Changes.Reader(engine, stacks.data(stack).own(), stacks.work())) {
+      Supplier<Quiet> silence =
+          () -> {
+            Quiet quiet = Quiet.brief(engine, stacks, stack, app, progress);
+            try {
+              then.set(data.read(files.hash()));
+            } catch (IOException e) {
+              quiet.giveUp();
+              throw new UncheckedIOException(e);
+            }
+            return quiet;
+          };
+      SavedStack made =
+          new Storing(repository, engine, stacks, clock)
+              .run(what, silence, true, this::has, watched, progress);
+      return new Copy(
+          made.id(),
+          Objects.requireNonNull(then.get()),
+          files.hash(),
+          new ImagePins(engine, stacks).of(stack));
+    }
+  }
+
+  /** Whatever came of it, also where the thread is asked to end. */
+  private void goOn(String stack) {
+    boolean calledOff = Thread.interrupted();
+    try {
+      stacks.relief().thaw(stack);
+      if (!calledOff) {
+        stacks.relief().awaitChecked(stack);
+      }
+    } catch (InterruptedException e) {
+      calledOff = true;
+    } finally {
+      if (calledOff) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
+  @Override
+  public boolean has(Copy copy) {
+    backups.disk().check("look for a copy");
+    return has(copy.id());
+  }
+
+  private boolean has(String id) {
+    try {
+      return repository.find(id).isPresent();
+    } catch (IOException e) {
+      throw Shelf.failed("look for a copy", e);
+    }
+  }
+
+  private Snapshot find(String id) throws IOException {
+    return repository.find(id).orElseThrow(() -> new IOException("there is no copy " + id));
+  }
+
+  @Override
+  public void keepOnly(Copy copy) {
+    try {
+      forgetOthers(copy);
+      repository.tidy(floor.warning(folder, 0).isPresent());
+    } catch (IOException e) {
+      throw Shelf.failed("remove older copies", e);
+    }
+  }
+
+  private void forgetOthers(Copy copy) throws IOException {
+    Snapshot kept = find(copy.id());
+    for (Snapshot one : repository.all()) {
+      if (!one.equals(kept)) {
+        repository.remove(one);
+      }
+    }
+  }
+
+  @Override
+  public List<Piece> pieces(String id) throws IOException {
+    return mirror.pieces(find(id).name());
+  }
+
+  @Override
+  public InputStream open(Piece piece) throws IOException {
+    return Files.newInputStream(mirror.repository().resolve(piece.path()));
+  }
+
+  @Override
+  public void fetch(Copy copy, List<Piece> pieces, Source source, Runnable arrived)
+      throws IOException {
+    make();
+    mirror.fetch(pieces, source);
+    Snapshot unused = find(copy.id());
+    arrived.run();
+    forgetOthers(copy);
+    mirror.keepOnly(pieces);
+  }
+
+  @Override
+  public void show(Copy copy, String stack, Progress progress) {
+    restore(copy, stack, progress, restoring -> restoring.tryOut(BY, true));
+  }
+
+  @Override
+  public void start(Copy copy, String stack, Progress progress) {
+    stacks.relief().release(stack);
+    restore(
+        copy, stack, progress, restoring -> backups.restore(restoring, stack, true, BY, progress));
+  }
+
+  private void restore(Copy copy, String stack, Progress progress, Consumer<Restoring> how) {
+    try (Opened opened = new Night(repository, find(copy.id()))) {
+      stacks.relief().judge(stack, opened.manifest().composeFile(), opened.files());
+      if (stacks.isTrial(stack)) {
+        backups.discard(stack);
+      }
+      opened.verify(backups.room(), progress);
+      new ImagePins(engine, stacks).get(copy.images(), progress);
+      Restoring restoring =
+          new Restoring(engine, stacks, opened, stack, !stacks.keeps(stack), progress);
+      String unused =
+          stacks.alone(
+              stack,
+              () -> {
+                how.accept(restoring);
+                return stack;
+              });
+    } catch (IOException e) {
+      throw Shelf.failed("bring back " + stack, e);
+    }
+  }
+
+  @Override
+  public String keep(Copy copy) {
+    try (Night night = new Night(repository, find(copy.id()))) {
+      backups.takeIn(copy.id(), new Laid(night, repository, floor, engine, stacks.work()));
+      return copy.id();
+    } catch (IOException e) {
+      throw Shelf.failed("keep the copy " + copy.id(), e);
+    }
+  }
+
+  @Override
+  public void delete() {
+    try {
+      repository.sweep(engine);
+      SafeFile.deleteTree(folder);
+    } catch (IOException e) {
+      throw Shelf.failed("remove copies", e);
+    }
+  }
+}

@@ -1,0 +1,119 @@
+package community.cloudy.containers.data;
+
+import community.cloudy.base.Printable;
+import community.cloudy.containers.engine.Engine;
+import community.cloudy.containers.engine.ExecResult;
+import community.cloudy.gossip.discovery.store.Sha256;
+import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.PriorityQueue;
+
+/**
+ * How a stack's data are at one time.
+ *
+ * @param fingerprint is another once any file was written, made or removed, whatever the clock says
+ * @param last when the newest file was written, in Unix time; 0 without files
+ * @param files the newest few, by the keys of their places and their paths in these
+ */
+public record Changes(String fingerprint, long last, List<String> files) {
+  /** Of no data. */
+  public static final Changes NONE = new Changes("", 0, List.of());
+
+  private static final int NEWEST = 5;
+  private static final int MAX_NAME = 200;
+
+  /** What was written through a mapping moves its file's time only once the disk has taken it. */
+  private static final String LIST =
+      "sync --file-system \"$@\"; find \"$@\" ! -type d -printf '%T@ %s %p\\0'";
+
+  /** Bounds what may come from another node. */
+  public Changes {
+    files =
+        files.stream()
+            .limit(NEWEST)
+            .map(name -> Printable.cut(Printable.plain(name), MAX_NAME))
+            .toList();
+  }
+
+  private record Written(long second, String name) {}
+
+  /** Looks at places, as often as it is asked. To be closed. */
+  public static final class Reader implements AutoCloseable {
+    private static final String ROOT = "/data/";
+
+    private final Optional<Carrier> carrier;
+    private final List<String> targets;
+
+    /** Makes one, which takes a moment; {@code pipes} is a folder that the engine sees as well. */
+    public Reader(Engine engine, List<Place> places, Path pipes) {
+      targets =
+          places.stream()
+              .map(it -> ROOT + (it.key().equals(Place.STACK_FOLDER) ? "_folder" : it.key()))
+              .toList();
+      carrier =
+          places.isEmpty()
+              ? Optional.empty()
+              : Optional.of(Carrier.at(engine, places, targets, pipes, Tools.NONE));
+    }
+
+    /** Returns how they are now, together with whatever {@code besides} stands for. */
+    public Changes read(String besides) throws IOException {
+      MessageDigest all = Sha256.begin();
+      all.update(besides.getBytes(StandardCharsets.UTF_8));
+      PriorityQueue<Written> newest = new PriorityQueue<>(Comparator.comparing(Written::second));
+      if (carrier.isPresent()) {
+        List<String> argv = new ArrayList<>(List.of("sh", "-euc", LIST, "sh"));
+        argv.addAll(targets);
+        try (InputStream in = carrier.get().output(argv, Reader::unlessFailed)) {
+          read(new BufferedInputStream(new DigestInputStream(in, all)), newest);
+        }
+      }
+      List<Written> files =
+          newest.stream().sorted(Comparator.comparing(Written::second).reversed()).toList();
+      return new Changes(
+          Sha256.end(all),
+          files.isEmpty() ? 0 : files.get(0).second(),
+          files.stream().map(Written::name).toList());
+    }
+
+    /** The files of an app that keeps still by its own command come and go. */
+    private static ExecResult unlessFailed(ExecResult result) {
+      boolean gone =
+          !result.stderr().isBlank()
+              && result.stderr().lines().allMatch(line -> line.contains("No such file"));
+      return gone ? new ExecResult(0, "", "", false) : result;
+    }
+
+    private static void read(InputStream in, PriorityQueue<Written> newest) throws IOException {
+      ByteArrayOutputStream line = new ByteArrayOutputStream();
+      for (int read = in.read(); read >= 0; read = in.read()) {
+        if (read != 0) {
+          line.write(read);
+          continue;
+        }
+        String[] parts = line.toString(StandardCharsets.UTF_8).split(" ", 3);
+        newest.add(
+            new Written((long) Double.parseDouble(parts[0]), parts[2].substring(ROOT.length())));
+        if (newest.size() > NEWEST) {
+          newest.remove();
+        }
+        line.reset();
+      }
+    }
+
+    @Override
+    public void close() {
+      carrier.ifPresent(Carrier::close);
+    }
+  }
+}

@@ -1,0 +1,63 @@
+package community.cloudy.containers.stacks;
+
+import community.cloudy.containers.data.StackData;
+import community.cloudy.containers.data.UnnamedVolumes;
+import community.cloudy.containers.policy.Yaml;
+import community.cloudy.containers.policy.YamlWriter;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+
+/** Finds what ties a stack to this box. */
+final class Obstacles {
+  private Obstacles() {}
+
+  /**
+   * Returns them.
+   *
+   * @param home the stack's own folder
+   * @param addresses by which this box is known, and no other
+   */
+  static List<Obstacle> of(Yaml.Fields run, StackData data, Path home, List<String> addresses) {
+    List<Obstacle> found = new ArrayList<>();
+    Set<String> left = new TreeSet<>();
+    data.others().forEach(place -> left.add(place.source()));
+    Yaml.Fields services = run.object("services");
+    for (String name : services.fields().keySet()) {
+      Yaml.Fields service = services.object(name);
+      if (service.get("devices").isPresent()
+          || service.text("privileged").equals(Optional.of("true"))) {
+        found.add(new Obstacle("%s uses devices of this box.".formatted(name), true));
+      }
+      if (service.text("network_mode").equals(Optional.of("host"))) {
+        found.add(new Obstacle("%s uses the network of this box.".formatted(name), true));
+      }
+      UnnamedVolumes.mounts(service).stream()
+          .filter(it -> it.kind().equals("bind") && !Path.of(it.source()).startsWith(home))
+          .filter(it -> !it.source().startsWith("/etc/"))
+          .forEach(it -> left.add(it.source()));
+      for (String address : addresses) {
+        if (mentions(service, address)) {
+          String reason = "%s has %s in its settings, which stays this box's.";
+          found.add(new Obstacle(reason.formatted(name, address), false));
+        }
+      }
+    }
+    left.forEach(it -> found.add(new Obstacle("What is in %s stays here.".formatted(it), false)));
+    return found;
+  }
+
+  /** A name below the box's does not count: those of the app go along. */
+  private static boolean mentions(Yaml.Fields service, String address) {
+    Pattern alone = Pattern.compile("(?<![\\w.-])" + Pattern.quote(address) + "(?![\\w-]|\\.\\w)");
+    Map<String, Yaml.Field> settings = new TreeMap<>(service.fields());
+    settings.keySet().retainAll(Set.of("environment", "command", "extra_hosts"));
+    return alone.matcher(YamlWriter.write(new Yaml.Fields(0, settings))).find();
+  }
+}
