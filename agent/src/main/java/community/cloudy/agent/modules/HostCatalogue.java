@@ -2,6 +2,8 @@ package community.cloudy.agent.modules;
 
 import community.cloudy.agent.community.Changes;
 import community.cloudy.agent.community.Community;
+import community.cloudy.gossip.discovery.Discovery;
+import community.cloudy.gossip.discovery.NodeKey;
 import community.cloudy.gossip.discovery.Service;
 import community.cloudy.gossip.serf.Member;
 import community.cloudy.gossip.serf.MemberStatus;
@@ -73,6 +75,14 @@ final class HostCatalogue implements Catalogue {
         .filter(member -> member.name().equals(node) && member.status() == MemberStatus.ALIVE)
         .findFirst()
         .map(Community::addressOf);
+  }
+
+  @Override
+  public Optional<NodeKey> key(String node) {
+    return community.services().pins().stream()
+        .filter(pin -> pin.node().equals(node))
+        .findFirst()
+        .map(Discovery.Pin::key);
   }
 
   @Override

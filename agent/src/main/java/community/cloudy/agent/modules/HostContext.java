@@ -22,6 +22,8 @@ import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
 import community.cloudy.services.spi.Tally;
 import community.cloudy.services.spi.Workload;
+import community.cloudy.services.spi.carry.Apps;
+import community.cloudy.services.spi.carry.Doorway;
 import community.cloudy.services.spi.render.ManagedFolder;
 import community.cloudy.services.spi.workload.Workloads;
 import java.net.InetAddress;
@@ -75,7 +77,8 @@ record HostContext(Shared shared, String id, Path folder, RunMode mode, Workload
       HostTally tally,
       Consumer<String> changed,
       DashboardWay dashboard,
-      Supplier<Optional<ServiceEndpoint>> publicPage) {}
+      Supplier<Optional<ServiceEndpoint>> publicPage,
+      Supplier<Optional<Doorway>> doorway) {}
 
   @Override
   public String node() {
@@ -115,6 +118,16 @@ record HostContext(Shared shared, String id, Path folder, RunMode mode, Workload
   @Override
   public Archives archives() {
     return shared.archives();
+  }
+
+  @Override
+  public Apps apps() {
+    return shared.containers().<Apps>map(HostApps::new).orElseGet(ModuleContext.super::apps);
+  }
+
+  @Override
+  public Optional<Doorway> doorway() {
+    return shared.doorway().get();
   }
 
   @Override

@@ -19,6 +19,7 @@ import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
 import community.cloudy.services.spi.ServiceInstance;
 import community.cloudy.services.spi.ServiceModule;
+import community.cloudy.services.spi.carry.Doorway;
 import community.cloudy.services.spi.render.ManagedFolder;
 import community.cloudy.services.spi.workload.Times;
 import community.cloudy.services.spi.workload.Workloads;
@@ -139,7 +140,8 @@ public final class ModuleHost implements AutoCloseable {
             new HostTally(),
             host::changed,
             host.dashboard,
-            () -> host.publicPage.get());
+            () -> host.publicPage.get(),
+            () -> host.atWork(Doorway.class));
     config
         .plugins()
         .modules()

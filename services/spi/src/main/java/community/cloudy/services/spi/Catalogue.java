@@ -1,5 +1,6 @@
 package community.cloudy.services.spi;
 
+import community.cloudy.gossip.discovery.NodeKey;
 import community.cloudy.gossip.discovery.Service;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -17,6 +18,13 @@ public interface Catalogue {
 
   /** Returns where a node that is alive gossips; empty if there is none of that name. */
   default Optional<InetAddress> address(String node) {
+    return Optional.empty();
+  }
+
+  /**
+   * Returns the key that a node's name belongs to, also of one that is gone; empty if none does.
+   */
+  default Optional<NodeKey> key(String node) {
     return Optional.empty();
   }
 

@@ -6,6 +6,8 @@ import community.cloudy.containers.engine.ImageSource;
 import community.cloudy.containers.policy.Grant;
 import community.cloudy.gossip.discovery.NodeKey;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
+import community.cloudy.services.spi.carry.Apps;
+import community.cloudy.services.spi.carry.Doorway;
 import community.cloudy.services.spi.render.ManagedFolder;
 import java.net.InetAddress;
 import java.nio.file.Path;
@@ -61,6 +63,16 @@ public interface ModuleContext {
   default Archives archives() {
     throw new ServiceException(
         ServiceException.Code.UNAVAILABLE, "This node lends its backups to no module.");
+  }
+
+  /** Returns the stacks of this node. */
+  default Apps apps() {
+    throw new ServiceException(ServiceException.Code.UNAVAILABLE, "This node runs no containers.");
+  }
+
+  /** Returns the node's front door; empty while it has none. */
+  default Optional<Doorway> doorway() {
+    return Optional.empty();
   }
 
   /** Returns how this node sends alerts. */

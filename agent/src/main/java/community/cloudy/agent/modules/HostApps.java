@@ -1,0 +1,124 @@
+package community.cloudy.agent.modules;
+
+import community.cloudy.agent.containers.ContainerHost;
+import community.cloudy.containers.FileTrouble;
+import community.cloudy.containers.Progress;
+import community.cloudy.containers.backup.Parcel;
+import community.cloudy.containers.data.Changes;
+import community.cloudy.containers.engine.ComposeLabels;
+import community.cloudy.containers.engine.Container;
+import community.cloudy.containers.engine.PublishedPort;
+import community.cloudy.containers.stacks.Obstacle;
+import community.cloudy.containers.stacks.Stacks;
+import community.cloudy.services.spi.ServiceException;
+import community.cloudy.services.spi.carry.Apps;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Lends this node's stacks to modules. */
+record HostApps(ContainerHost host) implements Apps {
+  @Override
+  public boolean has(String stack) {
+    return host.stacks().keeps(stack) && !host.stacks().isTrial(stack);
+  }
+
+  @Override
+  public List<Obstacle> obstacles(String stack, List<String> addresses) {
+    return host.stacks().relief().obstacles(stack, addresses);
+  }
+
+  private Stream<Container> running(String stack) {
+    return host.engine().containers().list(Map.of(ComposeLabels.PROJECT, stack)).stream()
+        .filter(it -> it.state().isUp());
+  }
+
+  @Override
+  public Optional<Integer> containerPort(String stack, int port) {
+    return running(stack)
+        .flatMap(it -> it.ports().stream())
+        .filter(it -> it.port() == port)
+        .map(PublishedPort::containerPort)
+        .findFirst();
+  }
+
+  @Override
+  public Map<String, String> addresses(String stack) {
+    Map<String, String> addresses = new TreeMap<>();
+    for (Container one : running(stack).toList()) {
+      String service = one.labels().getOrDefault(ComposeLabels.SERVICE, "");
+      host.engine().containers().inspect(one.id()).addresses().values().stream()
+          .min(Comparator.naturalOrder())
+          .ifPresent(address -> addresses.putIfAbsent(service, address));
+    }
+    return addresses;
+  }
+
+  @Override
+  public Changes changes(String stack) {
+    Stacks stacks = host.stacks();
+    try (var data = new Changes.Reader(host.engine(), stacks.data(stack).own(), stacks.work())) {
+      return data.read(stacks.appliedFiles(stack).hash());
+    } catch (IOException e) {
+      throw new ServiceException(
+          ServiceException.Code.FAILED,
+          "Could not look at the data of %s: %s".formatted(stack, FileTrouble.of(e)),
+          e);
+    }
+  }
+
+  @Override
+  public void keepUp(String stack) {
+    host.stacks().relief().keepUp(stack);
+  }
+
+  @Override
+  public void hold(String stack, String reason) {
+    host.stacks().relief().hold(stack, reason);
+  }
+
+  @Override
+  public void up(String stack) {
+    host.stacks().relief().release(stack);
+    host.stacks().up(stack, Progress.NONE);
+  }
+
+  @Override
+  public void letGo(String stack) {
+    host.stacks().relief().letGo(stack);
+  }
+
+  @Override
+  public String setAside(String stack) {
+    return host.apps().backups().create(stack, "set aside", Progress.NONE).id();
+  }
+
+  @Override
+  public void hide(String stack) {
+    if (host.stacks().isTrial(stack)) {
+      host.stacks().down(stack, Progress.NONE);
+    }
+  }
+
+  @Override
+  public void removeShown(String stack) {
+    if (host.stacks().isTrial(stack)) {
+      remove(stack);
+    }
+  }
+
+  @Override
+  public void remove(String stack) {
+    host.apps().backups().discard(stack);
+    host.stacks().relief().release(stack);
+  }
+
+  @Override
+  public Parcel parcel(String name, String password) {
+    return host.apps().backups().parcel(name, password);
+  }
+}

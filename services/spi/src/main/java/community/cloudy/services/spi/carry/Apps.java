@@ -1,0 +1,67 @@
+package community.cloudy.services.spi.carry;
+
+import community.cloudy.containers.backup.Parcel;
+import community.cloudy.containers.data.Changes;
+import community.cloudy.containers.stacks.Obstacle;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The stacks of this node, for a module that has them run elsewhere or runs those of others. May be
+ * used from any thread; blocks, and throws the reason as a {@code RefusedException}.
+ */
+public interface Apps {
+  /** Tells whether the node keeps a stack of that name, and not only shows one. */
+  boolean has(String stack);
+
+  /**
+   * Returns what ties a stack to this box.
+   *
+   * @param addresses by which this box is known, and no other
+   */
+  List<Obstacle> obstacles(String stack, List<String> addresses);
+
+  /** Returns the port of a container that is published at {@code port}; empty if none runs. */
+  Optional<Integer> containerPort(String stack, int port);
+
+  /** Returns where the node reaches the containers of a stack that run, by service. */
+  Map<String, String> addresses(String stack);
+
+  /** Returns how the data and the files of a stack are now. */
+  Changes changes(String stack);
+
+  /**
+   * Lets a stack run that is to be up. After the box was off it waits for this call again, ten
+   * minutes at most, and the engine does not start it: so this is to be called every few seconds.
+   */
+  void keepUp(String stack);
+
+  /** Takes a stack down, if there is one, and tells {@code reason} to whoever would start it. */
+  void hold(String stack, String reason);
+
+  /** Brings a stack up with the data that it has, also one that is held. */
+  void up(String stack);
+
+  /** Makes it a stack like all others again. */
+  void letGo(String stack);
+
+  /** Makes a backup of a stack that stays until somebody deletes it, and returns its ID. */
+  String setAside(String stack);
+
+  /** Takes down what {@link Parcel#show} brought up, if it did; its images and its room stay. */
+  void hide(String stack);
+
+  /** Removes what that brought up, if it did. */
+  void removeShown(String stack);
+
+  /** Removes a stack with its data. What an admin allowed it stays for the next of that name. */
+  void remove(String stack);
+
+  /**
+   * Returns a parcel, to be kept while it is used.
+   *
+   * @param name tells it from others; letters, digits and dashes
+   */
+  Parcel parcel(String name, String password);
+}

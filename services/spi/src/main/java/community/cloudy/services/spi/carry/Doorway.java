@@ -1,0 +1,119 @@
+package community.cloudy.services.spi.carry;
+
+import community.cloudy.base.Printable;
+import community.cloudy.gossip.discovery.ServiceEndpoint;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The node's front door, for apps whose names go along to another node. Thread-safe; blocks. */
+public interface Doorway {
+  /**
+   * A web site of an app.
+   *
+   * @param service of its Compose file
+   * @param labels its names below that of its own node
+   * @param at its scheme, port and path
+   * @param host what it is told to be called; empty means as people call it
+   * @param headers what it is told besides
+   * @param guarded whether people log in; where no login and no group is named, all who can may
+   */
+  record Site(
+      String service,
+      List<String> labels,
+      String title,
+      ServiceEndpoint at,
+      String host,
+      Map<String, String> headers,
+      boolean guarded,
+      List<String> logins,
+      List<String> groups) {
+    /** Checks what a proxy is given: another node says it. */
+    public Site {
+      labels = List.copyOf(labels);
+      headers = Map.copyOf(headers);
+      logins = List.copyOf(logins);
+      groups = List.copyOf(groups);
+      title = Printable.cut(Printable.plain(title), 100);
+      boolean isSound =
+          service.matches("[a-zA-Z0-9._-]{1,128}")
+              && !labels.isEmpty()
+              && labels.stream().allMatch(Delegation::isLabel)
+              && host.matches("[A-Za-z0-9.:_\\[\\]-]{0,100}")
+              && headers.keySet().stream().allMatch(it -> it.matches("[A-Za-z0-9-]{1,64}"))
+              && headers.values().stream().allMatch(it -> it.matches("[ -~&&[^{}]]{0,500}"));
+      if (!isSound) {
+        throw new IllegalArgumentException("a site is out of bounds");
+      }
+    }
+
+    /** Returns the same at another place. */
+    public Site at(String address, int port) {
+      ServiceEndpoint other = new ServiceEndpoint(at.scheme(), address, port, at.path());
+      return new Site(service, labels, title, other, host, headers, guarded, logins, groups);
+    }
+  }
+
+  /** What people get at the names of another node's app. */
+  enum Entry {
+    /** The names are not served; who may open it still holds at this node's own names. */
+    NONE,
+    /** The page alone. */
+    PAGE,
+    /** The app to read, and the page for what would change something. */
+    READ,
+    /** The same, but a browser that has seen the page may change things. */
+    THROW_AWAY,
+    /** The app, where the node has it as a stack like any other. */
+    OPEN
+  }
+
+  /**
+   * An app of another node.
+   *
+   * @param node whose it is
+   * @param stack its name here
+   * @param sites with the addresses of their containers, if it is shown
+   * @param certificate as {@link #vouch} gave it there; empty for none, and then no name is served
+   * @param page the port of loopback that is asked for {@link #PAGE}
+   */
+  record Lodger(
+      String node, String stack, List<Site> sites, String certificate, Entry entry, int page) {
+    /** Copies the list. */
+    public Lodger {
+      sites = List.copyOf(sites);
+    }
+  }
+
+  /** Where the page is at each name, and at the port that makes it. */
+  String PAGE = "/.cloudy/copy";
+
+  /** The cookie of a browser that has seen the page. */
+  String SEEN = "__Host-cloudy-copy";
+
+  /** The header that tells the page why it is asked for: {@code change}, or {@code visit}. */
+  String WHY = "X-Cloudy-Why";
+
+  /** Returns the sites of a stack that has run here since the agent began. */
+  List<Site> sites(String stack);
+
+  /** Returns the node's name in DNS; empty until the community has vouched for it. */
+  Optional<String> name();
+
+  /** Returns the key that other nodes certify for their apps' names. */
+  String key();
+
+  /**
+   * Certifies another node's key for some names below this one's, and for no other.
+   *
+   * @param before is returned while it is good for the same
+   * @throws ServiceException if nobody vouches for this node
+   */
+  String vouch(List<String> labels, String key, String before);
+
+  /** Returns why an app cannot be let in as it is described; empty if it can. */
+  Optional<String> refusal(Lodger lodger);
+
+  /** Serves these apps and no others, also after a restart; returns once it does. */
+  void lodge(List<Lodger> lodgers);
+}
