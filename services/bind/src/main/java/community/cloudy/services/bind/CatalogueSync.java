@@ -1,5 +1,7 @@
 package community.cloudy.services.bind;
 
+import community.cloudy.gossip.discovery.Service;
+import community.cloudy.services.bind.live.CarriedNames;
 import community.cloudy.services.bind.live.CommunityNames;
 import community.cloudy.services.bind.live.Leavers;
 import community.cloudy.services.bind.live.LiveZone;
@@ -7,6 +9,7 @@ import community.cloudy.services.bind.named.Dns;
 import community.cloudy.services.bind.named.Keys;
 import community.cloudy.services.bind.settings.BindSettings;
 import community.cloudy.services.spi.ModuleContext;
+import community.cloudy.services.spi.carry.Delegation;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -30,6 +33,7 @@ final class CatalogueSync implements AutoCloseable {
   private final BindSettings settings;
   private final CommunityNames names;
   private final Leavers leavers;
+  private final CarriedNames carried;
   private final LiveZone zone;
   private final ModuleContext.Cancellable listening;
   private final AtomicBoolean dirty = new AtomicBoolean(true);
@@ -60,6 +64,7 @@ final class CatalogueSync implements AutoCloseable {
     Name name = settings.catalogue().zone().name();
     names = new CommunityNames(name, settings.catalogue().ttl());
     leavers = new Leavers(name);
+    carried = new CarriedNames(name, settings.catalogue().ttl());
     zone =
         new LiveZone(
             name,
@@ -86,14 +91,18 @@ final class CatalogueSync implements AutoCloseable {
       return;
     }
     try {
+      List<Service> services = context.catalogue().services();
       Set<Record> wanted =
           names.of(
               context.node(),
               context.address(),
               settings.address(context.address()),
-              context.catalogue().services(),
+              services,
               context.catalogue()::distance);
-      int changed = zone.become(leavers.in(wanted, ticks));
+      int changed =
+          zone.become(
+              carried.in(
+                  leavers.in(wanted, ticks), Delegation.among(services, context.catalogue())));
       failures = 0;
       see(new Seen(wanted.size(), seen.changes() + changed, Optional.empty(), false));
     } catch (IOException e) {

@@ -58,7 +58,7 @@ final class Hosts {
             label -> hosts.putIfAbsent(label, new Host(service.node(), service.key(), found)));
   }
 
-  private static List<InetAddress> addresses(Service service) {
+  static List<InetAddress> addresses(Service service) {
     List<InetAddress> addresses = new ArrayList<>();
     for (ServiceEndpoint endpoint : service.offer().endpoints()) {
       try {
