@@ -14,7 +14,9 @@ import java.security.PublicKey;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The node's key, what the community's root says of it, and what the node issues for its sites. May
@@ -46,7 +48,7 @@ final class OwnCertificate {
             .filter(one -> one.name().equals(label + "." + zone));
   }
 
-  private static KeyPair keys(Path file) {
+  static KeyPair keys(Path file) {
     Optional<String> kept = WebFolders.read(file);
     try {
       KeyPair keys = kept.isPresent() ? Pem.keys(kept.get()) : Pem.newKeys();
@@ -139,6 +141,23 @@ final class OwnCertificate {
     folders.lend(folders.shown().resolve(name), pem);
     WebFolders.keep(current, name);
     return Optional.of(folders.shown().resolve(name));
+  }
+
+  /**
+   * Certifies another node's key for names below this one's; {@code before} does while it is good.
+   */
+  synchronized String vouch(List<String> labels, PublicKey other, String before, Instant now) {
+    NodeChain own =
+        chain.orElseThrow(
+            () -> new ServiceException(Code.CONFLICT, "Nobody vouches for this node yet."));
+    List<String> hosts = labels.stream().map(it -> it + "." + own.name()).toList();
+    if (isGood(before, own, now)) {
+      X509Certificate site = Pem.certificates(before).get(0);
+      if (site.getPublicKey().equals(other) && NodeChain.hosts(site).equals(Set.copyOf(hosts))) {
+        return before;
+      }
+    }
+    return Pem.write(own.issue(keys.getPrivate(), now, hosts, other));
   }
 
   private static boolean isGood(String pem, NodeChain chain, Instant now) {

@@ -25,6 +25,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
@@ -37,6 +38,7 @@ final class Plan {
   private final String label;
   private final boolean isRecent;
   private final Doorkeeper doorkeeper;
+  private final Lodgers lodgers;
   private final BooleanSupplier isAsked;
   private volatile Around seen = new Around(List.of(), Optional.empty(), Optional.empty());
 
@@ -53,6 +55,7 @@ final class Plan {
    * @param asking apps that ask who people are, and where people may be sent back to, by stack
    * @param signs whether certificates for other nodes lie here
    * @param givenEnds when the first of the certificates ends that come from elsewhere
+   * @param lodgers apps of other nodes, and who may open each site
    */
   record Made(
       Door door,
@@ -60,7 +63,8 @@ final class Plan {
       List<X509Certificate> roots,
       Map<String, List<String>> asking,
       boolean signs,
-      Optional<Instant> givenEnds) {
+      Optional<Instant> givenEnds,
+      Lodgers.Served lodgers) {
     static final Made NOTHING =
         new Made(
             new Door(
@@ -81,7 +85,8 @@ final class Plan {
             List.of(),
             Map.of(),
             false,
-            Optional.empty());
+            Optional.empty(),
+            new Lodgers.Served(Map.of(), Map.of(), List.of()));
   }
 
   /**
@@ -97,11 +102,16 @@ final class Plan {
       Doorkeeper doorkeeper,
       BooleanSupplier isAsked) {
     this.doorkeeper = doorkeeper;
+    lodgers = new Lodgers(folders, label);
     this.isAsked = isAsked;
     this.context = context;
     this.folders = folders;
     this.label = label;
     this.isRecent = isRecent;
+  }
+
+  Lodgers lodgers() {
+    return lodgers;
   }
 
   private Around around() {
@@ -140,6 +150,8 @@ final class Plan {
     settings.domain().ifPresent(domain -> bases.add(base(domain.text(), given, false)));
     bases.add(base(name, given, isOwn));
     Sites sites = Sites.of(context);
+    Lodgers.Served lodged = lodgers.served(sites, settings);
+    shown.addAll(lodged.certificates());
     Map<String, List<String>> asking = asking(sites, bases, settings);
     Door door =
         new Door(
@@ -147,7 +159,7 @@ final class Plan {
             List.copyOf(sites.byId().values()),
             settings.dashboard() ? Sites.dashboard(context) : Optional.empty(),
             context.publicPage(),
-            guard(settings, sites, !asking.isEmpty()),
+            guard(lodged, sites, !asking.isEmpty()),
             new PublicNames(context, folders, settings.outside()).served(sites.byId()),
             settings.listen().stream().map(InetAddress::getHostAddress).toList(),
             settings.httpPort(),
@@ -155,7 +167,8 @@ final class Plan {
             shown,
             folders.work(),
             folders.published(),
-            isRecent);
+            isRecent,
+            List.copyOf(lodged.carried().keySet()));
     List<X509Certificate> published = new Published(folders).roots();
     return new Made(
         door,
@@ -165,7 +178,8 @@ final class Plan {
             .toList(),
         asking,
         !published.isEmpty(),
-        given.stream().map(GivenCertificate::ends).min(Instant::compareTo));
+        given.stream().map(GivenCertificate::ends).min(Instant::compareTo),
+        lodged);
   }
 
   /** Finds the apps that say by their containers' labels that they ask who people are. */
@@ -189,13 +203,14 @@ final class Plan {
     return asking;
   }
 
-  private Optional<Guard> guard(WebSettings settings, Sites sites, boolean isAskedByApps) {
-    Map<String, Site> closed = new HashMap<>(sites.byId());
-    closed.keySet().retainAll(settings.allow().keySet());
+  private Optional<Guard> guard(Lodgers.Served lodged, Sites sites, boolean isAskedByApps) {
+    Map<String, Site> own = new HashMap<>(sites.byId());
+    own.keySet().retainAll(lodged.allowed().keySet());
+    Set<Site> closed = new HashSet<>(own.values());
+    lodged.carried().forEach((one, who) -> who.ifPresent(any -> closed.add(one.site())));
     return closed.isEmpty() && !isAskedByApps && !isAsked.getAsBoolean()
         ? Optional.empty()
-        : Optional.of(
-            new Guard(doorkeeper.dial(), doorkeeper.notes(), new HashSet<>(closed.values())));
+        : Optional.of(new Guard(doorkeeper.dial(), doorkeeper.notes(), closed));
   }
 
   private static Base base(String name, List<GivenCertificate> given, boolean isOwn) {

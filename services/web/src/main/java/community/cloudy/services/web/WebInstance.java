@@ -10,6 +10,7 @@ import community.cloudy.services.spi.ServiceException.Code;
 import community.cloudy.services.spi.ServiceInstance;
 import community.cloudy.services.spi.Status;
 import community.cloudy.services.spi.Workload;
+import community.cloudy.services.spi.carry.Doorway;
 import community.cloudy.services.spi.render.ManagedFolder;
 import community.cloudy.services.spi.render.Rights;
 import community.cloudy.services.web.caddy.CaddyConf;
@@ -25,7 +26,9 @@ import community.cloudy.services.web.openid.Clients;
 import community.cloudy.services.web.openid.Provider;
 import community.cloudy.services.web.settings.WebSettings;
 import java.nio.file.Path;
+import java.security.PublicKey;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,7 +41,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The front door at work. */
-public final class WebInstance implements ServiceInstance<WebSettings>, FrontDoor {
+public final class WebInstance implements ServiceInstance<WebSettings>, FrontDoor, Doorway {
   private static final Logger log = LoggerFactory.getLogger(WebInstance.class);
   private static final Duration UPKEEP = Duration.ofSeconds(2);
   private static final int TICKS_A_MINUTE = 30;
@@ -178,7 +181,9 @@ public final class WebInstance implements ServiceInstance<WebSettings>, FrontDoo
     own = certificate;
     made = now;
     provider.clients().serve(now.asking());
-    doorkeeper.serve(Places.of(now.door(), now.sites().byId(), wanted.allow()));
+    doorkeeper.serve(
+        Places.of(now.door(), now.sites().byId(), now.lodgers().allowed())
+            .with(now.lodgers().carried(), now.door().first().name()));
     folders.tidy(now.door().certificates());
     learn(before -> before.refusing("").withGivenEnds(now.givenEnds()));
     context.changed();
@@ -294,6 +299,39 @@ public final class WebInstance implements ServiceInstance<WebSettings>, FrontDoo
                 Collectors.toUnmodifiableMap(
                     Map.Entry::getKey, site -> now.door().url(site.getValue())))
         : Map.of();
+  }
+
+  @Override
+  public List<Doorway.Site> sites(String stack) {
+    return Lodgers.of(stack, context.containerServices(), made);
+  }
+
+  @Override
+  public Optional<String> name() {
+    return own.chain().map(NodeChain::name);
+  }
+
+  @Override
+  public String key() {
+    return Base64.getEncoder().encodeToString(plan.lodgers().keys().getPublic().getEncoded());
+  }
+
+  @Override
+  public String vouch(List<String> labels, String key, String before) {
+    PublicKey other = Pem.publicKey(Base64.getDecoder().decode(key));
+    return own.vouch(labels, other, before, context.clock().instant());
+  }
+
+  @Override
+  public Optional<String> refusal(Lodger lodger) {
+    return plan.lodgers().refusal(lodger, settings.zone().text());
+  }
+
+  @Override
+  public void lodge(List<Lodger> lodgers) {
+    if (plan.lodgers().keep(lodgers)) {
+      apply(settings);
+    }
   }
 
   PublicNames outside() {

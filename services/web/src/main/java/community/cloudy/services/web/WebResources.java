@@ -93,7 +93,7 @@ final class WebResources {
       one.put("id", entry.getKey()).put("title", site.title()).put("url", door.url(site));
       one.put("at", site.at().toString());
       site.labels().forEach(one.putArray("names")::add);
-      Optional.ofNullable(web.settings().allow().get(entry.getKey()))
+      Optional.ofNullable(web.made().lodgers().allowed().get(entry.getKey()))
           .ifPresent(allowed -> one.set("allow", Settings.json(allowed)));
       Optional.ofNullable(contained.get(entry.getKey()))
           .ifPresent(s -> one.put("stack", s.stack()).put("around", s.isOpen()));

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.gossip.discovery.store.Sha256;
+import community.cloudy.services.spi.carry.Doorway;
 import community.cloudy.services.web.caddy.Door.Base;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -214,6 +215,7 @@ public final class CaddyConf {
     if (!secure.isEmpty()) {
       Set<String> hosts = new TreeSet<>();
       door.sites().forEach(site -> hosts.addAll(hosts(site, secure)));
+      door.carried().forEach(one -> hosts.addAll(one.hosts()));
       String port = door.httpsPort() == 443 ? "" : ":" + door.httpsPort();
       if (!hosts.isEmpty()) {
         String url = "https://{http.request.host}" + port + "{http.request.uri}";
@@ -247,10 +249,14 @@ public final class CaddyConf {
     List<ObjectNode> routes = new ArrayList<>();
     routes.add(mark());
     routes.add(Guard.deviceInPath());
+    door.carried().forEach(one -> routes.addAll(one.routes()));
     door.guard()
         .ifPresent(guard -> routes.add(Json.route(List.of(path(Guard.OWN + "*")), guard.proxy())));
     List<Base> secure = door.bases().stream().filter(Base::isSecure).toList();
     door.sites().forEach(site -> routes.addAll(site(site, hosts(site, secure))));
+    door.carried().stream()
+        .filter(one -> one.entry() != Doorway.Entry.PAGE)
+        .forEach(one -> routes.addAll(site(one.site(), one.hosts())));
     Set<String> own = new TreeSet<>(secure.stream().map(Base::name).toList());
     door.dashboard()
         .filter(site -> !own.isEmpty())

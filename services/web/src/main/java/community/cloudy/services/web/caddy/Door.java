@@ -20,6 +20,7 @@ import java.util.Optional;
  * @param published certificates that other nodes fetch here
  * @param isRecent whether this Caddy is 2.8 at least, which lets streams go on while it reads
  *     another configuration
+ * @param carried sites of other nodes that this one answers for
  */
 public record Door(
     List<Base> bases,
@@ -34,11 +35,45 @@ public record Door(
     List<Path> certificates,
     Path folder,
     Path published,
-    boolean isRecent) {
+    boolean isRecent,
+    List<Carried> carried) {
+  /** Makes one that answers for no other node. */
+  public Door(
+      List<Base> bases,
+      List<Site> sites,
+      Optional<Site> dashboard,
+      Optional<ServiceEndpoint> publicPage,
+      Optional<Guard> guard,
+      Outside outside,
+      List<String> listen,
+      int httpPort,
+      int httpsPort,
+      List<Path> certificates,
+      Path folder,
+      Path published,
+      boolean isRecent) {
+    this(
+        bases,
+        sites,
+        dashboard,
+        publicPage,
+        guard,
+        outside,
+        listen,
+        httpPort,
+        httpsPort,
+        certificates,
+        folder,
+        published,
+        isRecent,
+        List.of());
+  }
+
   /** Copies the lists. */
   public Door {
     bases = List.copyOf(bases);
     sites = List.copyOf(sites);
+    carried = List.copyOf(carried);
     listen = List.copyOf(listen);
     certificates = List.copyOf(certificates);
   }

@@ -34,7 +34,7 @@ final class Extensions {
     all.add(of("2.5.29.37", false, new ASN1Sequence(new ASN1ObjectIdentifier(new OID(SERVERS)))));
     all.add(of("2.5.29.15", true, wanted.use() == Use.SITE ? bits(0) : bits(5, 6)));
     if (wanted.use() == Use.SITE) {
-      ASN1Element names = new ASN1Sequence(names(List.of(wanted.zone(), "*." + wanted.zone())));
+      ASN1Element names = new ASN1Sequence(names(wanted.hosts()));
       all.add(of("2.5.29.17", false, names));
     } else {
       all.add(of("2.5.29.19", true, new ASN1Sequence(new ASN1Boolean(true))));

@@ -13,10 +13,13 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Date;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * What lets a node issue certificates for its own names.
@@ -123,23 +126,34 @@ public record NodeChain(List<X509Certificate> certificates) {
    * @param key the node's own, which signs
    */
   public Site issue(PrivateKey key, Instant now) {
+    var keys = Issuer.newKeys();
+    List<String> hosts = List.of(name(), "*." + name());
+    return new Site(issue(key, now, hosts, keys.getPublic()), keys.getPrivate());
+  }
+
+  /** Issues the same for some of those names and another's key; returns it without the root. */
+  public List<X509Certificate> issue(
+      PrivateKey key, Instant now, List<String> hosts, PublicKey holder) {
     X509Certificate own = certificates.get(0);
     Instant first = own.getNotBefore().toInstant();
     Instant last = ends();
     Instant from = now.minus(BEFORE).isBefore(first) ? first : now.minus(BEFORE);
     Instant until = now.plus(AFTER).isAfter(last) ? last : now.plus(AFTER);
-    var keys = Issuer.newKeys();
-    X509Certificate site =
-        new Issuer(own, key)
-            .issue(
-                new Wanted(
-                    name(),
-                    keys.getPublic(),
-                    Use.SITE,
-                    name(),
-                    from.isBefore(until) ? from : until.minusSeconds(1),
-                    until));
-    return new Site(List.of(site, own, certificates.get(1)), keys.getPrivate());
+    Instant begins = from.isBefore(until) ? from : until.minusSeconds(1);
+    Wanted wanted = new Wanted(name(), holder, Use.SITE, name(), begins, until, hosts);
+    return List.of(new Issuer(own, key).issue(wanted), own, certificates.get(1));
+  }
+
+  /** Returns the names that a site's certificate is good for; none if they cannot be read. */
+  public static Set<String> hosts(X509Certificate site) {
+    try {
+      return Optional.ofNullable(site.getSubjectAlternativeNames()).stream()
+          .flatMap(Collection::stream)
+          .map(name -> String.valueOf(name.get(1)))
+          .collect(Collectors.toSet());
+    } catch (GeneralSecurityException e) {
+      return Set.of();
+    }
   }
 
   /**

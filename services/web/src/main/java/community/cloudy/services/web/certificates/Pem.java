@@ -33,7 +33,8 @@ public final class Pem {
         .formatted(what, LINES.encodeToString(content), what);
   }
 
-  static String write(PrivateKey key) {
+  /** Writes the half of a key that signs. */
+  public static String write(PrivateKey key) {
     return write("PRIVATE KEY", key.getEncoded());
   }
 

@@ -1,5 +1,6 @@
 package community.cloudy.services.web.login;
 
+import community.cloudy.services.web.caddy.Carried;
 import community.cloudy.services.web.caddy.Door;
 import community.cloudy.services.web.caddy.Door.Base;
 import community.cloudy.services.web.caddy.Outside;
@@ -67,6 +68,21 @@ public record Places(Map<String, Place> sites, Set<String> bases, Set<String> ou
                         outside.login(),
                         Optional.ofNullable(allowed.get(id)))));
     return new Places(places, bases, outside.names(), door.httpsPort());
+  }
+
+  /** Returns these and sites of other nodes, for which people log in at {@code login}. */
+  public Places with(Map<Carried, Optional<Allowed>> carried, String login) {
+    Map<String, Place> all = new HashMap<>(sites);
+    carried.forEach(
+        (one, who) ->
+            one.hosts()
+                .forEach(
+                    host ->
+                        all.put(
+                            host,
+                            new Place(
+                                one.site().title(), host, one.base(), Optional.of(login), who))));
+    return new Places(all, bases, outside, port);
   }
 
   /** Returns what stands at a name. */
