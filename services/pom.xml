@@ -23,6 +23,7 @@
     <module>peerstreamer</module>
     <module>relay</module>
     <module>squid</module>
+    <module>standin</module>
     <module>syncthing</module>
     <module>time</module>
     <module>watch</module>
@@ -63,6 +64,11 @@
     <dependency>
       <groupId>community.cloudy</groupId>
       <artifactId>cloudy-services-squid</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>community.cloudy</groupId>
+      <artifactId>cloudy-services-standin</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>

@@ -5,6 +5,9 @@ export const tasks = texts<Record<string, string>>(
   {
     'app.carry': 'Copy # to the stick',
     'stack.move': 'Move #',
+    'stack.hand-over': 'Move # to another node',
+    'standin.open': 'Open # for writing',
+    'standin.keep': 'Keep # for good',
     'image.prune': 'Delete unused images',
     'app.install': 'Install #',
     'app.update': 'Update #',
@@ -32,6 +35,9 @@ export const tasks = texts<Record<string, string>>(
   {
     'app.carry': 'Copiar # al llapis',
     'stack.move': 'Moure #',
+    'stack.hand-over': 'Traslladar # a un altre node',
+    'standin.open': 'Obrir # per escriure-hi',
+    'standin.keep': 'Quedar-se #',
     'image.prune': 'Suprimir les imatges sense ús',
     'app.install': 'Instal·lar #',
     'app.update': 'Actualitzar #',
@@ -59,6 +65,9 @@ export const tasks = texts<Record<string, string>>(
   {
     'app.carry': 'Copiar # a la memoria',
     'stack.move': 'Mover #',
+    'stack.hand-over': 'Trasladar # a otro nodo',
+    'standin.open': 'Abrir # para escribir',
+    'standin.keep': 'Quedarse con #',
     'image.prune': 'Borrar las imágenes sin uso',
     'app.install': 'Instalar #',
     'app.update': 'Actualizar #',

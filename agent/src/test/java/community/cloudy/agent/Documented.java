@@ -52,6 +52,7 @@ final class Documented {
               "takes two nodes and a new box; CopiesIT does it"),
           new Untyped(
               "relay.md", "cloudy .*", "takes a door, a relay and an issuer; RelayIT does it"),
+          new Untyped("standin.md", "cloudy .*", "takes four nodes; StandInIT types each"),
           new Untyped("watch.md", "cloudy .*", "takes a neighbour; WatchIT does it"),
           new Untyped("*", "adduser .*", "changes the machine's users"),
           new Untyped(

@@ -157,7 +157,11 @@ public final class RunningAgent implements AutoCloseable {
 
   /** Ends what modules of an agent in {@code folder} have left running, after a failed test. */
   static void endServices(Path folder) throws IOException {
-    Path services = folder.resolve("state/services");
+    endAll(folder.resolve("state/services"));
+  }
+
+  /** Does the same in the folder of an agent's modules. */
+  public static void endAll(Path services) throws IOException {
     if (Files.isDirectory(services)) {
       try (Stream<Path> files = Files.walk(services, 3)) {
         for (Path run : files.filter(file -> file.toString().endsWith(".run")).toList()) {

@@ -65,7 +65,7 @@ final class Routes {
                 CommunityRoutes.of(node, waiting, address::text),
                 NodeRoutes.of(node, waiting, blocking, jobs),
                 ContainerRoutes.of(calls, jobs, streams),
-                StackRoutes.of(calls, jobs, streams),
+                StackRoutes.of(calls, jobs, streams, node.modules()),
                 ModuleRoutes.of(node, modules, jobs),
                 AppRoutes.of(node, calls, jobs),
                 PeopleRoutes.of(node, blocking))

@@ -211,12 +211,28 @@ final class StackCommand implements Runnable {
     act(name, "restart", "The stack %s was restarted, and is up.");
   }
 
-  @Command(name = "move", description = "Moves a stack's volumes to another disk.")
+  @Command(
+      name = "move",
+      description = "Moves a stack to another node, or its volumes to another disk.")
   void move(
       @Parameters(paramLabel = "NAME") String name,
-      @Option(names = "--to", required = true, paramLabel = "FOLDER", description = "On that disk.")
-          Path to) {
-    ObjectNode body = Json.object().put("to", to.toAbsolutePath().toString());
+      @Option(
+              names = "--to",
+              required = true,
+              paramLabel = "NODE|FOLDER",
+              description = "A node, or with a / in it a folder on that disk.")
+          String to,
+      @Option(
+              names = "--anyway",
+              description = "Also where it would not be quite the same on that node.")
+          boolean anyway) {
+    if (!to.contains("/")) {
+      ObjectNode body = Json.object().put("node", to).put("anyway", anyway);
+      follow(
+          cloudy.client().post(path(name) + "/hand-over", body), name + " runs at " + to + " now.");
+      return;
+    }
+    ObjectNode body = Json.object().put("to", Path.of(to).toAbsolutePath().toString());
     follow(
         cloudy.client().post(path(name) + "/move", body),
         "The volumes of " + name + " are in " + to + " now.");

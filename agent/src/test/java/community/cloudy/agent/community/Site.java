@@ -201,6 +201,7 @@ final class Site implements AutoCloseable {
   /** A Cloudy agent. */
   final class Cloudy extends Agent {
     private final String gossip;
+    private String rest = "containers: {engine: }";
 
     Cloudy(String name, String address, List<String> prefix, String gossip) {
       super(name, address, prefix);
@@ -220,10 +221,16 @@ final class Site implements AutoCloseable {
           %s
           discovery: {mdns: false}
           api: {listen: "", socket: %s}
-          containers: {engine: }
+          %s
           """
               .formatted(
-                  name(), file(".data"), address(), address(), gossip.indent(2), file(".sock")));
+                  name(),
+                  file(".data"),
+                  address(),
+                  address(),
+                  gossip.indent(2),
+                  file(".sock"),
+                  rest));
       return List.of(CLOUDY.toString(), "agent", "--config", file(".yaml").toString());
     }
 
@@ -239,6 +246,12 @@ final class Site implements AutoCloseable {
     @Override
     void leave() throws IOException {
       cloudy("leave");
+    }
+
+    /** Has it start with other sections after those that all have. */
+    Cloudy with(String sections) {
+      rest = sections;
+      return this;
     }
 
     String cloudy(String... arguments) throws IOException {

@@ -9,13 +9,16 @@ import community.cloudy.agent.api.call.Route.Deed;
 import community.cloudy.agent.api.containers.ContainerStreams;
 import community.cloudy.agent.api.containers.EngineCalls;
 import community.cloudy.agent.api.jobs.Jobs;
+import community.cloudy.agent.modules.ModuleHost;
+import community.cloudy.services.spi.carry.Mover;
 import java.util.List;
 
 /** The part of the table that is about Compose projects. */
 public final class StackRoutes {
   private StackRoutes() {}
 
-  public static List<Route> of(EngineCalls engine, Jobs jobs, ContainerStreams streams) {
+  public static List<Route> of(
+      EngineCalls engine, Jobs jobs, ContainerStreams streams, ModuleHost modules) {
     StacksEndpoint endpoint = new StacksEndpoint(engine, jobs);
     StackLogsEndpoint logs = new StackLogsEndpoint(engine, streams);
     String one = "/v1/stacks/{name}";
@@ -58,6 +61,12 @@ public final class StackRoutes {
             Deed.of("stack.restart"),
             endpoint::restart),
         Route.post("moveStack", ADMIN, one + "/move", new Deed("stack.move", "to"), endpoint::move),
+        Route.post(
+            "handOverStack",
+            ADMIN,
+            one + "/hand-over",
+            new Deed("stack.hand-over", "node"),
+            call -> endpoint.handOver(call, modules.atWork(Mover.class))),
         Route.post("pullStack", OPERATOR, one + "/pull", Deed.of("stack.pull"), endpoint::pull),
         Route.post("applyStack", OPERATOR, one + "/apply", Deed.of("stack.apply"), endpoint::apply),
         Route.post(

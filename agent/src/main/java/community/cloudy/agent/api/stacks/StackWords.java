@@ -47,6 +47,8 @@ public final class StackWords {
     api.does("restartStack", "Stops and starts a stack's containers.");
     api.does("moveStack", "Moves a stack's volumes to another disk; it stands still meanwhile.")
         .asks(StacksEndpoint.StackMove.class);
+    api.does("handOverStack", "Moves a stack to another node, with its names and who may open it.")
+        .asks(StacksEndpoint.HandOver.class);
     api.does("pullStack", "Gets a stack's images anew.");
     api.does("applyStack", "Applies what was changed by hand in a stack's folder.")
         .asks(StacksEndpoint.StackApply.class);

@@ -20,6 +20,8 @@ import community.cloudy.containers.stacks.Stack;
 import community.cloudy.containers.stacks.Stacks;
 import community.cloudy.containers.stacks.Version;
 import community.cloudy.containers.stacks.Wanted;
+import community.cloudy.services.spi.ServiceException;
+import community.cloudy.services.spi.carry.Mover;
 import community.cloudy.services.spi.json.Doc;
 import community.cloudy.services.spi.json.Flat;
 import java.nio.charset.StandardCharsets;
@@ -247,6 +249,34 @@ final class StacksEndpoint {
     Path disk = Path.of(call.body().as(StackMove.class).to());
     String by = call.caller().signature();
     return job(call, "stack.move", name(call), (stacks, p) -> stacks.move(name(call), disk, by, p));
+  }
+
+  @Doc(name = "StackHandOver")
+  record HandOver(
+      @Doc("The node that is to run it.") String node,
+      @Doc(value = "Also where it would not be quite the same there.", fallback = "false")
+          boolean anyway) {}
+
+  CompletableFuture<Reply> handOver(Call call, Optional<Mover> mover) {
+    HandOver to = call.body().as(HandOver.class);
+    Mover found =
+        mover.orElseThrow(
+            () ->
+                new ServiceException(
+                    ServiceException.Code.CONFLICT,
+                    "No module is on that moves stacks between nodes. See: cloudy module ls"));
+    return job(
+        call,
+        "stack.hand-over",
+        name(call),
+        (stacks, p) -> {
+          try {
+            found.move(name(call), to.node(), to.anyway(), p);
+          } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ServiceException(ServiceException.Code.CONFLICT, "It was called off.", e);
+          }
+        });
   }
 
   CompletableFuture<Reply> pull(Call call) {

@@ -1,0 +1,338 @@
+package community.cloudy.agent.community;
+
+import static community.cloudy.agent.community.Valley.APP;
+import static community.cloudy.agent.community.Valley.until;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import community.cloudy.containers.Dockerd;
+import community.cloudy.services.spi.json.Json;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The manual's page, typed line by line, with an app whose database is written all the time. With
+ * {@code -Dcloudy.pace=1} it takes as long as in a village, and its figures count.
+ */
+@Timeout(value = 3, unit = TimeUnit.HOURS)
+final class StandInIT {
+  private static final Path MANUAL = Path.of("../services/standin/README.md");
+  private static final String COMPOSE =
+      """
+      services:
+        web:
+          image: %s
+          restart: always
+          ports: ["127.0.0.1:18080:8080"]
+          volumes: [data:/data]
+          labels: {cloudy.service.type: pad, cloudy.service.name: Pad, cloudy.service.path: /}
+      volumes: {data: {}}
+      """;
+
+  @TempDir private Path folder;
+  private final Set<String> typed = new TreeSet<>();
+  private Valley valley;
+  private Site.Cloudy attic;
+  private Site.Cloudy cellar;
+  private String owners;
+  private String marias;
+
+  @Test
+  void aNeighbourCarriesOnAndNothingAcknowledgedIsLost() throws Exception {
+    Dockerd.needed();
+    for (String program :
+        List.of(
+            "sqlite3",
+            "restic",
+            "caddy",
+            "certutil",
+            "docker-compose",
+            "../sbin/named",
+            "chromium-headless-shell")) {
+      assumeTrue(Files.isExecutable(Path.of("/usr/bin", program)), "needs " + program);
+    }
+    try (Dockerd one = Dockerd.start(Files.createDirectory(folder.resolve("1")));
+        Dockerd two = Dockerd.start(Files.createDirectory(folder.resolve("2")));
+        Valley all = new Valley(folder, one, two)) {
+      valley = all;
+      attic = all.attic;
+      cellar = all.cellar;
+      try {
+        all.start();
+        agree();
+        dieAndBeShown();
+        takeChangesAndComeBack();
+        splitAndHeal();
+        moveThereAndBack();
+        beStolen();
+      } catch (Exception | AssertionError e) {
+        System.out.println(all.sh("tail -n 40 attic.log cellar.log || :"));
+        throw e;
+      }
+    }
+    assertThat(typed).containsExactlyInAnyOrderElementsOf(lines());
+  }
+
+  private static Set<String> lines() throws IOException {
+    return Files.readAllLines(MANUAL).stream()
+        .filter(it -> it.startsWith("cloudy "))
+        .collect(Collectors.toSet());
+  }
+
+  private String type(Site.Cloudy node, String line, String... more) throws IOException {
+    typed.add(line);
+    return node.cloudy(
+        Stream.concat(Stream.of(line.split(" ")).skip(1), Stream.of(more)).toArray(String[]::new));
+  }
+
+  private static JsonNode standing(Site.Cloudy node) throws IOException {
+    return Json.read(node.cloudy("-o", "json", "standin").getBytes(StandardCharsets.UTF_8))
+        .path("apps")
+        .path(0);
+  }
+
+  private static void is(Site.Cloudy node, String state) {
+    await(node.name() + " says " + state)
+        .atMost(Duration.ofMinutes(Valley.PACE == 1 ? 45 : 5))
+        .pollInterval(Duration.ofMillis(500))
+        .ignoreExceptions()
+        .untilAsserted(
+            () -> assertThat(standing(node).toString()).contains("\"state\":\"" + state));
+  }
+
+  private static String found(String pattern, String text) {
+    Matcher matcher = Pattern.compile(pattern).matcher(text);
+    assertThat(matcher.find()).as(text).isTrue();
+    return matcher.group(1);
+  }
+
+  private void sees(Site.Cloudy visitor, String notes, Site.Cloudy from) {
+    await()
+        .atMost(Duration.ofMinutes(Valley.PACE == 1 ? 45 : 5))
+        .pollInterval(Duration.ofMillis(500))
+        .ignoreExceptions()
+        .untilAsserted(
+            () ->
+                assertThat(valley.curl(visitor, APP))
+                    .contains("[" + notes + "]", " 200 from " + from.address()));
+  }
+
+  private void write(Site.Cloudy visitor, String note) throws Exception {
+    assertThat(valley.curl(visitor, "-d " + note + " " + APP)).contains(note + "]", " 200 from");
+  }
+
+  private static void tell(String what, Instant since) {
+    System.out.printf(
+        "stand-in: %s: %d s%n", what, Duration.between(since, Instant.now()).toSeconds());
+  }
+
+  private void agree() throws Exception {
+    Path compose = Files.createDirectory(folder.resolve("stack")).resolve("compose.yaml");
+    Files.writeString(compose, COMPOSE.formatted(Valley.IMAGE));
+    attic.cloudy("stack", "create", "pad", "--file", compose.toString());
+    type(attic, "cloudy module enable standin");
+    type(cellar, "cloudy module enable standin");
+    sees(valley.mill, "", attic);
+    until(() -> attic.cloudy("services", "--type", "standin").contains("cellar"));
+
+    String[] sooner = Valley.PACE == 1 ? new String[0] : new String[] {"--silence=5m"};
+    String asked = type(attic, "cloudy standin ask pad cellar --deputy maria", sooner);
+    assertThat(asked).contains("cellar's owner can read this app.");
+    owners = found("you: (\\S+)", asked);
+    marias = found("maria: (\\S+)", asked);
+    is(cellar, "asked");
+    assertThat(type(cellar, "cloudy standin")).contains("attic/pad", "waits for the yes");
+    assertThat(type(cellar, "cloudy standin allow attic/pad")).contains("pad-attic");
+    is(attic, "ready");
+    assertThat(standing(attic).path("restore_seconds").asInt()).isPositive();
+    assertThat(standing(attic).path("restore_seconds"))
+        .isEqualTo(standing(cellar).path("restore_seconds"));
+    assertThat(cellar.cloudy("stack", "ls")).doesNotContain("pad");
+  }
+
+  /** Returns once the neighbour has a copy that was made after now. */
+  private void copied() {
+    Instant now = Instant.now().plusSeconds(30 / Valley.PACE + 5);
+    until(() -> Instant.parse(standing(cellar).path("as_of").asText()).isAfter(now));
+  }
+
+  private void dieAndBeShown() throws Exception {
+    String started =
+        valley.atticEngine.docker("inspect", "-f", "{{.State.StartedAt}}", "pad_web_1");
+    write(valley.mill, "one");
+    copied();
+    assertThat(valley.atticEngine.docker("inspect", "-f", "{{.State.StartedAt}}", "pad_web_1"))
+        .isEqualTo(started);
+    write(valley.mill, "last");
+    valley.killAttic();
+    Instant killed = Instant.now();
+
+    is(cellar, "shown");
+    tell("from the kill until it is shown", killed);
+    sees(valley.mill, "one", cellar);
+    assertThat(valley.chromium(valley.mill, APP)).contains("notes [one]");
+    tell("from the kill until Chromium has it", killed);
+    System.out.printf(
+        "stand-in: the copy is %d s older than the kill, and came up in %s s%n",
+        Duration.between(Instant.parse(standing(cellar).path("as_of").asText()), killed)
+            .toSeconds(),
+        standing(cellar).path("restore_seconds"));
+
+    for (String change :
+        List.of("-d no", "-X DELETE", "-H 'Upgrade: websocket' -H 'Connection: Upgrade'")) {
+      assertThat(valley.curl(valley.mill, change + " " + APP))
+          .contains("Your change was not saved", "attic", "cellar", "maria", " 503 from");
+    }
+    assertThat(valley.curl(valley.mill, "-d in " + APP + "/user/login")).doesNotContain(" 503 ");
+    assertThat(valley.curl(valley.mill, "-H 'Accept-Language: ca' " + APP + "/.cloudy/copy"))
+        .contains("una còpia de Pad");
+    assertThatThrownBy(() -> wayOut()).isInstanceOf(IOException.class);
+    String shots = System.getenv("CLOUDY_SHOTS");
+    for (String size : shots == null ? List.<String>of() : List.of("390,760", "1280,760")) {
+      valley.chromium(
+          valley.mill,
+          "--window-size=%s --screenshot=%s/copy-%1$s.png %s/.cloudy/copy"
+              .formatted(size, shots, APP));
+    }
+  }
+
+  private void wayOut() throws Exception {
+    valley.cellarEngine.docker(
+        "exec", "pad-attic_web_1", "nc", "-w", "2", valley.mill.address(), "53", "-e", "true");
+  }
+
+  private void takeChangesAndComeBack() throws Exception {
+    String page = APP + "/.cloudy/copy";
+    assertThat(valley.curl(valley.mill, "-d password=0000 " + page))
+        .contains("does not open it", " 403 ");
+    String sloppy = marias.toLowerCase(Locale.ROOT).replace("-", "+");
+    Instant said = Instant.now();
+    assertThat(valley.curl(valley.mill, "-d password=" + sloppy + " " + page)).contains(" 303 ");
+    is(cellar, "carried");
+    sees(valley.mill, "one", cellar);
+    tell("from the password until it takes changes", said);
+    assertThat(standing(cellar).path("opened_by").asText()).isEqualTo("maria");
+    write(valley.mill, "two");
+    wayOut();
+
+    valley.powerAttic();
+    assertThat(valley.atticEngine.docker("ps", "-q"))
+        .as("what the engine starts by itself")
+        .isEmpty();
+    attic.start();
+    is(attic, "torn");
+    assertThat(attic.cloudy("standin")).contains("at attic, last changed", "data/pad.db");
+    assertThatThrownBy(() -> attic.cloudy("stack", "up", "pad"))
+        .hasMessageContaining("cellar's to run");
+    sees(valley.tower, "one,two", cellar);
+
+    said = Instant.now();
+    type(attic, "cloudy standin choose pad cellar");
+    sees(valley.tower, "one,two", attic);
+    tell("from the choice until it is at home", said);
+    assertThat(notesIn(standing(attic).path("kept").path(0).asText())).isEqualTo("one,last");
+    is(attic, "ready");
+    until(() -> !cellar.cloudy("stack", "ls").contains("pad"));
+  }
+
+  /** Restores a backup beside the app, and returns what that has. */
+  private String notesIn(String backup) throws Exception {
+    attic.cloudy("backup", "restore", backup, "--as", "aside");
+    String notes =
+        valley.atticEngine.docker(
+            "exec",
+            "aside_web_1",
+            "sqlite3",
+            "-cmd",
+            ".timeout 9000",
+            "/data/pad.db",
+            "select group_concat(text) from notes");
+    attic.cloudy("stack", "rm", "--data", "--no-backup", "aside");
+    return notes;
+  }
+
+  private void splitAndHeal() throws Exception {
+    valley.link(false);
+    sees(valley.mill, "one,two", cellar);
+    Path password = Files.writeString(folder.resolve("password"), owners + "\n");
+    type(cellar, "cloudy standin open attic/pad", "--password-file=" + password);
+    sees(valley.mill, "one,two", cellar);
+    until(() -> valley.curl(valley.mill, APP + "/.cloudy/copy").contains("is open for writing"));
+    write(valley.mill, "right");
+    write(valley.tower, "left");
+
+    valley.link(true);
+    is(attic, "torn");
+    sees(valley.tower, "one,two,right", cellar);
+    type(attic, "cloudy standin choose pad attic");
+
+    sees(valley.mill, "one,two,left", attic);
+    is(attic, "ready");
+    JsonNode kept = standing(attic).path("kept");
+    assertThat(notesIn(kept.path(kept.size() - 1).asText())).isEqualTo("one,two,right");
+  }
+
+  private void moveThereAndBack() throws Exception {
+    Instant said = Instant.now();
+    assertThat(type(attic, "cloudy stack move pad --to cellar")).contains("runs at cellar now");
+    sees(valley.tower, "one,two,left", cellar);
+    tell("a move, until its name answers", said);
+    write(valley.tower, "moved");
+    until(() -> valley.tower.cloudy("services", "--type", "pad").contains("cellar"));
+    is(attic, "moved");
+
+    type(cellar, "cloudy stack move pad-attic --to attic");
+    sees(valley.tower, "one,two,left,moved", attic);
+  }
+
+  private void beStolen() throws Exception {
+    attic.cloudy("web", "allow", "pad", "--people");
+    until(
+        () ->
+            valley
+                .sh("cat cellar.data/services/standin/pacts/*.json")
+                .contains("\"guarded\":true"));
+    valley.killAttic();
+    type(cellar, "cloudy standin keep attic/pad");
+    String own = "https://pad-attic.cellar.cloudy.internal";
+    for (String name : List.of(APP, own)) {
+      until(() -> valley.curl(valley.mill, name).contains(" 401 from " + cellar.address()));
+    }
+    String device = found("(?m)^(\\S{20,})$", cellar.cloudy("device", "add", "admin", "phone"));
+    assertThat(valley.curl(valley.mill, "-u x:" + device + " -d kept " + APP))
+        .contains("moved,kept]");
+
+    valley.powerAttic();
+    attic.start();
+    is(attic, "kept");
+    type(attic, "cloudy standin end pad");
+    until(() -> standing(attic).isMissingNode());
+    attic.cloudy("stack", "up", "pad");
+    assertThat(
+            valley.atticEngine.docker(
+                "inspect", "-f", "{{.HostConfig.RestartPolicy.Name}}", "pad_web_1"))
+        .isEqualTo("always");
+    assertThat(valley.atticEngine.inside("curl", "-s", "http://127.0.0.1:18080/"))
+        .contains("left,moved]");
+    assertThat(valley.curl(valley.mill, own)).contains(" 401 ");
+  }
+}

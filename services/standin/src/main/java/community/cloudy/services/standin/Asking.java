@@ -1,0 +1,142 @@
+package community.cloudy.services.standin;
+
+import community.cloudy.containers.stacks.Obstacle;
+import community.cloudy.gossip.discovery.Announcement;
+import community.cloudy.gossip.discovery.Service;
+import community.cloudy.services.spi.Labels;
+import community.cloudy.services.spi.ModuleContext;
+import community.cloudy.services.spi.ServiceException;
+import community.cloudy.services.spi.ServiceException.Code;
+import community.cloudy.services.spi.carry.Delegation;
+import community.cloudy.services.spi.carry.Doorway;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Makes the terms for an app of this node's, and keeps them as the app is. */
+record Asking(ModuleContext context) {
+  /** As many letters as an attribute of an announcement has. */
+  private static final int MOST_LETTERS = Announcement.Offer.MAX_VALUE;
+
+  List<Obstacle> obstacles(String app) {
+    if (!context.apps().has(app)) {
+      throw new ServiceException(
+          Code.NOT_FOUND,
+          "There is no stack %s here. See what there is: cloudy stack ls.".formatted(app));
+    }
+    List<String> addresses = new ArrayList<>(List.of(context.address().getHostAddress()));
+    context.doorway().flatMap(Doorway::name).ifPresent(addresses::add);
+    return context.apps().obstacles(app, addresses);
+  }
+
+  /**
+   * Refuses an app that cannot run elsewhere.
+   *
+   * @param standsIn whether it is to be shown there, and not only moved
+   * @param anyway whether it may where it would not be quite the same
+   * @return what else the owner should know, a sentence each
+   */
+  List<String> check(String app, String neighbour, boolean standsIn, boolean anyway) {
+    List<Obstacle> all = new ArrayList<>(obstacles(app));
+    List<Doorway.Site> sites = sites(app);
+    if (standsIn && (context.doorway().flatMap(Doorway::name).isEmpty() || sites.isEmpty())) {
+      all.add(
+          new Obstacle("It has no name with a padlock, so nothing can be shown by itself.", false));
+    }
+    boolean isFatal = all.stream().anyMatch(Obstacle::fatal);
+    List<String> notes = new ArrayList<>(all.stream().map(Obstacle::reason).toList());
+    if (isFatal || (!all.isEmpty() && !anyway)) {
+      String reasons = String.join(" ", notes);
+      throw isFatal
+          ? new ServiceException(
+              Code.INVALID, "%s cannot run on another box. %s".formatted(app, reasons))
+          : new ServiceException(
+              Code.CONFLICT,
+              "%s would not be the same on another box. %s If that is all right, go ahead anyway."
+                  .formatted(app, reasons));
+    }
+    if (sites.stream().anyMatch(Doorway.Site::guarded)) {
+      notes.add(
+          "There, people log in with their account of %s or of its directory."
+              .formatted(neighbour));
+    }
+    return notes;
+  }
+
+  /** Returns the terms for an app that has none yet. */
+  Terms terms(String app, String neighbour, Terms.Promise promise) {
+    Service at =
+        Wire.announced(context, neighbour)
+            .filter(it -> !it.node().equals(context.node()))
+            .orElseThrow(
+                () ->
+                    new ServiceException(
+                        Code.NOT_FOUND,
+                        "%s is not there, or has the module standin off. See who has it on: cloudy services --type standin"
+                            .formatted(neighbour)));
+    if (Labels.ofNode(context.node()).isEmpty() || Labels.ofNode(neighbour).isEmpty()) {
+      throw new ServiceException(Code.INVALID, "Both nodes need a name that DNS can have.");
+    }
+    byte[] random = new byte[32];
+    context.random().nextBytes(random);
+    return new Terms(
+        app,
+        new Terms.Party(context.node(), context.key()),
+        Wire.party(at),
+        Base64.getUrlEncoder().withoutPadding().encodeToString(random),
+        promise,
+        new Terms.Names(sites(app), "", ""));
+  }
+
+  private List<Doorway.Site> sites(String app) {
+    List<Doorway.Site> sites = new ArrayList<>();
+    int letters = 0;
+    for (Doorway.Site site : context.doorway().map(door -> door.sites(app)).orElse(List.of())) {
+      Optional<Integer> port = context.apps().containerPort(app, site.at().port());
+      letters += String.join(",", site.labels()).length() + 1;
+      if (port.isPresent() && letters <= MOST_LETTERS) {
+        sites.add(site.at("", port.get()));
+      }
+    }
+    return sites;
+  }
+
+  /** Has names, certificate and who may open the app follow what the door has now. */
+  void renew(Seat seat) {
+    seat.attempts().now(Attempts.Kind.NAMES, () -> renewNames(seat));
+  }
+
+  private void renewNames(Seat seat) {
+    Terms terms = seat.pact().terms();
+    List<Doorway.Site> now = sites(terms.app());
+    // An app that stands still has none, and a site that is left out would be open to all.
+    List<Doorway.Site> sites =
+        Stream.concat(
+                now.stream(),
+                terms.names().sites().stream()
+                    .filter(old -> now.stream().noneMatch(it -> overlap(it, old))))
+            .toList();
+    Terms.Names plain = new Terms.Names(sites, terms.names().certificate(), "");
+    Optional<String> key = seat.theirs().map(Word::door).filter(it -> !it.isEmpty());
+    Optional<Doorway> door = context.doorway().filter(it -> it.name().isPresent());
+    boolean isSame = plain.labels().equals(terms.names().labels());
+    String certificate =
+        key.isPresent() && door.isPresent() && !sites.isEmpty()
+            ? door.get().vouch(plain.labels(), key.get(), plain.certificate())
+            : isSame ? plain.certificate() : "";
+    byte[] permit = terms.with(plain).delegation().permit(Delegation.key(terms.neighbour().key()));
+    String signature =
+        isSame && !terms.names().permit().isEmpty()
+            ? terms.names().permit()
+            : Base64.getEncoder().encodeToString(context.sign(permit));
+    seat.ledger()
+        .change(it -> it.with(it.terms().with(new Terms.Names(sites, certificate, signature))));
+  }
+
+  private static boolean overlap(Doorway.Site one, Doorway.Site other) {
+    return one.service().equals(other.service())
+        || one.labels().stream().anyMatch(other.labels()::contains);
+  }
+}

@@ -1,0 +1,95 @@
+package community.cloudy.services.standin;
+
+import community.cloudy.base.RefusedException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Work that fails is tried again later and later, and its reason is kept meanwhile. Thread-safe.
+ */
+final class Attempts {
+  private static final Logger log = LoggerFactory.getLogger(Attempts.class);
+  private static final long FIRST = Seat.looks(Duration.ofSeconds(30));
+  private static final long LONGEST = Seat.looks(Duration.ofHours(1));
+
+  private final Map<Kind, Failure> failures = new ConcurrentSkipListMap<>();
+  private final LongSupplier looks;
+
+  /** What is tried; the reason of an earlier one is told first. */
+  enum Kind {
+    LAY_ASIDE,
+    START,
+    HAND_OVER,
+    SHOW,
+    NAMES,
+    COPY,
+    PROVE,
+    RUN,
+    TIDY
+  }
+
+  /** Work. */
+  @FunctionalInterface
+  interface Work {
+    void run() throws IOException;
+  }
+
+  private record Failure(String reason, long pause, long until) {}
+
+  Attempts(LongSupplier looks) {
+    this.looks = looks;
+  }
+
+  /** Tells whether it is time for work of that kind. */
+  boolean may(Kind kind) {
+    Failure last = failures.get(kind);
+    return last == null || looks.getAsLong() >= last.until();
+  }
+
+  /** Does it if it is time; returns whether it was done well. */
+  boolean inTime(Kind kind, Work work) {
+    return may(kind) && now(kind, work);
+  }
+
+  /** Does it; returns whether it was done well. */
+  boolean now(Kind kind, Work work) {
+    try {
+      work.run();
+      failures.remove(kind);
+      return true;
+    } catch (IOException e) {
+      fail(kind, "A copy did not come: " + e.getMessage() + ".");
+    } catch (RefusedException e) {
+      // Somebody else is at the stack, which is no trouble.
+      if (e.reason() != RefusedException.Code.STACK_BUSY || kind == Kind.START) {
+        fail(kind, String.valueOf(e.getMessage()));
+      }
+    } catch (RuntimeException e) {
+      fail(kind, String.valueOf(e.getMessage()));
+    }
+    return false;
+  }
+
+  void fail(Kind kind, String reason) {
+    Failure last = failures.get(kind);
+    long pause = last == null ? FIRST : Math.min(LONGEST, 2 * last.pause());
+    failures.put(kind, new Failure(reason, pause, looks.getAsLong() + pause));
+    log.warn("standing in failed step={} reason={}", kind, reason);
+  }
+
+  /** Forgets failures, of these kinds or of all: something is other than it was. */
+  void forget(Kind... kinds) {
+    failures.keySet().removeAll(List.of(kinds.length == 0 ? Kind.values() : kinds));
+  }
+
+  /** Returns the reason that matters most; empty if all went well. */
+  String problem() {
+    return failures.values().stream().map(Failure::reason).findFirst().orElse("");
+  }
+}

@@ -1,0 +1,113 @@
+package community.cloudy.services.standin;
+
+import community.cloudy.containers.backup.Parcel;
+import community.cloudy.gossip.discovery.Service;
+import community.cloudy.gossip.discovery.ServiceEndpoint;
+import community.cloudy.services.spi.ModuleContext;
+import community.cloudy.services.spi.ModuleSignature;
+import community.cloudy.services.spi.Seal;
+import community.cloudy.services.spi.Tally;
+import community.cloudy.services.spi.carry.Delegation;
+import community.cloudy.services.spi.web.Download;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Asks the module on other nodes. Thread-safe; blocks. */
+record Client(ModuleContext context, Seal seal) {
+  private static final Logger log = LoggerFactory.getLogger(Client.class);
+
+  private String nonce() {
+    return Long.toHexString(context.random().nextLong())
+        + Long.toHexString(context.random().nextLong());
+  }
+
+  private static Download open(Service at, String path, Map<String, String> fields)
+      throws IOException {
+    ServiceEndpoint endpoint = at.offer().endpoints().get(0);
+    String query =
+        fields.entrySet().stream()
+            .map(it -> it.getKey() + "=" + URLEncoder.encode(it.getValue(), StandardCharsets.UTF_8))
+            .collect(Collectors.joining("&"));
+    return Download.open(
+        new ServiceEndpoint("http", endpoint.host(), endpoint.port(), path) + "?" + query, "");
+  }
+
+  /** Returns the first line of an answer, which vouches for the rest, and the rest. */
+  private static List<String> text(Service at, String path, Map<String, String> fields, int most)
+      throws IOException {
+    try (Download answer = open(at, path, fields)) {
+      String all = new String(answer.content(most).readAllBytes(), StandardCharsets.UTF_8);
+      return List.of((all.contains("\n") ? all : all + "\n").split("\n", 2));
+    }
+  }
+
+  /** Has a node fetch what this one says of an app; it does within a minute anyway. */
+  void tell(Service at, String id) {
+    try {
+      open(at, Wire.NEWS, Map.of("id", id, "from", context.node())).close();
+    } catch (IOException e) {
+      log.debug("News not told node={} reason={}", at.node(), e.getMessage());
+    }
+  }
+
+  /**
+   * Returns what a node says of an app now; empty if it says that it has no such pact.
+   *
+   * @throws IOException if it says nothing, or nothing that it has signed
+   */
+  Optional<Word> word(Service at, String id) throws IOException {
+    String nonce = nonce();
+    Map<String, String> asked = Map.of("id", id, "from", context.node(), "nonce", nonce);
+    List<String> answer = text(at, Wire.WORD, asked, Wire.MOST_WORD);
+    String sealed = answer.get(1);
+    byte[] signed = Wire.signed(nonce, id, context.node(), sealed);
+    if (!answer.get(0).matches("[A-Za-z0-9+/]{86}==")) {
+      throw new IOException("it does not answer as this module does");
+    }
+    byte[] signature = Base64.getDecoder().decode(answer.get(0));
+    if (!ModuleSignature.isGenuine(at.key().orElseThrow(), Delegation.MODULE, signed, signature)) {
+      throw new IOException("it has not signed its answer");
+    }
+    if (sealed.isEmpty()) {
+      return Optional.empty();
+    }
+    String plain =
+        seal.read(at.node(), sealed).orElseThrow(() -> new IOException("its seal does not open"));
+    return Optional.of(Wire.read(plain, Word.class));
+  }
+
+  /** Brings a copy from the other node of a pact. */
+  void fetch(Terms terms, Terms.Party from, Parcel.Copy copy, Parcel into, Runnable arrived)
+      throws IOException {
+    Service at =
+        Wire.announced(context, from).orElseThrow(() -> new IOException(from.node() + " is gone"));
+    String nonce = nonce();
+    String ticket = Wire.ticket(terms);
+    Map<String, String> asked =
+        Map.of("id", terms.id(), "ticket", ticket, "copy", copy.id(), "nonce", nonce);
+    List<String> answer = text(at, Wire.PIECES, asked, Wire.MOST_PIECES);
+    if (!Wire.same(answer.get(0), Wire.mac(terms, nonce + "\n" + answer.get(1)))) {
+      throw new IOException("its list is not from " + from.node());
+    }
+    into.fetch(
+        copy,
+        answer.get(1).lines().map(Wire::piece).toList(),
+        piece -> {
+          Map<String, String> one =
+              Map.of("id", terms.id(), "ticket", ticket, "piece", Wire.line(piece));
+          InputStream content = open(at, Wire.PIECE, one).content(piece.size());
+          context.tally().got(Tally.Kind.BYTES, from.node(), piece.size());
+          return content;
+        },
+        arrived);
+  }
+}

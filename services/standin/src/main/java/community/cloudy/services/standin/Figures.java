@@ -1,0 +1,61 @@
+package community.cloudy.services.standin;
+
+import community.cloudy.gossip.discovery.Health;
+import community.cloudy.gossip.discovery.ServiceSpec;
+import community.cloudy.services.spi.Status;
+import community.cloudy.services.spi.Tally;
+import community.cloudy.services.standin.Standing.State;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** What is counted of the apps that this node shares. */
+final class Figures {
+  /** States in which a neighbour holds an app ready, or runs it. */
+  private static final Set<State> SERVED =
+      Set.of(State.READY, State.SHOWN, State.CARRIED, State.TORN);
+
+  private Figures() {}
+
+  /** Never failing: an announcement that is would be hidden from the other node. */
+  static Status of(List<Standing> all, List<ServiceSpec> specs) {
+    long own = count(all, Standing::own);
+    String evidence = "own apps: %d; neighbours' apps: %d".formatted(own, all.size() - own);
+    return new Status(
+        new Health(Health.State.OK, evidence),
+        List.of(),
+        specs,
+        new TreeMap<>(),
+        new TreeMap<>(
+            Map.of(
+                "ready", (double) count(all, it -> it.own() && it.state() == State.READY),
+                "not_ready",
+                    (double)
+                        count(
+                            all,
+                            it ->
+                                it.own() && it.state() != State.READY && it.state() != State.MOVED),
+                "guests", (double) count(all, it -> !it.own() && SERVED.contains(it.state())),
+                "requests", (double) count(all, it -> !it.own() && it.state() == State.ASKED))));
+  }
+
+  private static long count(List<Standing> all, Predicate<Standing> which) {
+    return all.stream().filter(which).count();
+  }
+
+  static void note(List<Standing> all, Tally tally) {
+    byNode(all, true).forEach((node, apps) -> tally.got(Tally.Kind.APPS, node, apps));
+    byNode(all, false).forEach((node, apps) -> tally.gave(Tally.Kind.APPS, node, apps));
+  }
+
+  private static Map<String, Long> byNode(List<Standing> all, boolean own) {
+    return all.stream()
+        .filter(it -> it.own() == own && SERVED.contains(it.state()))
+        .collect(
+            Collectors.groupingBy(
+                own ? Standing::neighbour : Standing::home, Collectors.counting()));
+  }
+}

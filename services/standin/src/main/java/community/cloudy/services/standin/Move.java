@@ -1,0 +1,70 @@
+package community.cloudy.services.standin;
+
+import community.cloudy.containers.Progress;
+import community.cloudy.services.spi.ServiceException;
+import community.cloudy.services.spi.ServiceException.Code;
+import community.cloudy.services.standin.Pact.Consent;
+import community.cloudy.services.standin.Pact.Phase;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Follows a move that a seat makes, for who waits for it. */
+record Move(Seat seat, Progress progress) {
+  private static final long PAUSE_MILLIS = 250;
+
+  /** So many pauses a node may be silent before the app is stopped. */
+  private static final long PATIENCE = Duration.ofSeconds(30).toMillis() / PAUSE_MILLIS;
+
+  /** Returns once the app is well on the other node; throws why it stays here. */
+  void await() throws InterruptedException {
+    String step = "";
+    long silent = 0;
+    while (seat.claim().isHome() == seat.isHome()) {
+      if (seat.phase() == Phase.WRITES) {
+        silent = seat.theirs().isPresent() ? 0 : silent + 1;
+        check(silent > PATIENCE);
+      }
+      if (!step.equals(step())) {
+        step = step();
+        progress.report(step, 0, Progress.UNKNOWN);
+      }
+      Thread.sleep(PAUSE_MILLIS);
+    }
+    progress.note(
+        seat.isHome()
+            ? "The old stack stays here, stopped, until you remove it."
+            : "The stack here is removed.");
+  }
+
+  private void check(boolean isSilent) {
+    Optional<Word> theirs = seat.theirs();
+    Consent consent = theirs.map(Word::consent).orElse(Consent.YES);
+    String id = seat.pact().terms().id();
+    if (consent == Consent.ASKED) {
+      throw stays(
+          "The owner of %s is asked, and can read the app after saying yes there: cloudy standin allow %s. Then move it again."
+              .formatted(seat.other(), id));
+    } else if (consent != Consent.YES) {
+      throw stays("The owner of %s has said no.".formatted(seat.other()));
+    } else if (isSilent) {
+      throw stays("%s does not answer.".formatted(seat.other()));
+    }
+    Optional<String> problem = Standing.of(seat).problem();
+    if (problem.isPresent() || (!seat.isMoving() && seat.phase() == Phase.WRITES)) {
+      throw stays(problem.orElse("It was called off."));
+    }
+  }
+
+  private ServiceException stays(String why) {
+    return new ServiceException(Code.CONFLICT, "%s stays here. %s".formatted(seat.stack(), why));
+  }
+
+  private String step() {
+    return switch (seat.phase()) {
+      case STOPS -> "stop it, and copy the rest";
+      case YIELDS -> "bring it up at " + seat.other();
+      case STARTS -> "start again";
+      default -> "copy it while it runs";
+    };
+  }
+}

@@ -1,0 +1,531 @@
+package community.cloudy.services.standin;
+
+import static org.awaitility.Awaitility.await;
+
+import community.cloudy.containers.Progress;
+import community.cloudy.containers.backup.Parcel;
+import community.cloudy.containers.data.Changes;
+import community.cloudy.services.spi.ServiceException;
+import community.cloudy.services.spi.carry.Apps;
+import community.cloudy.services.standin.Attempts.Kind;
+import community.cloudy.services.standin.Pact.Aside;
+import community.cloudy.services.standin.Pact.Claim;
+import community.cloudy.services.standin.Pact.Consent;
+import community.cloudy.services.standin.Pact.Held;
+import community.cloudy.services.standin.Pact.Intent;
+import community.cloudy.services.standin.Pact.Phase;
+import community.cloudy.services.standin.Pact.Proof;
+import community.cloudy.services.standin.Pact.Turn;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.UnaryOperator;
+
+/**
+ * One node's side of an app that two may run. {@link #step} is called by one thread at a time and
+ * alone moves it from phase to phase; all else may be called from any. The power may fail between
+ * any two lines, and the other's word may be old.
+ */
+final class Seat {
+  /** All times are counted in these, and none is read from a clock. */
+  static final Duration LOOK = Duration.ofSeconds(10);
+
+  static final Duration BETWEEN_COPIES = Duration.ofMinutes(15);
+
+  /** So long a box that comes back asks its neighbour, before it starts without its word. */
+  private static final Duration ASKING = Duration.ofMinutes(2);
+
+  /** So long a stopped app waits for a node that was to take it over and does not begin. */
+  private static final Duration YIELDING = Duration.ofMinutes(10);
+
+  private static final Duration BETWEEN_PROOFS = Duration.ofDays(1);
+
+  private final boolean isHome;
+  private final Ledger ledger;
+  private final Apps apps;
+  private final Copies copies;
+  private final Attempts attempts;
+  private final AtomicLong looks = new AtomicLong();
+  private final AtomicLong silent = new AtomicLong();
+  private final Queue<Wish> wishes = new ConcurrentLinkedQueue<>();
+  private volatile Optional<Word> last = Optional.empty();
+  private volatile long heardAt;
+  private volatile boolean isHeard;
+  private volatile boolean moving;
+  private volatile boolean over;
+  private boolean copiedForIt;
+  private long waitsSince;
+
+  /** What a person says. */
+  sealed interface Wish {}
+
+  /** Run it here, whatever the other node does; for good, if it {@code stays}. */
+  record Open(String by, boolean stays) implements Wish {}
+
+  /** Of two that were written to, go on with the data here, or with the other's. */
+  record Choose(boolean own) implements Wish {}
+
+  /** Make an end of the pact. */
+  record End() implements Wish {}
+
+  Seat(
+      boolean isHome,
+      Ledger ledger,
+      Apps apps,
+      Parcel parcel,
+      Copies.Fetcher fetcher,
+      InstantSource clock) {
+    this.isHome = isHome;
+    this.ledger = ledger;
+    this.apps = apps;
+    copies = new Copies(ledger, parcel, fetcher, clock, looks::get);
+    attempts = new Attempts(looks::get);
+  }
+
+  static long looks(Duration time) {
+    return time.dividedBy(LOOK);
+  }
+
+  /** Counts a look, at which the other node is among those that gossip or is not. */
+  void look(boolean isThere) {
+    looks.incrementAndGet();
+    silent.set(isThere ? 0 : silent.get() + 1);
+  }
+
+  /** Takes the other's word; empty if it did not answer. */
+  void hear(Optional<Word> word) {
+    isHeard = word.isPresent();
+    if (isHeard) {
+      heardAt = copies.now();
+      last = word;
+    }
+  }
+
+  void wish(Wish said) {
+    attempts.forget();
+    wishes.add(said);
+  }
+
+  /** Has the app handed to the other node, or calls that off while it still runs. */
+  void move(boolean wanted) {
+    if (wanted) {
+      attempts.forget();
+    }
+    moving = wanted;
+  }
+
+  /** Does what is to be done now, which may take hours. */
+  void step() {
+    Optional<Word> theirs = theirs();
+    if (pact().place().consent() != Consent.KEPT) {
+      theirs.map(word -> word.turn().claim()).ifPresent(this::learn);
+    }
+    for (Wish said = wishes.peek(); said != null && !over; said = wishes.peek()) {
+      try {
+        obey(said);
+      } finally {
+        wishes.remove();
+      }
+    }
+    if (over) {
+      return;
+    }
+    switch (pact().place().consent()) {
+      case ASKED -> {}
+      case NO -> attempts.inTime(Kind.TIDY, this::tidy);
+      case KEPT -> attempts.inTime(Kind.TIDY, this::own);
+      case YES -> act(theirs.filter(word -> word.turn().claim().equals(claim())));
+    }
+  }
+
+  /** Acts; only a word that knows the same claim says anything of what is to be done. */
+  private void act(Optional<Word> theirs) {
+    switch (phase()) {
+      case FOLLOWS, SHOWS, TORN -> follow(theirs);
+      case STARTS -> start();
+      case WRITES -> write(theirs.filter(word -> word.turn().phase().follows()));
+      case STOPS -> stop();
+      case YIELDS -> await(theirs);
+      case LOSES -> attempts.inTime(Kind.LAY_ASIDE, this::lose);
+    }
+  }
+
+  private void learn(Claim theirs) {
+    if (theirs.number() > claim().number()) {
+      boolean loses = theirs.isHome() != isHome && !phase().follows();
+      moving &= !loses;
+      attempts.forget();
+      ledger.change(it -> it.with(it.turn().knowing(theirs).in(loses ? Phase.LOSES : phase())));
+    }
+  }
+
+  private void obey(Wish said) {
+    if (said instanceof End) {
+      over = attempts.now(Kind.TIDY, this::end);
+    } else if (said instanceof Choose choice && phase() == Phase.TORN) {
+      ledger.change(
+          it -> it.with(it.turn().meaning(new Intent("", false, choice.own())).in(Phase.FOLLOWS)));
+    } else if (said instanceof Open open && phase().follows()) {
+      Held held = pact().held();
+      boolean prefersOwn = phase() == Phase.TORN || pact().turn().intent().own() || held.isOfHome();
+      begin(new Intent(open.by(), open.stays(), isHome && prefersOwn && apps.has(stack())));
+    }
+  }
+
+  private void begin(Intent intent) {
+    ledger.change(it -> it.with(it.turn().meaning(intent).in(Phase.STARTS)));
+  }
+
+  private void write(Optional<Word> theirs) {
+    if (isAsking()) {
+      return;
+    }
+    if (!apps.has(stack())) {
+      attempts.inTime(Kind.RUN, this::missing);
+    } else {
+      attempts.now(Kind.RUN, () -> apps.keepUp(stack()));
+    }
+    theirs
+        .filter(word -> word.consent() == Consent.YES)
+        .ifPresent(word -> attempts.inTime(Kind.COPY, () -> supply(word)));
+  }
+
+  private void missing() {
+    throw new ServiceException(
+        ServiceException.Code.NOT_FOUND, "There is no stack %s here any more.".formatted(stack()));
+  }
+
+  /** Keeps the other's copy young, and begins to hand over once it has one made for that. */
+  private void supply(Word theirs) throws IOException {
+    Held mine = pact().held();
+    boolean wanted = (moving || theirs.wants()) && attempts.may(Kind.HAND_OVER);
+    boolean isLost = !copies.parcel().has(mine.copy());
+    boolean hasIt = theirs.held().serial() == mine.serial() && !isLost;
+    copiedForIt &= wanted;
+    if (theirs.held().isThere() && (isLost || (isHome && theirs.held().serial() > mine.serial()))) {
+      copies.fetch(theirs, true);
+    } else if (!apps.has(stack())) {
+      return;
+    } else if (wanted && copiedForIt && !isLost) {
+      if (hasIt && (!isHome || theirs.pact().proof().files().equals(mine.copy().files()))) {
+        ledger.change(it -> it.with(Phase.STOPS));
+      }
+    } else if (wanted || (isFollowed() && (isLost || isDue(hasIt)))) {
+      copies.pack(it -> it);
+      copiedForIt = wanted;
+    }
+  }
+
+  private boolean isFollowed() {
+    return pact().terms().promise().standsIn() && !claim().stays();
+  }
+
+  /** One that is still on its way over a slow link is given time. */
+  private boolean isDue(boolean hasIt) {
+    return copies.age().compareTo(BETWEEN_COPIES.multipliedBy(hasIt ? 1 : 4)) >= 0;
+  }
+
+  private void stop() {
+    copiedForIt = false;
+    boolean isPacked =
+        attempts.now(
+            Kind.HAND_OVER,
+            () -> {
+              hold();
+              copies.pack(it -> it.with(Phase.YIELDS));
+            });
+    waitsSince = looks.get();
+    if (!isPacked && phase() == Phase.STOPS) {
+      resume();
+    }
+  }
+
+  private void await(Optional<Word> theirs) {
+    attempts.now(Kind.RUN, this::hold);
+    Optional<Word> declined =
+        theirs.filter(
+            word ->
+                word.turn().declined().equals(pact().held().copy().id())
+                    || word.consent() != Consent.YES);
+    if (theirs.filter(word -> word.turn().phase() == Phase.STARTS).isPresent()) {
+      waitsSince = looks.get();
+    } else if (declined.isPresent() || looks.get() - waitsSince > looks(YIELDING)) {
+      String why = theirs.map(Word::problem).orElse("It does not answer.");
+      attempts.fail(Kind.HAND_OVER, "%s did not take %s over. %s".formatted(other(), stack(), why));
+      resume();
+    }
+  }
+
+  /** With a higher number: the other may have taken over after all. */
+  private void resume() {
+    moving = false;
+    begin(new Intent(claim().by(), claim().stays(), true));
+  }
+
+  private void start() {
+    Intent intent = pact().turn().intent();
+    Held held = pact().held();
+    boolean isReady =
+        attempts.now(
+            Kind.START,
+            () -> {
+              if (!intent.own()) {
+                restore(held);
+              } else if (claim().isHome() != isHome && held.isThere() && !held.isOfHome()) {
+                copies.keep(held.copy());
+              }
+            });
+    if (!isReady) {
+      ledger.change(
+          it ->
+              it.with(
+                  new Turn(claim(), Phase.FOLLOWS, intent, it.turn().wrote(), held.copy().id())));
+      return;
+    }
+    if (intent.own()) {
+      // They are the app's only data, whether it is well with them or not.
+      attempts.now(Kind.RUN, () -> apps.up(stack()));
+    }
+    int number = claim().number() + (claim().isHome() == isHome ? 2 : 1);
+    Claim mine =
+        new Claim(number, intent.by(), held.copy().changes().fingerprint(), intent.stays());
+    attempts.forget(Kind.SHOW, Kind.PROVE, Kind.COPY);
+    ledger.change(it -> it.with(new Turn(mine, Phase.WRITES, Intent.NONE, number, "")));
+  }
+
+  private void restore(Held held) {
+    if (!pact().place().owns() && apps.has(stack())) {
+      throw new ServiceException(
+          ServiceException.Code.CONFLICT, "Another stack is called %s here.".formatted(stack()));
+    }
+    ledger.change(it -> it.owning(true));
+    copies.parcel().start(held.copy(), stack(), Progress.NONE);
+  }
+
+  /** What the other did not go on from is laid aside; from the neighbour it also goes home. */
+  private void lose() {
+    hold();
+    boolean has = pact().place().owns() && apps.has(stack());
+    Changes mine = has ? apps.changes(stack()) : Changes.NONE;
+    if (!has || mine.fingerprint().equals(claim().base())) {
+      ledger.change(it -> it.with(it.turn().meaning(Intent.NONE).in(Phase.FOLLOWS)));
+      return;
+    }
+    String backup = apps.setAside(stack());
+    UnaryOperator<Pact> noted =
+        it ->
+            it.with(new Aside(mine, it.aside().backups()).and(backup))
+                .with(it.turn().meaning(Intent.NONE).in(isHome ? Phase.TORN : Phase.FOLLOWS));
+    if (isHome) {
+      ledger.change(noted);
+    } else {
+      copies.pack(noted);
+    }
+  }
+
+  private void hold() {
+    if (pact().place().owns()) {
+      apps.hold(
+          stack(),
+          "%s is %s's to run now, and two must not take changes. See: cloudy standin"
+              .formatted(stack(), other()));
+    }
+  }
+
+  private void follow(Optional<Word> theirs) {
+    attempts.now(Kind.RUN, this::retire);
+    Optional<Word> writer =
+        theirs.filter(word -> word.consent() == Consent.YES && claim().isHome() != isHome);
+    writer
+        .filter(word -> word.held().serial() > pact().held().serial())
+        .ifPresent(word -> attempts.inTime(Kind.COPY, () -> copies.fetch(word, false)));
+    Turn turn = pact().turn();
+    if (writer.filter(this::isHandedOver).isPresent() && turn.phase() != Phase.TORN) {
+      begin(new Intent("", !isHome, isHome && turn.intent().own()));
+    } else if (!isHome && pact().held().isThere() && !pact().place().owns()) {
+      standBy();
+    }
+  }
+
+  private boolean isHandedOver(Word theirs) {
+    Held held = pact().held();
+    return theirs.turn().phase() == Phase.YIELDS
+        && theirs.held().serial() == held.serial()
+        && !pact().turn().declined().equals(held.copy().id());
+  }
+
+  /** The app's own node keeps its old stack; the neighbour has no more use for one. */
+  private void retire() {
+    hold();
+    if (!isHome && pact().place().owns()) {
+      if (apps.has(stack())) {
+        if (!pact().turn().declined().isEmpty()) {
+          // A start that was cut short, and then failed, may have taken changes.
+          String backup = apps.setAside(stack());
+          ledger.change(it -> it.with(it.aside().and(backup)));
+        }
+        apps.remove(stack());
+      }
+      apps.letGo(stack());
+      ledger.change(it -> it.owning(false));
+    }
+  }
+
+  private void standBy() {
+    if (phase() == Phase.SHOWS) {
+      if (silent.get() == 0 && attempts.now(Kind.SHOW, () -> apps.hide(stack()))) {
+        ledger.change(it -> it.with(Phase.FOLLOWS));
+      }
+    } else if (isSilent()) {
+      boolean mayShow = !isStale() && !pact().terms().names().certificate().isEmpty();
+      if (mayShow && attempts.inTime(Kind.SHOW, this::show)) {
+        ledger.change(it -> it.with(Phase.SHOWS));
+      }
+    } else if (silent.get() == 0) {
+      attempts.forget(Kind.SHOW);
+      prove();
+    }
+  }
+
+  private void prove() {
+    Proof proof = pact().proof();
+    boolean isOld = Math.abs(copies.now() - proof.at()) > BETWEEN_PROOFS.toSeconds();
+    if (!proof.files().equals(pact().held().copy().files()) || (isOld && isFollowed())) {
+      attempts.inTime(
+          Kind.PROVE,
+          () -> {
+            show();
+            apps.hide(stack());
+          });
+    }
+  }
+
+  private void show() {
+    long begun = System.nanoTime();
+    Parcel.Copy copy = pact().held().copy();
+    copies.parcel().show(copy, stack(), Progress.NONE);
+    long seconds = Duration.ofNanos(System.nanoTime() - begun).toSeconds() + 1;
+    ledger.change(it -> it.with(new Proof(seconds, copies.now(), copy.files())));
+  }
+
+  private void tidy() {
+    if (pact().held().isThere()) {
+      end();
+      ledger.change(it -> it.with(Held.NONE).with(Proof.NONE).with(Phase.FOLLOWS));
+    }
+  }
+
+  /** Of an app that is the neighbour's for good only the names and who may open it are left. */
+  private void own() {
+    tidy();
+    over = !apps.has(stack());
+  }
+
+  private void end() {
+    if (!stack().isEmpty()) {
+      apps.removeShown(stack());
+      if (pact().place().owns()) {
+        apps.letGo(stack());
+      }
+    }
+    copies.parcel().delete();
+  }
+
+  boolean isHome() {
+    return isHome;
+  }
+
+  Ledger ledger() {
+    return ledger;
+  }
+
+  Pact pact() {
+    return ledger.get();
+  }
+
+  Phase phase() {
+    return pact().turn().phase();
+  }
+
+  Claim claim() {
+    return pact().turn().claim();
+  }
+
+  String stack() {
+    return pact().place().stack();
+  }
+
+  Terms.Party party() {
+    return isHome ? pact().terms().neighbour() : pact().terms().home();
+  }
+
+  String other() {
+    return party().node();
+  }
+
+  Copies copies() {
+    return copies;
+  }
+
+  Attempts attempts() {
+    return attempts;
+  }
+
+  /** Returns the other's word, while it answers. */
+  Optional<Word> theirs() {
+    return isHeard ? last : Optional.empty();
+  }
+
+  /** Returns the last that it said since this agent began. */
+  Optional<Word> last() {
+    return last;
+  }
+
+  /** Returns when that was, in Unix time. */
+  long heardAt() {
+    return heardAt;
+  }
+
+  boolean isMoving() {
+    return moving;
+  }
+
+  boolean hasWish() {
+    return !wishes.isEmpty();
+  }
+
+  /** Tells whether the pact is at an end, and all of it is removed. */
+  boolean isOver() {
+    return over;
+  }
+
+  /** Tells whether the app waits for the other's word before it starts. */
+  boolean isAsking() {
+    return last.isEmpty() && pact().held().isThere() && looks.get() < looks(ASKING);
+  }
+
+  /** Tells whether the app's own node is silent for as long as its owner has said. */
+  boolean isSilent() {
+    Terms.Promise promise = pact().terms().promise();
+    return !isHome && promise.standsIn() && silent.get() * LOOK.toSeconds() >= promise.silence();
+  }
+
+  /** Tells whether the copy here is older than the owner wants one shown. */
+  boolean isStale() {
+    return copies.age().toSeconds() > pact().terms().promise().maxAge();
+  }
+
+  /** Returns what the other is told. */
+  Word word(String door) {
+    boolean wants =
+        isHome
+            && phase() == Phase.FOLLOWS
+            && (!claim().stays() || pact().turn().intent().own())
+            && attempts.may(Kind.START);
+    return new Word(pact(), wants, door, attempts.problem(), copies.now());
+  }
+}

@@ -1,0 +1,145 @@
+package community.cloudy.services.standin;
+
+import community.cloudy.base.SafeFile;
+import community.cloudy.services.spi.ModuleContext;
+import community.cloudy.services.spi.ServiceException;
+import community.cloudy.services.spi.ServiceException.Code;
+import community.cloudy.services.spi.carry.Doorway;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.BiConsumer;
+
+/** All apps that this node shares with another, each in a file of its own. Thread-safe. */
+final class Seats {
+  static final int MOST = 100;
+  private static final int MOST_FILE = 1 << 20;
+
+  private final ModuleContext context;
+  private final Client client;
+  private final BiConsumer<String, String> news;
+  private final Path folder;
+  private final Map<String, Seat> seats = new ConcurrentSkipListMap<>();
+
+  /**
+   * Reads those that are kept.
+   *
+   * @param news hears that a node has something to say of an app, by its id
+   */
+  Seats(ModuleContext context, Client client, BiConsumer<String, String> news) {
+    this.context = context;
+    this.client = client;
+    this.news = news;
+    folder = context.folder().resolve("pacts");
+    Path reading = folder;
+    try {
+      SafeFile.createFolder(folder);
+      try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, "*.json")) {
+        for (Path file : files) {
+          reading = file;
+          String json = new String(SafeFile.read(file, MOST_FILE), StandardCharsets.UTF_8);
+          seat(Wire.read(json, Pact.class));
+        }
+      }
+    } catch (IOException e) {
+      throw failed("read", reading, e);
+    }
+  }
+
+  private Seat seat(Pact pact) {
+    Terms terms = pact.terms();
+    boolean isHome = terms.home().node().equals(context.node());
+    Terms.Party other = isHome ? terms.neighbour() : terms.home();
+    Seat seat =
+        new Seat(
+            isHome,
+            new Ledger(pact, this::keep),
+            context.apps(),
+            context.apps().parcel(terms.file(), terms.password()),
+            (copy, into, arrived) -> client.fetch(terms, other, copy, into, arrived),
+            context.clock());
+    seats.put(terms.id(), seat);
+    return seat;
+  }
+
+  private Path file(Terms terms) {
+    return folder.resolve(terms.file() + ".json");
+  }
+
+  private void keep(Pact pact) {
+    Path file = file(pact.terms());
+    try {
+      SafeFile.write(file, Wire.write(pact).getBytes(StandardCharsets.UTF_8), "rw-------");
+    } catch (IOException e) {
+      throw failed("write", file, e);
+    }
+  }
+
+  private static ServiceException failed(String action, Path file, IOException e) {
+    return new ServiceException(
+        Code.FAILED, "Could not %s %s: %s.".formatted(action, file, e.getMessage()), e);
+  }
+
+  /** Begins a pact, unless there is one for that app. */
+  synchronized Seat add(Terms terms) {
+    Optional<Seat> there = find(terms.id());
+    if (there.isPresent()) {
+      return there.get();
+    } else if (seats.size() >= MOST) {
+      throw new ServiceException(
+          Code.CONFLICT, "A node shares %d apps at most. End one first.".formatted(MOST));
+    }
+    Pact pact = Pact.of(terms, terms.home().node().equals(context.node()));
+    keep(pact);
+    return seat(pact);
+  }
+
+  synchronized void remove(Seat seat) {
+    Path file = file(seat.pact().terms());
+    try {
+      Files.deleteIfExists(file);
+    } catch (IOException e) {
+      throw failed("remove", file, e);
+    }
+    seats.remove(seat.pact().terms().id(), seat);
+  }
+
+  List<Seat> all() {
+    return List.copyOf(seats.values());
+  }
+
+  Optional<Seat> find(String id) {
+    return Optional.ofNullable(seats.get(id));
+  }
+
+  /** Returns the one of an app of that node's. */
+  Seat get(String node, String app) {
+    return find(node + "/" + app)
+        .orElseThrow(
+            () ->
+                new ServiceException(
+                    Code.NOT_FOUND,
+                    "Nothing is agreed on for %s of %s. See what is: cloudy standin"
+                        .formatted(app, node)));
+  }
+
+  /** Returns the one whose app has that name here. */
+  Optional<Seat> ofStack(String stack) {
+    return all().stream().filter(it -> it.stack().equals(stack)).findFirst();
+  }
+
+  Word word(Seat seat) {
+    return seat.word(
+        context.doorway().filter(door -> door.name().isPresent()).map(Doorway::key).orElse(""));
+  }
+
+  void hasNews(String node, String id) {
+    news.accept(node, id);
+  }
+}

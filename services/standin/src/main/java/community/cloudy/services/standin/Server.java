@@ -1,0 +1,91 @@
+package community.cloudy.services.standin;
+
+import community.cloudy.containers.backup.Parcel;
+import community.cloudy.services.spi.ModuleContext;
+import community.cloudy.services.spi.Seal;
+import community.cloudy.services.spi.Tally;
+import community.cloudy.services.spi.carry.Doorway;
+import community.cloudy.services.spi.web.Exchange;
+import community.cloudy.services.spi.web.Listener;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.NoSuchFileException;
+import java.util.Base64;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Answers the module on other nodes, and the front door of this one. */
+record Server(ModuleContext context, Seats seats) implements Listener.Handler {
+  @Override
+  public void answer(Exchange exchange) throws IOException {
+    Map<String, String> asked = Wire.fields(exchange.query());
+    String id = asked.getOrDefault("id", "");
+    switch (exchange.path()) {
+      case Wire.NEWS -> {
+        seats.hasNews(asked.getOrDefault("from", ""), id);
+        exchange.answer(200);
+      }
+      case Wire.WORD -> word(exchange, id, asked);
+      case Wire.PIECES, Wire.PIECE -> copy(exchange, id, asked);
+      case Doorway.PAGE -> new CopyPage(seats).answer(exchange);
+      default -> exchange.answer(404, "There is nothing here.");
+    }
+  }
+
+  private void word(Exchange exchange, String id, Map<String, String> asked) throws IOException {
+    String asker = asked.getOrDefault("from", "");
+    String nonce = asked.getOrDefault("nonce", "");
+    Optional<Seat> seat = seats.find(id).filter(it -> it.other().equals(asker));
+    Optional<String> sealed = seat.isEmpty() ? Optional.of("") : sealed(seat.get());
+    if (sealed.isEmpty() || !(nonce + id + asker).matches("[^\n]{1,400}")) {
+      exchange.answer(503, "This node does not know who asks.");
+      return;
+    }
+    byte[] signature = context.sign(Wire.signed(nonce, id, asker, sealed.get()));
+    exchange.answer(200, Base64.getEncoder().encodeToString(signature) + "\n" + sealed.get());
+  }
+
+  private Optional<String> sealed(Seat seat) {
+    return Wire.announced(context, seat.party())
+        .map(it -> it.offer().attributes().getOrDefault(Wire.SEAL, ""))
+        .flatMap(key -> Seal.to(key, context.node(), Wire.write(seats.word(seat))));
+  }
+
+  private void copy(Exchange exchange, String id, Map<String, String> asked) throws IOException {
+    Optional<Seat> seat =
+        seats
+            .find(id)
+            .filter(it -> it.pact().place().consent() == Pact.Consent.YES)
+            .filter(
+                it -> Wire.same(Wire.ticket(it.pact().terms()), asked.getOrDefault("ticket", "")));
+    try {
+      if (seat.isEmpty()) {
+        exchange.answer(404, "There is nothing here.");
+      } else if (exchange.path().equals(Wire.PIECES)) {
+        pieces(exchange, seat.get(), asked);
+      } else {
+        piece(exchange, seat.get(), Wire.piece(asked.getOrDefault("piece", "")));
+      }
+    } catch (IllegalArgumentException | NoSuchFileException e) {
+      exchange.answer(404, "There is no such piece.");
+    }
+  }
+
+  private static void pieces(Exchange exchange, Seat seat, Map<String, String> asked)
+      throws IOException {
+    String list =
+        seat.copies().parcel().pieces(asked.getOrDefault("copy", "")).stream()
+            .map(Wire::line)
+            .collect(Collectors.joining("\n"));
+    String mac = Wire.mac(seat.pact().terms(), asked.getOrDefault("nonce", "") + "\n" + list);
+    exchange.answer(200, mac + "\n" + list);
+  }
+
+  private void piece(Exchange exchange, Seat seat, Parcel.Piece piece) throws IOException {
+    try (InputStream content = seat.copies().parcel().open(piece)) {
+      long sent = content.transferTo(exchange.answer(200, Map.of(), piece.size()));
+      context.tally().gave(Tally.Kind.BYTES, seat.other(), sent);
+    }
+  }
+}

@@ -1,0 +1,225 @@
+package community.cloudy.services.standin;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import community.cloudy.services.spi.cli.CliException;
+import community.cloudy.services.spi.cli.FollowedJob;
+import community.cloudy.services.spi.cli.PasswordSource;
+import community.cloudy.services.spi.cli.RequestPath;
+import community.cloudy.services.spi.cli.Table;
+import community.cloudy.services.spi.cli.Terminal;
+import community.cloudy.services.spi.json.Json;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/**
+ * Says who stands in for whom. An app is {@code pad} at its own node, and {@code attic/pad} at any.
+ */
+@Command(
+    name = "standin",
+    description = "Lists the apps that a neighbour carries on for this box, and it for neighbours.",
+    synopsisSubcommandLabel = "[COMMAND]")
+final class StandInCommand implements Runnable {
+  private static final String PATH = "/v1/modules/standin/apps";
+  private static final String APP = "As cloudy standin lists it.";
+  private static final Map<String, String> WORDS =
+      Map.ofEntries(
+          Map.entry("asked", "waits for the yes of %2$s's owner"),
+          Map.entry("refused", "refused by %2$s"),
+          Map.entry("preparing", "%2$s has not brought a copy up yet"),
+          Map.entry("ready", "ready at %2$s"),
+          Map.entry("stale", "the copy at %2$s is too old to be shown"),
+          Map.entry("unheard", "%2$s does not answer"),
+          Map.entry("asking", "waits for the other node's word before it starts"),
+          Map.entry("shown", "%1$s is silent: shown by %2$s, to read"),
+          Map.entry("carried", "takes changes at %2$s"),
+          Map.entry("moved", "moved to %2$s"),
+          Map.entry("changing", "stands still between the two nodes"),
+          Map.entry("torn", "written to on both nodes; runs at %2$s until you choose"),
+          Map.entry("kept", "kept by %2$s for good"),
+          Map.entry("nowhere", "runs on neither node: open it on one"));
+
+  private final Terminal cloudy;
+
+  StandInCommand(Terminal cloudy) {
+    this.cloudy = cloudy;
+  }
+
+  @Override
+  public void run() {
+    JsonNode answer = cloudy.client().get(PATH);
+    Table table = cloudy.table(answer, "APP", "STATE", "COPY AS OF", "UP IN");
+    for (JsonNode one : answer.path("apps")) {
+      table.add(
+          id(one),
+          WORDS
+              .getOrDefault(one.path("state").asText(), "unknown")
+              .formatted(one.path("home").asText(), one.path("neighbour").asText()),
+          one.path("as_of").asText("-"),
+          one.has("restore_seconds") ? one.path("restore_seconds").asText() + " s" : "-");
+    }
+    table.print();
+    answer.path("apps").forEach(this::more);
+  }
+
+  private static String id(JsonNode one) {
+    return one.path("home").asText() + "/" + one.path("app").asText();
+  }
+
+  private void more(JsonNode one) {
+    if (one.has("problem")) {
+      cloudy.say(id(one) + ": " + one.path("problem").asText());
+    }
+    for (JsonNode version : one.path("versions")) {
+      String node = version.path("node").asText();
+      cloudy.say(
+          "%s at %s, last changed %s: %s. To go on with it: cloudy standin choose %1$s %2$s"
+              .formatted(
+                  id(one),
+                  node,
+                  version.path("changed").asText("-"),
+                  joined(version.path("files"))));
+    }
+    if (!one.path("kept").isEmpty()) {
+      cloudy.say(
+          "%s: what it lacks is kept in the backups %s."
+              .formatted(id(one), joined(one.path("kept"))));
+    }
+  }
+
+  private static String joined(JsonNode texts) {
+    return texts.valueStream().map(JsonNode::asText).collect(Collectors.joining(", "));
+  }
+
+  private JsonNode find(String app) {
+    List<JsonNode> found =
+        cloudy
+            .client()
+            .get(PATH)
+            .path("apps")
+            .valueStream()
+            .filter(one -> id(one).equals(app) || one.path("app").asText().equals(app))
+            .toList();
+    if (found.size() != 1) {
+      throw new CliException(
+          Terminal.FAILED,
+          (found.isEmpty() ? "Nothing is agreed on for %s." : "Several nodes have an app %s.")
+                  .formatted(app)
+              + " See how they are called: cloudy standin");
+    }
+    return found.get(0);
+  }
+
+  private String path(String app) {
+    JsonNode one = find(app);
+    return new RequestPath(PATH)
+        .at(one.path("home").asText())
+        .at(one.path("app").asText())
+        .toString();
+  }
+
+  @Command(
+      name = "ask",
+      description = "Asks a neighbour to carry an app on while this box is silent.")
+  void ask(
+      @Parameters(paramLabel = "STACK") String app,
+      @Parameters(paramLabel = "NODE") String neighbour,
+      @Option(
+              names = "--silence",
+              paramLabel = "TIME",
+              defaultValue = "30m",
+              description = "After so long it is shown: 30m.")
+          String silence,
+      @Option(
+              names = "--max-age",
+              paramLabel = "TIME",
+              defaultValue = "1d",
+              description = "An older copy is not shown: 1d.")
+          String maxAge,
+      @Option(
+              names = "--deputy",
+              paramLabel = "NAME",
+              description = "Who else may open it for writing.")
+          @Nullable List<String> deputies,
+      @Option(
+              names = "--throw-away",
+              description = "Lets people change what is shown; that is not kept.")
+          boolean throwAway,
+      @Option(names = "--anyway", description = "Also where it would not be quite the same there.")
+          boolean anyway) {
+    ObjectNode body = Json.object().put("app", app).put("neighbour", neighbour);
+    body.put("silence", silence).put("max_age", maxAge);
+    body.put("throw_away", throwAway).put("anyway", anyway);
+    Optional.ofNullable(deputies).orElse(List.of()).forEach(body.putArray("deputies")::add);
+    JsonNode answer = cloudy.client().post(PATH, body);
+    cloudy.print(answer, "%s is asked to stand in for %s.".formatted(neighbour, app));
+    answer.path("notes").forEach(note -> cloudy.say(note.asText()));
+    cloudy.say(
+        "These passwords open it for writing there. They are shown once; keep them off this box.");
+    cloudy.say("  you: " + answer.path("password").asText());
+    answer
+        .path("deputies")
+        .properties()
+        .forEach(it -> cloudy.say("  " + it.getKey() + ": " + it.getValue().asText()));
+  }
+
+  @Command(name = "allow", description = "Agrees to stand in for a neighbour's app, or to take it.")
+  void allow(@Parameters(paramLabel = "APP", description = APP) String app) {
+    JsonNode answer = cloudy.client().post(path(app) + "/allow", Json.object());
+    cloudy.print(
+        answer, "Agreed. Its stack here is called %s.".formatted(answer.path("stack").asText()));
+  }
+
+  @Command(
+      name = "open",
+      description = "Has an app take changes on this node, whatever the other does.")
+  void open(
+      @Parameters(paramLabel = "APP", description = APP) String app,
+      @Mixin PasswordSource password) {
+    boolean isOwn = find(app).path("own").asBoolean();
+    ObjectNode body = Json.object().put("password", isOwn ? "" : password.read(cloudy));
+    JsonNode job = new FollowedJob(cloudy).await(cloudy.client().post(path(app) + "/open", body));
+    cloudy.print(job, app + " takes changes here.");
+  }
+
+  @Command(name = "choose", description = "Says whose data go on where both nodes were written to.")
+  void choose(
+      @Parameters(paramLabel = "APP", description = APP) String app,
+      @Parameters(paramLabel = "NODE") String node) {
+    cloudy.print(
+        cloudy.client().post(path(app) + "/choose", Json.object().put("node", node)),
+        "%s is to come back with the data of %s. The others stay as a backup here."
+            .formatted(app, node));
+  }
+
+  @Command(
+      name = "keep",
+      description = "Makes a neighbour's app this node's own, for its box is lost or stolen.")
+  void keep(@Parameters(paramLabel = "APP", description = APP) String app) {
+    JsonNode job =
+        new FollowedJob(cloudy).await(cloudy.client().post(path(app) + "/keep", Json.object()));
+    cloudy.print(job, app + " is this node's own now. Nothing of it goes back.");
+  }
+
+  @Command(
+      name = "end",
+      aliases = "refuse",
+      description = "Ends what was agreed on for an app, or says no.")
+  void end(@Parameters(paramLabel = "APP", description = APP) String app) {
+    JsonNode answer = cloudy.client().delete(path(app));
+    boolean isAway = answer.path("number").asInt() % 2 == 1;
+    cloudy.print(
+        answer,
+        isAway
+            ? "It stays with %s, whose own settings alone say who may open it once it ends there, too."
+                .formatted(answer.path("neighbour").asText())
+            : "%s stands in for %s no more.".formatted(answer.path("neighbour").asText(), app));
+  }
+}

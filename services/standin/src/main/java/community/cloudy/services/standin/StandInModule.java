@@ -1,0 +1,208 @@
+package community.cloudy.services.standin;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import community.cloudy.containers.stacks.Obstacle;
+import community.cloudy.gossip.discovery.Service;
+import community.cloudy.services.spi.Access;
+import community.cloudy.services.spi.Descriptor;
+import community.cloudy.services.spi.ModuleContext;
+import community.cloudy.services.spi.Resource;
+import community.cloudy.services.spi.Resource.Answer;
+import community.cloudy.services.spi.Resource.Call;
+import community.cloudy.services.spi.RunMode;
+import community.cloudy.services.spi.ServiceException;
+import community.cloudy.services.spi.ServiceModule;
+import community.cloudy.services.spi.carry.Apps;
+import community.cloudy.services.spi.carry.Delegation;
+import community.cloudy.services.spi.cli.Terminal;
+import community.cloudy.services.spi.json.Doc;
+import community.cloudy.services.spi.json.Sentence;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Has a neighbour carry an app on when this box dies, does the same for it, and moves apps. */
+public final class StandInModule implements ServiceModule<StandInSettings, StandIn> {
+  private static final String ONE = "/apps/{node}/{app}";
+
+  @Doc(name = "SharedApps")
+  record All(
+      List<Standing> apps,
+      @Doc("Nodes that can be asked, the nearest first.") List<String> neighbours) {}
+
+  @Doc(name = "StandInPassword")
+  record Password(
+      @Doc(value = "The owner's or a deputy's; none at the app's own node.", fallback = "")
+          String password) {}
+
+  @Doc(name = "StandInObstacles")
+  record Obstacles(@Sentence List<String> obstacles) {}
+
+  @Doc(name = "StandInChoice")
+  record Choice(@Doc("Whose data go on.") String node) {}
+
+  @Override
+  public Descriptor descriptor() {
+    return new Descriptor(
+        Delegation.MODULE,
+        Map.of("en", "Standing in", "ca", "Relleu", "es", "Relevo"),
+        Map.of(
+            "en",
+                "If this box dies, a neighbour's carries its apps on, and it does the same for them.",
+            "ca",
+                "Si aquest equip s’espatlla, el d’un veí en manté les aplicacions, i a l’inrevés.",
+            "es",
+                "Si este equipo se avería, el de un vecino mantiene sus aplicaciones, y al revés."),
+        Set.of(RunMode.PROCESS),
+        Set.of(Wire.TYPE, Delegation.ANSWERS, Delegation.AWAY));
+  }
+
+  @Override
+  public Class<StandInSettings> settings() {
+    return StandInSettings.class;
+  }
+
+  @Override
+  public StandIn start(StandInSettings settings, ModuleContext context) {
+    Apps unused = context.apps();
+    if (!Files.isExecutable(Path.of("/usr/bin/restic"))) {
+      throw new ServiceException(
+          ServiceException.Code.MISSING, "There is no restic. Install it: apt-get install restic");
+    }
+    return new StandIn(settings, context).begin();
+  }
+
+  @Override
+  public List<Resource<StandIn>> resources() {
+    return List.of(
+        Resource.<StandIn>get(
+                Access.OPERATOR,
+                "/apps",
+                "The apps that this node shares with another, and how each is.",
+                (it, call) -> Answer.json(all(it)))
+            .answering(All.class),
+        Resource.<StandIn>get(
+                Access.OPERATOR,
+                "/obstacles/{stack}",
+                "Why a stack would not be the same on another node.",
+                (it, call) ->
+                    Answer.json(
+                        new Obstacles(
+                            new Asking(it.context())
+                                .obstacles(call.at("stack")).stream()
+                                    .map(Obstacle::reason)
+                                    .toList())))
+            .answering(Obstacles.class),
+        post(
+                "/apps",
+                "ask",
+                "Asks a neighbour to stand in for an app; again, it gives other passwords.",
+                (it, call) -> Answer.json(it.deeds().ask(wish(call))))
+            .taking(Deeds.Wish.class)
+            .answering(Deeds.Asked.class),
+        post(
+                ONE + "/allow",
+                "allow",
+                "Agrees to stand in for an app, or to take it.",
+                (it, call) -> told(it.deeds().allow(seat(it, call))))
+            .taking()
+            .answering(Standing.class),
+        post(
+                ONE + "/open",
+                "open",
+                "Has an app take changes on this node, whatever the other does.",
+                StandInModule::open)
+            .taking(Password.class)
+            .answering(Resource.Begun.class),
+        post(
+                ONE + "/keep",
+                "keep",
+                "Makes a neighbour's app this node's own: nothing goes back.",
+                StandInModule::keep)
+            .taking()
+            .answering(Resource.Begun.class),
+        post(
+                ONE + "/choose",
+                "choose",
+                "Says whose data go on where both were written to.",
+                (it, call) -> told(it.deeds().choose(seat(it, call), call.text("node"))))
+            .taking(Choice.class)
+            .answering(Standing.class),
+        Resource.<StandIn>change(
+                "DELETE",
+                Access.ADMIN,
+                ONE,
+                "end",
+                "Ends what was agreed on for an app, or says no.",
+                (it, call) -> told(it.deeds().end(seat(it, call))))
+            .answering(Standing.class));
+  }
+
+  private static Resource<StandIn> post(
+      String path, String action, String summary, Resource.Endpoint<StandIn> endpoint) {
+    return Resource.change("POST", Access.ADMIN, path, action, summary, endpoint);
+  }
+
+  private static All all(StandIn it) {
+    return new All(
+        it.seats().all().stream().map(Standing::of).toList(),
+        it.context().catalogue().services().stream()
+            .filter(one -> one.offer().type().equals(Wire.TYPE) && one.key().isPresent())
+            .map(Service::node)
+            .filter(node -> !node.equals(it.context().node()))
+            .distinct()
+            .toList());
+  }
+
+  private static Deeds.Wish wish(Call call) {
+    JsonNode body = call.body();
+    List<String> deputies = new ArrayList<>();
+    body.path("deputies").forEach(name -> deputies.add(name.asText()));
+    return new Deeds.Wish(
+        call.text("app"),
+        call.text("neighbour"),
+        body.path("silence").asText("30m"),
+        body.path("max_age").asText("1d"),
+        body.path("throw_away").asBoolean(),
+        Optional.of(deputies),
+        body.path("anyway").asBoolean());
+  }
+
+  private static Seat seat(StandIn it, Call call) {
+    return it.seats().get(call.at("node"), call.at("app"));
+  }
+
+  private static Answer told(Seat seat) {
+    return Answer.json(Standing.of(seat));
+  }
+
+  private static Answer open(StandIn it, Call call) {
+    Seat seat = seat(it, call);
+    String by = it.deeds().opener(seat, call.body().path("password").asText());
+    return Answer.begin(
+        seat.pact().terms().id(),
+        progress -> {
+          it.deeds().awaitOpen(seat, new Seat.Open(by, false), progress);
+          return Standing.of(seat);
+        });
+  }
+
+  private static Answer keep(StandIn it, Call call) {
+    Seat seat = seat(it, call);
+    return Answer.begin(
+        seat.pact().terms().id(),
+        progress -> {
+          it.deeds().keep(seat, it.context().node(), progress);
+          return Standing.of(seat);
+        });
+  }
+
+  @Override
+  public List<Object> commands(Terminal cloudy) {
+    return List.of(new StandInCommand(cloudy));
+  }
+}

@@ -1,0 +1,196 @@
+package community.cloudy.services.standin;
+
+import community.cloudy.containers.data.Changes;
+import community.cloudy.services.spi.json.Doc;
+import community.cloudy.services.spi.json.Sentence;
+import community.cloudy.services.standin.Pact.Consent;
+import community.cloudy.services.standin.Pact.Phase;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** How an app is that two nodes share, as the API tells it. */
+@Doc(name = "SharedApp")
+record Standing(
+    String app,
+    @Doc("The node whose app it is.") String home,
+    @Doc("The node that stands in, or that it was moved to.") String neighbour,
+    @Doc("Whether this node is its home.") boolean own,
+    @Doc("Its name on this node; none before the neighbour has agreed.") Optional<String> stack,
+    State state,
+    @Doc("Whether the other node answers.") boolean heard,
+    @Doc("After so many minutes the neighbour shows it; none if it is only moved.")
+        Optional<Long> silenceMinutes,
+    @Doc("So old the copy may be by then.") Optional<Long> maxAgeMinutes,
+    @Doc("Whether people may change what is shown, which is not kept.") boolean throwAway,
+    @Doc("Who may open it for writing beside its owner.") List<String> deputies,
+    @Doc("Of when the copy is that the neighbour has.") Optional<Instant> asOf,
+    @Doc("How long the neighbour took last to bring a copy up.") Optional<Long> restoreSeconds,
+    @Doc("Whether its name and padlock go along.") boolean named,
+    @Doc("Rises each time another node begins to take changes.") int number,
+    @Doc("The deputy who opened it.") Optional<String> openedBy,
+    @Doc("Where both were written to: the last changes on each node.") List<Version> versions,
+    @Doc("Backups on this node that keep what the running app lacks.") List<String> kept,
+    @Sentence Optional<String> problem) {
+
+  @Doc(name = "SharedAppState")
+  enum State {
+    /** The neighbour's owner has not answered. */
+    ASKED,
+    REFUSED,
+    /** The neighbour has not brought a copy up yet. */
+    PREPARING,
+    READY,
+    /** The neighbour's copy is older than the owner wants one shown. */
+    STALE,
+    /** The neighbour does not answer, so nobody knows whether it could. */
+    UNHEARD,
+    /** The box is back, and asks the other before it starts the app. */
+    ASKING,
+    SHOWN,
+    /** It takes changes at the neighbour's. */
+    CARRIED,
+    MOVED,
+    /** It stands still between two nodes. */
+    CHANGING,
+    /** Both were written to, and a person is to choose. */
+    TORN,
+    /** It is the neighbour's own now. */
+    KEPT,
+    /** Neither node runs it. */
+    NOWHERE
+  }
+
+  /** The data on one node. */
+  @Doc(name = "SharedVersion")
+  record Version(
+      String node, Optional<Instant> changed, @Doc("The newest few.") List<String> files) {
+    static Version of(String node, Changes changes) {
+      return new Version(node, time(changes.last()), changes.files());
+    }
+  }
+
+  static Standing of(Seat seat) {
+    Pact pact = seat.pact();
+    Terms terms = pact.terms();
+    Terms.Promise promise = terms.promise();
+    Optional<Pact> neighbours = seat.isHome() ? seat.last().map(Word::pact) : Optional.of(pact);
+    Optional<Terms.Promise> made = Optional.of(promise).filter(Terms.Promise::standsIn);
+    return new Standing(
+        terms.app(),
+        terms.home().node(),
+        terms.neighbour().node(),
+        seat.isHome(),
+        text(seat.stack()),
+        state(seat),
+        seat.theirs().isPresent(),
+        made.map(it -> it.silence() / 60),
+        made.map(it -> it.maxAge() / 60),
+        promise.throwAway(),
+        promise.named(),
+        asOf(seat),
+        neighbours.map(it -> it.proof().seconds()).filter(seconds -> seconds > 0),
+        !terms.names().certificate().isEmpty(),
+        seat.claim().number(),
+        text(seat.claim().by()),
+        seat.phase() == Phase.TORN
+            ? List.of(
+                Version.of(terms.home().node(), pact.aside().mine()),
+                Version.of(
+                    terms.neighbour().node(),
+                    pact.held().isOfHome() ? Changes.NONE : pact.held().copy().changes()))
+            : List.of(),
+        pact.aside().backups(),
+        text(seat.attempts().problem())
+            .or(
+                () ->
+                    seat.theirs()
+                        .flatMap(word -> text(word.problem()))
+                        .map(it -> seat.other() + ": " + it)));
+  }
+
+  private static Optional<String> text(String text) {
+    return Optional.of(text).filter(it -> !it.isEmpty());
+  }
+
+  private static Optional<Instant> time(long second) {
+    return Optional.of(second).filter(it -> it > 0 && it < 1L << 37).map(Instant::ofEpochSecond);
+  }
+
+  /** By this node's clock, whatever the other's says. */
+  private static Optional<Instant> asOf(Seat seat) {
+    Pact.Held mine = seat.pact().held();
+    if (!seat.isHome()) {
+      return time(mine.made());
+    }
+    return seat.last()
+        .filter(word -> word.held().isThere())
+        .flatMap(
+            word ->
+                time(
+                    word.held().serial() == mine.serial()
+                        ? mine.made()
+                        : seat.heardAt() - Math.max(0, word.now() - word.held().made())));
+  }
+
+  private static State state(Seat seat) {
+    Optional<Pact> theirs = seat.last().map(Word::pact);
+    Consent consent =
+        seat.isHome()
+            ? theirs.map(it -> it.place().consent()).orElse(Consent.YES)
+            : seat.pact().place().consent();
+    if (consent != Consent.YES) {
+      return consent == Consent.KEPT
+          ? State.KEPT
+          : consent == Consent.NO ? State.REFUSED : State.ASKED;
+    }
+    boolean isAway = !seat.claim().isHome();
+    boolean bothFollow =
+        seat.theirs()
+            .map(Word::turn)
+            .filter(turn -> turn.phase().follows() && turn.claim().equals(seat.claim()))
+            .isPresent();
+    return switch (seat.phase()) {
+      case STARTS, STOPS, YIELDS, LOSES -> State.CHANGING;
+      case SHOWS -> State.SHOWN;
+      case TORN -> State.TORN;
+      case WRITES -> seat.isAsking() ? State.ASKING : isAway ? away(seat) : waiting(seat);
+      case FOLLOWS -> bothFollow ? State.NOWHERE : isAway ? away(seat) : waiting(seat);
+    };
+  }
+
+  private static State away(Seat seat) {
+    return seat.claim().stays() ? State.MOVED : State.CARRIED;
+  }
+
+  private static State waiting(Seat seat) {
+    if (seat.isHome() && seat.theirs().isEmpty()) {
+      return seat.pact().held().isThere() ? State.UNHEARD : State.ASKED;
+    }
+    Pact neighbours = seat.isHome() ? seat.last().orElseThrow().pact() : seat.pact();
+    Terms.Promise promise = seat.pact().terms().promise();
+    if (!neighbours.held().isThere() || neighbours.proof().seconds() == 0) {
+      return State.PREPARING;
+    }
+    boolean isStale =
+        seat.isHome()
+            ? seat.last().orElseThrow().now() - neighbours.held().made() > promise.maxAge()
+            : seat.isStale();
+    return isStale && promise.standsIn() ? State.STALE : State.READY;
+  }
+
+  /** Returns what the node's owner is told of it; empty while nobody need do anything. */
+  Optional<String> alert() {
+    return switch (state) {
+      case STALE ->
+          Optional.of("The copy of %s at %s is too old to be shown.".formatted(app, neighbour));
+      case SHOWN -> Optional.of("%s is silent, and this node shows its %s.".formatted(home, app));
+      case TORN ->
+          Optional.of(
+              "%s was written to here and at %s. Choose which goes on; the other is kept."
+                  .formatted(app, neighbour));
+      case NOWHERE -> Optional.of("Neither %s nor %s runs %s.".formatted(home, neighbour, app));
+      default -> problem;
+    };
+  }
+}

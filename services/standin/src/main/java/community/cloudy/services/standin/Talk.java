@@ -1,0 +1,126 @@
+package community.cloudy.services.standin;
+
+import community.cloudy.gossip.discovery.Service;
+import community.cloudy.services.spi.ModuleContext;
+import community.cloudy.services.standin.Pact.Consent;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps one seat and the other node's in step. Used by one thread at a time, but for {@link #stir}.
+ */
+final class Talk {
+  private static final Logger log = LoggerFactory.getLogger(Talk.class);
+
+  /** While nothing changes, the other is asked at each so many-th look. */
+  private static final long AT_REST = Seat.looks(Duration.ofMinutes(1));
+
+  private final ModuleContext context;
+  private final Client client;
+  private final Seats seats;
+  private final Seat seat;
+  private final AtomicBoolean hasNews = new AtomicBoolean(true);
+  private final AtomicLong unasked = new AtomicLong();
+  private Optional<Word> told = Optional.empty();
+
+  Talk(ModuleContext context, Client client, Seats seats, Seat seat) {
+    this.context = context;
+    this.client = client;
+    this.seats = seats;
+    this.seat = seat;
+  }
+
+  /** Counts a look. */
+  void look() {
+    seat.look(context.catalogue().address(seat.other()).isPresent());
+    if (unasked.incrementAndGet() >= AT_REST) {
+      stir();
+    }
+  }
+
+  /** Has the other asked at the next turn. */
+  void stir() {
+    hasNews.set(true);
+  }
+
+  /** Hears the other node, if it is time. */
+  void hear() {
+    Optional<Service> at = Wire.announced(context, seat.party());
+    if (at.isEmpty()) {
+      seat.hear(Optional.empty());
+      stir();
+    } else if (hasNews.getAndSet(false) || seat.isAsking()) {
+      unasked.set(0);
+      ask(at.get());
+    }
+  }
+
+  private void ask(Service at) {
+    Terms terms = seat.pact().terms();
+    try {
+      Optional<Word> word =
+          client.word(at, terms.id()).filter(it -> isSame(it.pact().terms(), terms));
+      seat.hear(word);
+      if (seat.isHome()) {
+        if (word.isEmpty()) {
+          client.tell(at, terms.id());
+        }
+        new Asking(context).renew(seat);
+      } else if (word.isPresent()) {
+        take(word.get().pact().terms());
+      } else {
+        ended();
+      }
+    } catch (IOException e) {
+      log.debug("No word id={} reason={}", terms.id(), e.getMessage());
+      seat.hear(Optional.empty());
+    }
+  }
+
+  private static boolean isSame(Terms one, Terms other) {
+    return one.with(other.promise()).with(other.names()).equals(other);
+  }
+
+  /** What the door cannot take is not taken: who may open the app would not hold. */
+  private void take(Terms terms) {
+    if (seat.pact().place().consent() != Consent.KEPT) {
+      Optional<String> refusal =
+          context.doorway().flatMap(door -> door.refusal(Lodging.of(terms, seat.stack())));
+      refusal.ifPresentOrElse(
+          reason -> seat.attempts().fail(Attempts.Kind.NAMES, reason),
+          () -> {
+            seat.attempts().forget(Attempts.Kind.NAMES);
+            seat.ledger().change(it -> it.with(terms));
+          });
+    }
+  }
+
+  /** The app's own node has made an end. What runs here stays, without that node's names. */
+  private void ended() {
+    if (seat.phase().follows()) {
+      seat.wish(new Seat.End());
+    } else if (seat.phase() == Pact.Phase.WRITES) {
+      Terms.Names nameless = new Terms.Names(seat.pact().terms().names().sites(), "", "");
+      seat.ledger().change(it -> it.with(Consent.KEPT).with(it.terms().with(nameless)));
+    }
+  }
+
+  /** Tells the other node that there is news, if there is; returns whether there was. */
+  boolean tell() {
+    Word word = seats.word(seat);
+    Optional<Word> now =
+        Optional.of(new Word(word.pact(), word.wants(), word.door(), word.problem(), 0));
+    if (now.equals(told) && !seat.isOver()) {
+      return false;
+    }
+    told = now;
+    Wire.announced(context, seat.party())
+        .ifPresent(at -> client.tell(at, word.pact().terms().id()));
+    return true;
+  }
+}

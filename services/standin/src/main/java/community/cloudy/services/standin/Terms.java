@@ -1,0 +1,113 @@
+package community.cloudy.services.standin;
+
+import community.cloudy.base.Printable;
+import community.cloudy.gossip.discovery.NodeKey;
+import community.cloudy.gossip.discovery.store.Sha256;
+import community.cloudy.services.spi.Labels;
+import community.cloudy.services.spi.carry.Delegation;
+import community.cloudy.services.spi.carry.Doorway;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/**
+ * What the app's own node asks of a neighbour; it alone changes them.
+ *
+ * @param password of the app's copies, and of no others
+ */
+record Terms(
+    String app, Party home, Party neighbour, String password, Promise promise, Names names) {
+  /** Checks what becomes names of files and stacks: another node may say it. */
+  Terms {
+    if (!app.matches("[a-z0-9][a-z0-9-]{0,39}") || !password.matches("[\\w-]{43}")) {
+      throw new IllegalArgumentException("terms are out of bounds");
+    }
+  }
+
+  /** A node, and its key as {@link Delegation#text} writes it. */
+  record Party(String node, String key) {
+    Party {
+      if (Labels.ofNode(node).isEmpty() || !Printable.isPlain(node)) {
+        throw new IllegalArgumentException("a node must have a name in DNS");
+      }
+    }
+
+    Party(String node, NodeKey key) {
+      this(node, Delegation.text(key));
+    }
+  }
+
+  /** Who may open the app for writing, and the hash of their code. */
+  record Deputy(String name, String hash) {}
+
+  /**
+   * When and how the neighbour stands in.
+   *
+   * @param silence seconds after which it does; 0 where the app is only to be moved
+   * @param maxAge seconds that the copy may be old by then
+   * @param throwAway whether people may change what is shown, which is not kept
+   * @param deputies the owner is the one without a name
+   */
+  record Promise(long silence, long maxAge, boolean throwAway, List<Deputy> deputies) {
+    static final Promise NONE = new Promise(0, 0, false, List.of());
+
+    Promise {
+      deputies = List.copyOf(deputies);
+    }
+
+    boolean standsIn() {
+      return silence > 0;
+    }
+
+    /** Returns the names of all but the owner. */
+    List<String> named() {
+      return deputies.stream().map(Deputy::name).filter(name -> !name.isEmpty()).toList();
+    }
+  }
+
+  /**
+   * What goes along of the front door.
+   *
+   * @param sites with the ports of their containers
+   * @param certificate for their names and the neighbour's key; empty without a padlock
+   * @param permit the signature by which DNS servers believe the neighbour
+   */
+  record Names(List<Doorway.Site> sites, String certificate, String permit) {
+    static final Names NONE = new Names(List.of(), "", "");
+
+    Names {
+      sites = List.copyOf(sites);
+    }
+
+    List<String> labels() {
+      return sites.stream().flatMap(site -> site.labels().stream()).toList();
+    }
+  }
+
+  /** Returns what tells it from all others: {@code attic/pad}. */
+  String id() {
+    return home.node() + "/" + app;
+  }
+
+  /** Returns the same for a file; another password makes another. */
+  String file() {
+    String mark = Sha256.of((id() + password).getBytes(StandardCharsets.UTF_8));
+    return app + "-" + mark.substring(0, 12);
+  }
+
+  Delegation delegation() {
+    return new Delegation(home.node(), neighbour.node(), names.labels());
+  }
+
+  Terms with(Promise other) {
+    return new Terms(app, home, neighbour, password, other, names);
+  }
+
+  Terms with(Names other) {
+    return new Terms(app, home, neighbour, password, promise, other);
+  }
+
+  @Override
+  public String toString() {
+    return id();
+  }
+}

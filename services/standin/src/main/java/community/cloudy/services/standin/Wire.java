@@ -1,0 +1,139 @@
+package community.cloudy.services.standin;
+
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.MapperFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import community.cloudy.containers.backup.Parcel;
+import community.cloudy.gossip.discovery.Service;
+import community.cloudy.services.spi.ModuleContext;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Optional;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+
+/**
+ * What two nodes ask each other by HTTP. All of it is fetched and nothing is sent, so that each
+ * answer is signed for a number that the asker has just made up: none can be played again.
+ */
+final class Wire {
+  /** The type of what each node with this module announces. */
+  static final String TYPE = "standin";
+
+  /** The attribute of that with the key that words are sealed to. */
+  static final String SEAL = "seal";
+
+  /** Says only that there is something to fetch. */
+  static final String NEWS = "/1/news";
+
+  static final String WORD = "/1/word";
+  static final String PIECES = "/1/pieces";
+  static final String PIECE = "/1/piece";
+
+  static final int MOST_WORD = 256 * 1024;
+
+  /** Some 200,000 pieces, which are terabytes. */
+  static final int MOST_PIECES = 32 << 20;
+
+  private static final ObjectMapper JSON =
+      JsonMapper.builder()
+          .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+          .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
+          .disable(MapperFeature.AUTO_DETECT_IS_GETTERS)
+          .build();
+
+  private Wire() {}
+
+  static String write(Record record) {
+    try {
+      return JSON.writeValueAsString(record);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  static <T extends Record> T read(String json, Class<T> type) throws IOException {
+    return Optional.ofNullable(JSON.readValue(json, type))
+        .orElseThrow(() -> new IOException("it says nothing"));
+  }
+
+  /** Returns what is signed of an answer; an empty {@code sealed} says that there is no pact. */
+  static byte[] signed(String nonce, String id, String asker, String sealed) {
+    return String.join("\n", "word", nonce, id, asker, sealed).getBytes(StandardCharsets.UTF_8);
+  }
+
+  /** Returns what only those can make of a text who have the password of the app's copies. */
+  static String mac(Terms terms, String text) {
+    try {
+      Mac mac = Mac.getInstance("HmacSHA256");
+      mac.init(new SecretKeySpec(terms.password().getBytes(StandardCharsets.UTF_8), "HmacSHA256"));
+      return HexFormat.of().formatHex(mac.doFinal(text.getBytes(StandardCharsets.UTF_8)));
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("this Java has no HMAC", e);
+    }
+  }
+
+  /** Returns what the other node shows to be given pieces, which are encrypted anyway. */
+  static String ticket(Terms terms) {
+    return mac(terms, "ticket");
+  }
+
+  static boolean same(String one, String other) {
+    return MessageDigest.isEqual(
+        one.getBytes(StandardCharsets.UTF_8), other.getBytes(StandardCharsets.UTF_8));
+  }
+
+  static String line(Parcel.Piece piece) {
+    return piece.path() + " " + piece.size() + " " + piece.sha256();
+  }
+
+  /** Reads one; throws {@code IllegalArgumentException} if it is none. */
+  static Parcel.Piece piece(String line) {
+    String[] parts = line.split(" ", -1);
+    if (parts.length != 3) {
+      throw new IllegalArgumentException("a piece has a path, a size and a hash");
+    }
+    return new Parcel.Piece(parts[0], Long.parseLong(parts[1]), parts[2]);
+  }
+
+  /** Returns the fields of a query or a form; none of one that cannot be read. */
+  static Map<String, String> fields(String text) {
+    Map<String, String> fields = new HashMap<>();
+    try {
+      for (String pair : text.split("&", -1)) {
+        String[] parts = pair.split("=", 2);
+        if (parts.length == 2) {
+          fields.put(parts[0], URLDecoder.decode(parts[1], StandardCharsets.UTF_8));
+        }
+      }
+      return fields;
+    } catch (IllegalArgumentException e) {
+      return Map.of();
+    }
+  }
+
+  /** Returns the announcement of this module by a node that is there. */
+  static Optional<Service> announced(ModuleContext context, String node) {
+    return context.catalogue().services().stream()
+        .filter(it -> it.node().equals(node) && it.offer().type().equals(TYPE))
+        .filter(it -> it.key().isPresent() && !it.elsewhere())
+        .findFirst();
+  }
+
+  /** Returns the same if it has the key that it had when the pact was made. */
+  static Optional<Service> announced(ModuleContext context, Terms.Party party) {
+    return announced(context, party.node()).filter(it -> party(it).equals(party));
+  }
+
+  static Terms.Party party(Service announced) {
+    return new Terms.Party(announced.node(), announced.key().orElseThrow());
+  }
+}

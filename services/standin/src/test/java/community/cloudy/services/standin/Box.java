@@ -1,0 +1,300 @@
+package community.cloudy.services.standin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import community.cloudy.containers.Progress;
+import community.cloudy.containers.backup.Parcel;
+import community.cloudy.containers.data.Changes;
+import community.cloudy.containers.stacks.Obstacle;
+import community.cloudy.services.spi.ServiceException;
+import community.cloudy.services.spi.carry.Apps;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Duration;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** A box whose app's data are the numbers of what was written, with a disk that survives it. */
+final class Box implements Apps, Parcel {
+  private static final DateTimeFormatter ID =
+      DateTimeFormatter.ofPattern("'pad_'uuuuMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
+
+  final boolean isHome;
+  final Map<String, Set<Integer>> backups = new TreeMap<>();
+  final Map<String, Set<Integer>> parcel = new TreeMap<>();
+  private final Pair pair;
+  private String kept;
+
+  /** Null without a stack. */
+  Set<Integer> data;
+
+  boolean isShown;
+  boolean runs;
+  boolean isFull;
+  Duration clockOff = Duration.ZERO;
+
+  /** The power fails after so many more steps; never if negative. */
+  int fuse = -1;
+
+  /** Null while it is off. */
+  Seat seat;
+
+  private boolean up;
+  private boolean isHeld;
+
+  static final class PowerCut extends Error {}
+
+  Box(Pair pair, Pact pact, boolean isHome) {
+    this.pair = pair;
+    this.isHome = isHome;
+    kept = Wire.write(pact);
+    data = isHome ? new TreeSet<>() : null;
+    up = isHome;
+  }
+
+  void on() {
+    if (seat != null) {
+      return;
+    }
+    try {
+      Ledger ledger = new Ledger(Wire.read(kept, Pact.class), this::note);
+      seat = new Seat(isHome, ledger, this, this, this::bring, () -> pair.now.plus(clockOff));
+    } catch (IOException e) {
+      throw new AssertionError(e);
+    }
+    runs = isShown && up;
+  }
+
+  void off() {
+    seat = null;
+    runs = false;
+    isHeld = false;
+    fuse = -1;
+  }
+
+  String pact() {
+    return kept;
+  }
+
+  /** A new box, made of a backup of the node and one of the stack. */
+  void restored(String pact, Set<Integer> saved) {
+    off();
+    kept = pact;
+    data = new TreeSet<>(saved);
+    parcel.clear();
+    backups.clear();
+  }
+
+  boolean takesChanges() {
+    return runs && !isShown;
+  }
+
+  /** Between any two steps people write, and the power may fail. */
+  private void moment() {
+    pair.between(this);
+    if (fuse >= 0 && fuse-- == 0) {
+      throw new PowerCut();
+    }
+  }
+
+  private void room() {
+    moment();
+    if (isFull) {
+      throw new ServiceException(ServiceException.Code.FAILED, "The disk is full.");
+    }
+  }
+
+  private void note(Pact pact) {
+    moment();
+    kept = Wire.write(pact);
+    moment();
+  }
+
+  private void bring(Copy copy, Parcel into, Runnable arrived) throws IOException {
+    room();
+    Set<Integer> there = pair.reaches(this) ? pair.other(this).parcel.get(copy.id()) : null;
+    if (there == null) {
+      throw new IOException("it is gone");
+    }
+    parcel.put(copy.id(), there);
+    arrived.run();
+    keepOnly(copy);
+  }
+
+  @Override
+  public boolean has(String stack) {
+    return data != null && !isShown;
+  }
+
+  @Override
+  public boolean has(Copy copy) {
+    return parcel.containsKey(copy.id());
+  }
+
+  @Override
+  public Changes changes(String stack) {
+    return new Changes(
+        isHome + " " + data.size() + " " + data.hashCode(),
+        pair.now.getEpochSecond(),
+        List.of("data/pad.db"));
+  }
+
+  @Override
+  public void keepUp(String stack) {
+    isHeld = false;
+    runs = up;
+  }
+
+  @Override
+  public void hold(String stack, String reason) {
+    moment();
+    isHeld = true;
+    up = false;
+    runs = false;
+  }
+
+  @Override
+  public void up(String stack) {
+    moment();
+    isHeld = false;
+    up = true;
+    runs = data != null;
+  }
+
+  @Override
+  public void letGo(String stack) {
+    isHeld = false;
+  }
+
+  @Override
+  public String setAside(String stack) {
+    room();
+    String id = pair.id(ID);
+    backups.put(id, Set.copyOf(data));
+    return id;
+  }
+
+  @Override
+  public void hide(String stack) {
+    if (isShown) {
+      up = false;
+      runs = false;
+    }
+  }
+
+  @Override
+  public void removeShown(String stack) {
+    if (isShown) {
+      remove(stack);
+    }
+  }
+
+  @Override
+  public void remove(String stack) {
+    moment();
+    data = null;
+    isShown = false;
+    runs = false;
+  }
+
+  @Override
+  public Copy pack(String stack, Progress progress) {
+    room();
+    Copy copy = new Copy(pair.id(ID), changes(stack), "files", Map.of());
+    parcel.put(copy.id(), Set.copyOf(data));
+    return copy;
+  }
+
+  @Override
+  public void keepOnly(Copy copy) {
+    moment();
+    parcel.keySet().retainAll(Set.of(copy.id()));
+  }
+
+  @Override
+  public void show(Copy copy, String stack, Progress progress) {
+    assertThat(has(stack)).as("a stack that is in the way").isFalse();
+    room();
+    bringUp(copy, true);
+  }
+
+  @Override
+  public void start(Copy copy, String stack, Progress progress) {
+    room();
+    if (has(stack)) {
+      runs = false;
+      String unused = setAside(stack);
+    }
+    isHeld = false;
+    bringUp(copy, false);
+  }
+
+  private void bringUp(Copy copy, boolean shown) {
+    assertThat(isHeld && !shown).as("held").isFalse();
+    data = new TreeSet<>(here(copy));
+    isShown = shown;
+    up = true;
+    runs = true;
+    moment();
+  }
+
+  private Set<Integer> here(Copy copy) {
+    if (!has(copy)) {
+      throw new ServiceException(ServiceException.Code.FAILED, "There is no such copy.");
+    }
+    return parcel.get(copy.id());
+  }
+
+  @Override
+  public String keep(Copy copy) {
+    room();
+    backups.put(copy.id(), here(copy));
+    return copy.id();
+  }
+
+  @Override
+  public void delete() {
+    parcel.clear();
+  }
+
+  @Override
+  public Parcel parcel(String name, String password) {
+    return this;
+  }
+
+  @Override
+  public List<Obstacle> obstacles(String stack, List<String> addresses) {
+    return List.of();
+  }
+
+  @Override
+  public Optional<Integer> containerPort(String stack, int port) {
+    return Optional.empty();
+  }
+
+  @Override
+  public Map<String, String> addresses(String stack) {
+    return Map.of();
+  }
+
+  @Override
+  public List<Piece> pieces(String id) {
+    throw new AssertionError("copies go as a whole here");
+  }
+
+  @Override
+  public InputStream open(Piece piece) {
+    throw new AssertionError("copies go as a whole here");
+  }
+
+  @Override
+  public void fetch(Copy copy, List<Piece> pieces, Source source, Runnable arrived) {
+    throw new AssertionError("copies go as a whole here");
+  }
+}
