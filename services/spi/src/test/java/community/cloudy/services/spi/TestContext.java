@@ -50,7 +50,9 @@ public final class TestContext implements ModuleContext, AutoCloseable {
   private volatile List<ContainerService> containerServices = List.of();
   private volatile Optional<Archives> archives = Optional.empty();
   private volatile Optional<Messenger> messenger = Optional.empty();
-  private volatile Tally tally = Tally.NONE;
+  private volatile InstantSource clock = InstantSource.system();
+  private final TestTally noted = new TestTally();
+  private volatile Tally tally = noted;
   private volatile ImageSource images = ImageSource.NONE;
   private volatile Optional<ServiceEndpoint> dashboard = Optional.empty();
   private volatile Optional<ServiceEndpoint> publicPage = Optional.empty();
@@ -146,7 +148,12 @@ public final class TestContext implements ModuleContext, AutoCloseable {
 
   @Override
   public InstantSource clock() {
-    return workloads.clock();
+    return clock;
+  }
+
+  /** Sets the time of day that the module is told. */
+  public void clock(InstantSource other) {
+    clock = other;
   }
 
   @Override
@@ -192,7 +199,12 @@ public final class TestContext implements ModuleContext, AutoCloseable {
   @Override
   public Cancellable keepTally(Tally keeper) {
     tally = keeper;
-    return () -> tally = Tally.NONE;
+    return () -> tally = noted;
+  }
+
+  /** Returns what was noted while no module kept the tally. */
+  public List<String> noted() {
+    return noted.notes();
   }
 
   private static KeyPair newKeys() {
