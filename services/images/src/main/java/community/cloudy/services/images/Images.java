@@ -63,7 +63,9 @@ final class Images implements ServiceInstance<ImagesSettings> {
     this.settings = settings;
     Path folder = context.folder();
     store = new BlobStore(folder, settings.room().bytes(), context.clock(), context::fullDisk);
-    ledger = new Ledger(folder.resolve("shared.json"), () -> YearMonth.from(now()).toString());
+    ledger =
+        new Ledger(
+            folder.resolve("shared.json"), () -> YearMonth.from(now()).toString(), context.tally());
     neighbours = new Neighbours(context.catalogue(), context.node());
     Uplink uplink = new Uplink(System::nanoTime);
     Tags tags = new Tags(folder.resolve("tags.json"));

@@ -92,6 +92,8 @@ final class ImagesTest {
     assertThat(barn.taken()).isEqualTo(LAYER.length());
     assertThat(attic.images().ledger().now().given())
         .containsEntry("neighbour", (long) LAYER.length());
+    assertThat(attic.context().noted()).containsExactly("gave BYTES neighbour " + LAYER.length());
+    assertThat(barn.context().noted()).containsExactly("got BYTES attic " + LAYER.length());
   }
 
   @Test

@@ -3,6 +3,7 @@ package community.cloudy.services.images.store;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import community.cloudy.base.SafeFile;
+import community.cloudy.services.spi.Tally;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ public final class Ledger {
 
   private final Path file;
   private final Supplier<String> month;
+  private final Tally tally;
   private final TreeMap<String, Month> months = new TreeMap<>();
   private boolean isWritten = true;
 
@@ -53,8 +55,10 @@ public final class Ledger {
    * Reads {@code file}, if there is one.
    *
    * @param month returns the one it is, such as {@code 2026-12}
+   * @param tally is told the same, for the community's totals
    */
-  public Ledger(Path file, Supplier<String> month) {
+  public Ledger(Path file, Supplier<String> month, Tally tally) {
+    this.tally = tally;
     this.file = file;
     this.month = month;
     if (Files.exists(file)) {
@@ -70,12 +74,14 @@ public final class Ledger {
 
   /** Counts what went to a node. */
   public synchronized void gave(String node, long bytes) {
+    tally.gave(Tally.Kind.BYTES, node, bytes);
     Month now = now();
     put(new Month(with(now.given, node, bytes), now.taken, now.fetched));
   }
 
   /** Counts what came from a node. */
   public synchronized void took(String node, long bytes) {
+    tally.got(Tally.Kind.BYTES, node, bytes);
     Month now = now();
     put(new Month(now.given, with(now.taken, node, bytes), now.fetched));
   }
