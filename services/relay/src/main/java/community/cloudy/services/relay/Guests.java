@@ -5,6 +5,7 @@ import community.cloudy.services.spi.Relays;
 import community.cloudy.services.spi.Relays.Wish;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
+import community.cloudy.services.spi.Tally;
 import community.cloudy.services.spi.json.Doc;
 import community.cloudy.services.spi.json.StateFile;
 import java.net.InetAddress;
@@ -199,6 +200,9 @@ final class Guests {
 
   /** Adds what has passed for each name. */
   void count(Map<String, Long> more) {
+    for (Word word : kept.get().allowed()) {
+      context.tally().gave(Tally.Kind.BYTES, word.node(), more.getOrDefault(word.name(), 0L));
+    }
     kept.change(
         now -> {
           Map<String, Long> all =
