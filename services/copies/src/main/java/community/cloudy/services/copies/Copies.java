@@ -11,6 +11,7 @@ import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
 import community.cloudy.services.spi.ServiceInstance;
 import community.cloudy.services.spi.Status;
+import community.cloudy.services.spi.Tally;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
@@ -39,11 +40,19 @@ final class Copies implements ServiceInstance<CopiesSettings> {
     timers =
         List.of(
             context.every(OFTEN, () -> own.look()),
+            context.every(OFTEN, this::tally),
             context.every(SELDOM, () -> store.ifPresent(Store::tidy)));
   }
 
   private Optional<Store> open(CopiesSettings wanted) {
     return wanted.offer().room().map(room -> new Store(wanted.offer(), context));
+  }
+
+  private void tally() {
+    own.tally();
+    for (Store.Lodger guest : store.map(Store::lodgers).orElse(List.of())) {
+      context.tally().gave(Tally.Kind.ROOM, guest.node(), guest.used());
+    }
   }
 
   OwnCopies own() {

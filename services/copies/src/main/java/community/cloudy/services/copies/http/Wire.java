@@ -43,4 +43,9 @@ public final class Wire {
   public static String request(String store, String nonce, String node, String access, long room) {
     return String.join("\n", store, nonce, node, access, Long.toString(room));
   }
+
+  /** Tells whether it is a file with contents of copies: both sides count these as served. */
+  public static boolean isContent(String target) {
+    return target.startsWith(COPIES + "/data/") && !target.endsWith("/");
+  }
 }

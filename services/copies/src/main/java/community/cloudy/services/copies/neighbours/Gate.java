@@ -159,7 +159,7 @@ final class Gate implements AutoCloseable {
         return;
       }
       OutputStream out = exchange.answer(status, kept(answer), answer.length());
-      long unused = counted(answer.content(), received).transferTo(out);
+      remote.came(target, counted(answer.content(), received).transferTo(out));
       out.flush();
     }
   }

@@ -18,6 +18,7 @@ import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.Resource.Work;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
+import community.cloudy.services.spi.Tally;
 import community.cloudy.services.spi.json.StateFile;
 import community.cloudy.services.spi.settings.Times;
 import java.io.IOException;
@@ -88,17 +89,29 @@ public final class OwnCopies implements AutoCloseable {
     // One that is not heard of for a moment has not moved.
     AtomicReference<InetSocketAddress> last =
         new AtomicReference<>(new InetSocketAddress(neighbour.host(), neighbour.port()));
-    return new Session(
-        key.read(),
-        neighbour.node(),
-        () -> {
-          place(neighbour.node())
-              .ifPresent(at -> last.set(new InetSocketAddress(at.host(), at.port())));
-          return last.get();
-        },
-        settings,
-        context.folder().resolve("restic"),
-        context.random());
+    Session session =
+        new Session(
+            key.read(),
+            neighbour.node(),
+            () -> {
+              place(neighbour.node())
+                  .ifPresent(at -> last.set(new InetSocketAddress(at.host(), at.port())));
+              return last.get();
+            },
+            settings,
+            context.folder().resolve("restic"),
+            context.random());
+    session
+        .remote()
+        .onFetched(bytes -> context.tally().got(Tally.Kind.BYTES, neighbour.node(), bytes));
+    return session;
+  }
+
+  /** Notes in the tally the room that this node knows its copies to take at neighbours. */
+  public void tally() {
+    ledger.get().neighbours().stream()
+        .filter(it -> !it.place().isOwn())
+        .forEach(it -> context.tally().got(Tally.Kind.ROOM, it.node(), it.terms().used()));
   }
 
   private Session own(Neighbour disk) throws IOException {

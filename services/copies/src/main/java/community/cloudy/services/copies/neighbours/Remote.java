@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /** A neighbour's store, called by the owner of copies there. Thread-safe. */
@@ -27,6 +28,7 @@ final class Remote implements AutoCloseable {
   private final AccessKey access;
   private final Caller caller;
   private volatile String nonce = "";
+  private volatile LongConsumer fetched = bytes -> {};
 
   /**
    * Makes one.
@@ -51,6 +53,18 @@ final class Remote implements AutoCloseable {
           all.put(Wire.SIGNATURE, access.sign(Wire.signed(node, word, method, target)));
           return new Call(method, target, all, content);
         });
+  }
+
+  /** Has {@code listener} hear how many bytes of copies come back. */
+  void onFetched(LongConsumer listener) {
+    fetched = listener;
+  }
+
+  /** Notes what was read of an answer, which may be less than the neighbour says that it sent. */
+  void came(String target, long bytes) {
+    if (Wire.isContent(target)) {
+      fetched.accept(bytes);
+    }
   }
 
   private record Call(

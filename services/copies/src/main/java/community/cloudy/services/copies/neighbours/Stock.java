@@ -56,6 +56,7 @@ final class Stock {
       byte[] buffer = new byte[BUFFER];
       for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
         digest.update(buffer, 0, read);
+        remote.came(Wire.COPIES + "/" + kind + "/" + name, read);
       }
     }
     return Sha256.end(digest).equals(name);

@@ -9,6 +9,7 @@ import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.ModuleSignature;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
+import community.cloudy.services.spi.Tally;
 import community.cloudy.services.spi.json.RecordJson;
 import community.cloudy.services.spi.settings.Size;
 import community.cloudy.services.spi.settings.Times;
@@ -141,6 +142,9 @@ public final class Store implements AutoCloseable {
       }
       new Repository(blobs, guest.room(), today(), closed(exchange), slowed)
           .answer(exchange, target.substring(Wire.COPIES.length()));
+      if (Wire.isContent(target)) {
+        context.tally().gave(Tally.Kind.BYTES, guest.node(), exchange.answered());
+      }
     } else {
       exchange.answer(404, "There is no such thing here.");
     }

@@ -23,6 +23,7 @@ public final class Exchange {
   private final long length;
   private final InputStream content;
   private Optional<OutputStream> out = Optional.empty();
+  private long answered;
 
   Exchange(Request request, Response response, long length, InputStream content) {
     this.request = request;
@@ -113,6 +114,7 @@ public final class Exchange {
   public OutputStream answer(int status, Map<String, String> fields, long bytes) {
     fields.forEach(this::with);
     response.setStatus(status);
+    answered = isHead() || status >= HttpStatus.MULTIPLE_CHOICES_300 ? 0 : bytes;
     if (status != HttpStatus.NO_CONTENT_204) {
       response.getHeaders().put(HttpHeader.CONTENT_LENGTH, bytes);
     }
@@ -133,6 +135,11 @@ public final class Exchange {
   /** Answers without content. */
   public void answer(int status) {
     answer(status, Map.of(), 0);
+  }
+
+  /** Returns how many bytes of content the answer has; 0 for a refusal. */
+  public long answered() {
+    return answered;
   }
 
   void finish() throws IOException {
