@@ -25,6 +25,7 @@
     <module>squid</module>
     <module>standin</module>
     <module>syncthing</module>
+    <module>tally</module>
     <module>time</module>
     <module>watch</module>
     <module>web</module>
@@ -74,6 +75,11 @@
     <dependency>
       <groupId>community.cloudy</groupId>
       <artifactId>cloudy-services-syncthing</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>community.cloudy</groupId>
+      <artifactId>cloudy-services-tally</artifactId>
       <version>${project.version}</version>
     </dependency>
     <dependency>

@@ -79,6 +79,57 @@ describe('the watch', () => {
   });
 });
 
+describe('the tally', () => {
+  const amounts = (room, bytes, apps) => ({ room, bytes, apps });
+  const none = amounts(0, 0, 0);
+  const GIB = 2 ** 30;
+  const nodes = [
+    { node: 'attic', agreed: amounts(0, GIB / 5, 0), claimed: none, uptime: 0.972 },
+    {
+      node: 'cellar',
+      agreed: amounts(12 * GIB, GIB, 1),
+      claimed: amounts(0, 3 * GIB, 0),
+      uptime: 1,
+    },
+    ...Array.from({ length: 30 }, (_, i) => ({ node: `mill-${i}`, agreed: none, claimed: none })),
+  ];
+  const lines = [
+    {
+      giver: 'cellar',
+      taker: 'attic',
+      kind: 'room',
+      gave: 13 * GIB,
+      got: 12 * GIB,
+      agreed: 12 * GIB,
+    },
+    { giver: 'cellar', taker: 'roof', kind: 'bytes', gave: 3 * GIB, got: 0, agreed: 0 },
+  ];
+
+  it('shows totals, and what only one side says as that', async () => {
+    const { tally: t } = words('ca');
+    const page = await open({ locale: 'ca', size: 'phone' });
+    await turnOn(page, 'tally', words('ca'));
+    await row(card(page, t.totals), 'attic').waitFor();
+    await card(page, t.lines).getByText(t.nothing).waitFor();
+    // Figures take minutes to be signed and passed on; TallyIT waits for real ones.
+    await page.route(/tally\/totals(\?|$)/, async (route) =>
+      route.fulfill({ json: { ...(await (await route.fetch()).json()), nodes } }),
+    );
+    await page.route(/tally\/totals\/cellar/, (route) => route.fulfill({ json: { lines } }));
+    await page.reload();
+    await page.getByText(t.more('7')).waitFor();
+    await page.getByLabel(t.find).fill('A');
+    await row(card(page, t.totals), 'cellar').getByText(t.claimed('3 GiB')).waitFor();
+    await card(page, t.lines).getByRole('combobox').selectOption('cellar');
+    await row(card(page, t.lines), 'roof').getByText(t.onlyGiver).waitFor();
+    await looked(page, 'modules/tally', 'phone');
+    await page.setViewportSize({ width: 1440, height: 900 });
+    await looked(page, 'modules/tally', 'desk');
+    await closed(page, RESTARTS);
+    await stage.attic.cloudy('module', 'disable', 'tally');
+  });
+});
+
 describe('the proxy', { skip: LDAP ? false : 'needs a directory' }, () => {
   const fetched = async (login) => {
     const { stdout } = await run('curl', [

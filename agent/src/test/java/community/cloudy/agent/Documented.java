@@ -54,6 +54,7 @@ final class Documented {
               "relay.md", "cloudy .*", "takes a door, a relay and an issuer; RelayIT does it"),
           new Untyped("standin.md", "cloudy .*", "takes four nodes; StandInIT types each"),
           new Untyped("watch.md", "cloudy .*", "takes a neighbour; WatchIT does it"),
+          new Untyped("tally.md", "cloudy .*", "takes neighbours with copies; TallyIT does it"),
           new Untyped("*", "adduser .*", "changes the machine's users"),
           new Untyped(
               "images.md", "packaging/bench/images", "takes minutes; ImagesIT has a small one"),

@@ -52,8 +52,15 @@ public final class RunningAgent implements AutoCloseable {
 
   /** Starts one that does every two seconds what others do every minute. */
   static RunningAgent hasty(Path folder, String sections) throws Exception {
-    List<String> paced = List.of("env", "JAVA_OPTS=-Dcloudy.pace=30");
-    return start(paced, "engine: ", "attic", Ports.free(), folder, "", sections);
+    return hasty(30, "attic", Ports.free(), folder, "", sections);
+  }
+
+  /** Starts one of that name that does everything {@code pace} times as often. */
+  static RunningAgent hasty(
+      int pace, String name, int gossipPort, Path folder, String gossip, String sections)
+      throws Exception {
+    List<String> paced = List.of("env", "JAVA_OPTS=-Dcloudy.pace=" + pace);
+    return start(paced, "engine: ", name, gossipPort, folder, gossip, sections);
   }
 
   /**

@@ -1,0 +1,79 @@
+package community.cloudy.services.tally;
+
+import community.cloudy.services.spi.Access;
+import community.cloudy.services.spi.Descriptor;
+import community.cloudy.services.spi.ModuleContext;
+import community.cloudy.services.spi.Resource;
+import community.cloudy.services.spi.RunMode;
+import community.cloudy.services.spi.ServiceModule;
+import community.cloudy.services.spi.cli.Terminal;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Keeps monthly totals of what each node gives, for every member to read. */
+public final class TallyModule implements ServiceModule<TallySettings, Books> {
+  /** The module's id, under which it signs, and the type that it announces. */
+  static final String ID = "tally";
+
+  @Override
+  public Descriptor descriptor() {
+    return new Descriptor(
+        ID,
+        Map.of("en", "What each gives", "ca", "Què aporta cadascú", "es", "Qué aporta cada cual"),
+        Map.of(
+            "en",
+            "Room lent, bytes served, apps carried and uptime: monthly totals that both sides sign.",
+            "ca",
+            "Espai cedit, dades servides, aplicacions acollides i temps en marxa: totals mensuals que signen totes dues parts.",
+            "es",
+            "Espacio cedido, datos servidos, aplicaciones acogidas y tiempo en marcha: totales mensuales que firman ambas partes."),
+        Set.of(RunMode.PROCESS),
+        Set.of(ID));
+  }
+
+  @Override
+  public Class<TallySettings> settings() {
+    return TallySettings.class;
+  }
+
+  @Override
+  public Books start(TallySettings settings, ModuleContext context) {
+    return new Books(settings, context).begin();
+  }
+
+  @Override
+  public List<Resource<Books>> resources() {
+    return List.of(
+        Resource.<Books>get(
+                Access.VIEWER,
+                "/totals",
+                Set.of("month"),
+                "What each node gave in a month, such as 2026-12; in this one if none is named.",
+                (books, call) -> Resource.Answer.json(books.totals(month(call))))
+            .answering(Books.TallyTotals.class),
+        Resource.<Books>get(
+                Access.VIEWER,
+                "/totals/{node}",
+                Set.of("month"),
+                "What one node gave and got in a month, with the counts of both sides.",
+                (books, call) -> Resource.Answer.json(books.lines(call.at("node"), month(call))))
+            .answering(Books.TallyLines.class));
+  }
+
+  private static Optional<String> month(Resource.Call call) {
+    return Optional.ofNullable(call.query().get("month"));
+  }
+
+  @Override
+  public List<Object> commands(Terminal cloudy) {
+    return List.of(new TallyCommand(cloudy));
+  }
+
+  /** The other nodes have them, too. */
+  @Override
+  public List<String> leftOut() {
+    return List.of("statements");
+  }
+}
