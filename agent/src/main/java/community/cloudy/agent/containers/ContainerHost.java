@@ -149,8 +149,9 @@ public final class ContainerHost implements AutoCloseable {
 
   /** Has stacks stop when their disk goes, and start when it is back or nobody answers for them. */
   private void lookAtDisks() {
+    stacks.relief().letLapsedGo();
     Set<Path> now = stacks.missingDisks();
-    if (stacks.relief().hasLapsed() || !now.equals(missingDisks)) {
+    if (!now.equals(missingDisks)) {
       missingDisks = now;
       keeper.lookAgain();
     }

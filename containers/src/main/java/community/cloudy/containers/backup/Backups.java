@@ -507,6 +507,10 @@ public final class Backups {
     return new ResticParcel(own, password, this, engine, stacks, floor, clock);
   }
 
+  Path program() {
+    return repository.restic().program();
+  }
+
   /** Writes what lies in another repository among the archives. */
   void takeIn(String id, Laid laid) throws IOException {
     Path file = shelf.path(id);

@@ -51,7 +51,7 @@ final class ResticParcel implements Parcel {
     this.stacks = stacks;
     this.floor = floor;
     this.clock = clock;
-    Keeping keeping = new Keeping(Optional.of(Form.REPOSITORY), key(), Keeping.RESTIC);
+    Keeping keeping = new Keeping(Optional.of(Form.REPOSITORY), key(), backups.program());
     repository = new Repository(folder.resolve("repository"), keeping, clock);
     mirror = new Mirror(repository.restic().repository(), repository.restic().work(), floor);
   }

@@ -29,6 +29,7 @@ final class Holds {
   private final Engine engine;
   private final long begun = System.nanoTime();
   private final Set<String> free = ConcurrentHashMap.newKeySet();
+  private final Set<String> answered = ConcurrentHashMap.newKeySet();
   private final Map<String, String> refusals = new ConcurrentHashMap<>();
 
   /** Containers that the engine was told not to start. */
@@ -48,10 +49,11 @@ final class Holds {
     return refusals.containsKey(name) || (asks(name) && !free.contains(name));
   }
 
-  /** Lets go of those that have waited too long; returns whether there were any. */
-  boolean hasLapsed() {
-    return System.nanoTime() - begun > LAPSE.toNanos()
-        && free.addAll(store.names().stream().filter(this::asks).toList());
+  /** Returns those for which nobody has answered since long after this agent began. */
+  List<String> lapsed() {
+    return System.nanoTime() - begun < LAPSE.toNanos()
+        ? List.of()
+        : store.names().stream().filter(it -> !answered.contains(it) && asks(it)).toList();
   }
 
   /** Takes {@link #release} back, so that the next one is news again. */
@@ -68,11 +70,13 @@ final class Holds {
   }
 
   void refuse(String name, String reason) {
+    answered.add(name);
     refusals.put(name, reason);
   }
 
   /** Lets it start; returns whether that is news. */
   boolean release(String name) {
+    answered.add(name);
     boolean wasRefused = refusals.remove(name) != null;
     return free.add(name) || wasRefused;
   }

@@ -78,9 +78,9 @@ public final class Relief {
     holds.askFirst(name, holds.containers(name));
   }
 
-  /** Lets go of stacks that have waited ten minutes for that; tells whether there were any. */
-  public boolean hasLapsed() {
-    return holds.hasLapsed();
+  /** Makes stacks like all others of those that have waited ten minutes for that call in vain. */
+  public void letLapsedGo() {
+    holds.lapsed().forEach(this::letGo);
   }
 
   /** Takes a stack down, and tells {@code reason} to whoever would start it. */

@@ -48,15 +48,7 @@ record SavingNode(Dockerd dockerd, Engine engine, Stacks stacks, Backups backups
     StandIns.load(dockerd, Files.createDirectories(folder.resolve("image")), images);
     InstantSource clock = InstantSource.system();
     Engine engine = Engine.at(EngineConfig.of(dockerd.host()), clock, new Random(1));
-    Policy policy = new Policy(Settings.of(Settings.LIMITS, "127.0.0.1", dockerd.socket()));
-    Stacks stacks =
-        new Stacks(
-            folder.resolve("stacks"),
-            engine,
-            policy,
-            Compose.finder(dockerd.socket(), Dockerd.composeHome(folder)),
-            clock,
-            new Times(Duration.ofMinutes(1), Duration.ofMillis(500)));
+    Stacks stacks = stacks(folder, dockerd, engine);
     Path saved = folder.resolve("backups");
     Backups backups = new Backups(saved, keeping, engine, stacks, new DiskFloor(1), clock);
     return new SavingNode(dockerd, engine, stacks, backups, saved);
@@ -84,6 +76,22 @@ record SavingNode(Dockerd dockerd, Engine engine, Stacks stacks, Backups backups
     command.add("docker-compose");
     command.addAll(List.of(arguments));
     Exec.run(command);
+  }
+
+  private static Stacks stacks(Path folder, Dockerd dockerd, Engine engine) {
+    Policy policy = new Policy(Settings.of(Settings.LIMITS, "127.0.0.1", dockerd.socket()));
+    return new Stacks(
+        folder.resolve("stacks"),
+        engine,
+        policy,
+        Compose.finder(dockerd.socket(), Dockerd.composeHome(folder)),
+        InstantSource.system(),
+        new Times(Duration.ofMinutes(1), Duration.ofMillis(500)));
+  }
+
+  /** Returns its stacks as the next agent finds them. */
+  Stacks stacksAnew(Path folder) {
+    return stacks(folder, dockerd, engine);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package community.cloudy.services.spi;
 
+import community.cloudy.gossip.discovery.NodeKey;
 import community.cloudy.gossip.discovery.Service;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -11,6 +12,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /** What a test says the community offers; may be shared by the contexts of several nodes. */
 public final class TestCatalogue implements Catalogue {
+  private final Map<String, NodeKey> keys = new ConcurrentHashMap<>();
   private final List<Service> services = new CopyOnWriteArrayList<>();
   private final Map<String, Duration> distances = new ConcurrentHashMap<>();
   private final Map<String, InetAddress> addresses = new ConcurrentHashMap<>();
@@ -22,6 +24,16 @@ public final class TestCatalogue implements Catalogue {
     services.clear();
     services.addAll(now);
     listeners.forEach(Runnable::run);
+  }
+
+  /** Sets the key that a node's name belongs to. */
+  public void key(String node, NodeKey key) {
+    keys.put(node, key);
+  }
+
+  @Override
+  public Optional<NodeKey> key(String node) {
+    return Optional.ofNullable(keys.get(node));
   }
 
   /** Sets how far a node is. */

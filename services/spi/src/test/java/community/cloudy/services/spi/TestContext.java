@@ -6,6 +6,7 @@ import community.cloudy.containers.engine.ImageSource;
 import community.cloudy.gossip.discovery.NodeKey;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.services.spi.ServiceException.Code;
+import community.cloudy.services.spi.carry.Apps;
 import community.cloudy.services.spi.render.ManagedFolder;
 import community.cloudy.services.spi.workload.Times;
 import community.cloudy.services.spi.workload.Workloads;
@@ -56,6 +57,7 @@ public final class TestContext implements ModuleContext, AutoCloseable {
   private volatile ImageSource images = ImageSource.NONE;
   private volatile Optional<ServiceEndpoint> dashboard = Optional.empty();
   private volatile Optional<ServiceEndpoint> publicPage = Optional.empty();
+  private volatile Optional<Apps> apps = Optional.empty();
   private final AtomicInteger changes = new AtomicInteger();
   private final ScheduledExecutorService timer = Executors.newScheduledThreadPool(2);
 
@@ -174,6 +176,16 @@ public final class TestContext implements ModuleContext, AutoCloseable {
   @Override
   public Archives archives() {
     return archives.orElseThrow();
+  }
+
+  @Override
+  public Apps apps() {
+    return apps.orElseGet(ModuleContext.super::apps);
+  }
+
+  /** Sets what the node has of stacks. */
+  public void apps(Apps lent) {
+    apps = Optional.of(lent);
   }
 
   /** Sets what the node has of backups. */

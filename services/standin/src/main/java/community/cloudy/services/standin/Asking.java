@@ -1,7 +1,6 @@
 package community.cloudy.services.standin;
 
 import community.cloudy.containers.stacks.Obstacle;
-import community.cloudy.gossip.discovery.Announcement;
 import community.cloudy.gossip.discovery.Service;
 import community.cloudy.services.spi.Labels;
 import community.cloudy.services.spi.ModuleContext;
@@ -17,9 +16,6 @@ import java.util.stream.Stream;
 
 /** Makes the terms for an app of this node's, and keeps them as the app is. */
 record Asking(ModuleContext context) {
-  /** As many letters as an attribute of an announcement has. */
-  private static final int MOST_LETTERS = Announcement.Offer.MAX_VALUE;
-
   List<Obstacle> obstacles(String app) {
     if (!context.apps().has(app)) {
       throw new ServiceException(
@@ -44,6 +40,9 @@ record Asking(ModuleContext context) {
     if (standsIn && (context.doorway().flatMap(Doorway::name).isEmpty() || sites.isEmpty())) {
       all.add(
           new Obstacle("It has no name with a padlock, so nothing can be shown by itself.", false));
+    }
+    if (!Terms.Names.fit(sites)) {
+      all.add(new Obstacle("It has too many web sites.", true));
     }
     boolean isFatal = all.stream().anyMatch(Obstacle::fatal);
     List<String> notes = new ArrayList<>(all.stream().map(Obstacle::reason).toList());
@@ -90,17 +89,16 @@ record Asking(ModuleContext context) {
         new Terms.Names(sites(app), "", ""));
   }
 
+  /** None is left out for its names: at the neighbour's it would be open to everybody. */
   private List<Doorway.Site> sites(String app) {
-    List<Doorway.Site> sites = new ArrayList<>();
-    int letters = 0;
-    for (Doorway.Site site : context.doorway().map(door -> door.sites(app)).orElse(List.of())) {
-      Optional<Integer> port = context.apps().containerPort(app, site.at().port());
-      letters += String.join(",", site.labels()).length() + 1;
-      if (port.isPresent() && letters <= MOST_LETTERS) {
-        sites.add(site.at("", port.get()));
-      }
-    }
-    return sites;
+    List<Doorway.Site> all = context.doorway().map(door -> door.sites(app)).orElse(List.of());
+    boolean fit = Terms.Names.fit(all);
+    return all.stream()
+        .flatMap(
+            site ->
+                context.apps().containerPort(app, site.at().port()).stream()
+                    .map(port -> (fit ? site : site.byFirstName()).at("", port)))
+        .toList();
   }
 
   /** Has names, certificate and who may open the app follow what the door has now. */

@@ -1,6 +1,7 @@
 package community.cloudy.services.standin;
 
 import community.cloudy.base.Printable;
+import community.cloudy.gossip.discovery.Announcement;
 import community.cloudy.gossip.discovery.NodeKey;
 import community.cloudy.gossip.discovery.store.Sha256;
 import community.cloudy.services.spi.Labels;
@@ -76,6 +77,18 @@ record Terms(
 
     Names {
       sites = List.copyOf(sites);
+      if (!fit(sites) || permit.length() > Announcement.Offer.MAX_VALUE) {
+        throw new IllegalArgumentException("It has too many web sites.");
+      }
+    }
+
+    /** Tells whether an announcement holds all their names. */
+    static boolean fit(List<Doorway.Site> sites) {
+      return sites.stream()
+              .flatMap(site -> site.labels().stream())
+              .mapToInt(it -> it.length() + 1)
+              .sum()
+          <= Announcement.Offer.MAX_VALUE;
     }
 
     List<String> labels() {

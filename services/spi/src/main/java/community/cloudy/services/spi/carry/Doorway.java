@@ -47,6 +47,12 @@ public interface Doorway {
       }
     }
 
+    /** Returns the same with the name that people are told, and no other. */
+    public Site byFirstName() {
+      return new Site(
+          service, labels.subList(0, 1), title, at, host, headers, guarded, logins, groups);
+    }
+
     /** Returns the same at another place. */
     public Site at(String address, int port) {
       ServiceEndpoint other = new ServiceEndpoint(at.scheme(), address, port, at.path());

@@ -43,7 +43,9 @@ public record Carried(String base, Site site, Entry entry, int page) {
     } else if (entry != Entry.OPEN) {
       ObjectNode change = unless(here());
       change.withArrayProperty("not").add(Json.texts(Json.object(), "method", READING));
-      change.withArrayProperty("not").addObject().putObject("path_regexp").put("pattern", LOGIN);
+      ObjectNode login =
+          Json.texts(change.withArrayProperty("not").addObject(), "method", List.of("POST"));
+      login.putObject("path_regexp").put("pattern", LOGIN);
       // Over a WebSocket anything may be changed.
       ObjectNode socket = unless(here());
       Json.texts(socket.putObject("header"), "Upgrade", List.of("*"));

@@ -1,0 +1,145 @@
+package community.cloudy.containers.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import community.cloudy.containers.Dockerd;
+import community.cloudy.containers.Progress;
+import community.cloudy.containers.policy.Grant;
+import community.cloudy.containers.stacks.StackFiles;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Copies of databases that are written without a pause: each must start, and have all that was
+ * committed before it was begun. Needs Debian's PostgreSQL and MariaDB, which the suite does not
+ * install; see the page on performance.
+ */
+@Timeout(1800)
+final class FrozenDatabasesBenchmark {
+  private static final int COPIES = 5;
+  private static final String ROW =
+      "insert into rows_(t) select '" + "x".repeat(500) + "' from ten";
+  private static final String TABLES =
+      "create table ten(n int); insert into ten values (0),(1),(2),(3),(4),(5),(6),(7),(8),(9);"
+          + " create table rows_(t text)";
+
+  /** Shell commands that make one, run it, and have it do a statement. */
+  private record Database(String name, String make, String run, String sql) {}
+
+  @Test
+  void eachCopyStartsWithAllThatWasCommitted(@TempDir Path folder) throws Exception {
+    String bin = "$$(ls -d /usr/lib/postgresql/*/bin)";
+    try (SavingNode node = SavingNode.withRepository(folder)) {
+      for (Database one :
+          List.of(
+              new Database(
+                  "sqlite",
+                  "sqlite3 /data/db pragma\\ journal_mode=wal",
+                  "exec sleep 9999",
+                  "sqlite3 -cmd '.timeout 9000' /data/db"),
+              new Database(
+                  "postgres",
+                  bin + "/initdb -U u --no-locale /data/db",
+                  "rm -f /data/db/postmaster.pid; exec " + bin + "/postgres -D /data/db -k /tmp",
+                  "/usr/lib/postgresql/*/bin/psql -h /tmp -U u -d postgres -tA -c"),
+              new Database(
+                  "mariadb",
+                  "mariadb-install-db --no-defaults --datadir=/data/db --force; mkdir /data/db/d",
+                  "exec /usr/sbin/mariadbd --no-defaults --datadir=/data/db --socket=/tmp/s --skip-grant-tables",
+                  "mariadb --no-defaults -S /tmp/s -N d -e"))) {
+        prove(node, one);
+      }
+    }
+  }
+
+  private static void prove(SavingNode node, Database one) throws Exception {
+    String copy = one.name() + "-copy";
+    for (String stack : List.of(one.name(), copy)) {
+      for (String path :
+          List.of("/usr", "/usr/lib", "/usr/lib64", "/etc/passwd", "/etc/alternatives")) {
+        node.stacks().grant(stack, Grant.parse("bind:" + path), "ana");
+      }
+    }
+    String compose =
+        """
+        services:
+          db:
+            image: %s
+            init: true
+            environment: {PATH: "/usr/bin:/usr/sbin:/bin"}
+            tmpfs: [/tmp]
+            volumes: [data:/data, "/usr:/usr:ro", "/usr/lib:/lib:ro", "/usr/lib64:/lib64:ro", "/etc/passwd:/etc/passwd:ro", "/etc/alternatives:/etc/alternatives:ro"]
+            command:
+              - sh
+              - -c
+              - |
+                chown 65534 /data; chmod 1777 /tmp; cd /data
+                exec setpriv --reuid=65534 --regid=65534 --clear-groups bash -c 'test -e /data/db || { %s; }; %s'
+        volumes: {data: {}}
+        """
+            .formatted(Dockerd.BUSYBOX, one.make(), one.run());
+    node.stacks().create(one.name(), StackFiles.of(compose), "ana", Progress.NONE);
+    await()
+        .atMost(Duration.ofMinutes(2))
+        .ignoreExceptions()
+        .until(() -> sql(node, one, one.name(), "select 1").equals("1"));
+    sql(node, one, one.name(), TABLES);
+    node.dockerd()
+        .docker(
+            "exec",
+            "-d",
+            "-u",
+            "65534",
+            one.name() + "_db_1",
+            "sh",
+            "-c",
+            "while :; do " + one.sql() + " \"$0\"; done",
+            ROW);
+    Parcel parcel = node.backups().parcel(one.name(), "p".repeat(43));
+    for (int i = 0; i < COPIES; i++) {
+      long before = count(node, one, one.name());
+      long since = Instant.now().getEpochSecond();
+      Parcel.Copy made = parcel.pack(one.name(), Progress.NONE);
+      String events =
+          node.dockerd()
+              .docker(
+                  "events",
+                  "--since=" + since,
+                  "--until=" + (Instant.now().getEpochSecond() + 1),
+                  "-f=event=pause",
+                  "-f=event=unpause",
+                  "--format={{.TimeNano}}");
+      long[] times = events.lines().mapToLong(Long::parseLong).toArray();
+      parcel.show(made, copy, Progress.NONE);
+      await()
+          .atMost(Duration.ofMinutes(2))
+          .ignoreExceptions()
+          .until(() -> count(node, one, copy) >= before);
+      assertThat(count(node, one, copy) % 10).as("rows of half a statement").isZero();
+      System.out.printf(
+          "%s: frozen for %d ms; %d rows before, %d in the copy%n",
+          one.name(),
+          (times[times.length - 1] - times[times.length - 2]) / 1_000_000,
+          before,
+          count(node, one, copy));
+    }
+    List.of(one.name(), copy).forEach(stack -> node.stacks().remove(stack, false, Progress.NONE));
+  }
+
+  private static long count(SavingNode node, Database one, String stack) throws Exception {
+    return Long.parseLong(sql(node, one, stack, "select count(*) from rows_"));
+  }
+
+  private static String sql(SavingNode node, Database one, String stack, String statement)
+      throws Exception {
+    return node.dockerd()
+        .docker(
+            "exec", "-u", "65534", stack + "_db_1", "sh", "-c", one.sql() + " \"$0\"", statement);
+  }
+}

@@ -1,0 +1,190 @@
+package community.cloudy.containers.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import community.cloudy.containers.Progress;
+import community.cloudy.containers.backup.Parcel.Copy;
+import community.cloudy.containers.backup.Parcel.Piece;
+import community.cloudy.containers.data.Changes;
+import community.cloudy.containers.engine.ComposeLabels;
+import community.cloudy.containers.policy.Grant;
+import community.cloudy.containers.policy.PolicyException;
+import community.cloudy.containers.stacks.Obstacle;
+import community.cloudy.containers.stacks.StackFiles;
+import community.cloudy.containers.stacks.Stacks;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Copies go from one parcel to another beside a real engine, and stacks wait for word. */
+@Timeout(600)
+final class ParcelIT {
+  private static final String PASSWORD = "p".repeat(43);
+  private static final String APP =
+      """
+      services:
+        app:
+          image: stand-in:1
+          restart: unless-stopped
+          volumes: ["data:/data"]
+          %s
+      volumes: {data: {}}
+      """;
+
+  @TempDir static Path temp;
+  private static SavingNode node;
+
+  private final List<Piece> sent = new ArrayList<>();
+  private Parcel here;
+  private Parcel there;
+
+  @BeforeAll
+  static void start() throws Exception {
+    node = SavingNode.withRepository(temp);
+  }
+
+  @AfterAll
+  static void stop() throws IOException {
+    if (node != null) {
+      node.close();
+    }
+  }
+
+  @BeforeEach
+  void install() {
+    node.stacks().create("wiki", StackFiles.of(APP.formatted("")), "ana", Progress.NONE);
+    here = node.backups().parcel("here", PASSWORD);
+    there = node.backups().parcel("there", PASSWORD);
+  }
+
+  @AfterEach
+  void removeAll() {
+    for (String name : List.of("wiki", "wiki-attic")) {
+      node.stacks().relief().release(name);
+      if (node.stacks().keeps(name)) {
+        node.stacks().remove(name, false, Progress.NONE);
+      }
+    }
+    here.delete();
+    there.delete();
+  }
+
+  private static String id(String stack) {
+    return node.engine().containers().list(Map.of(ComposeLabels.PROJECT, stack)).get(0).id();
+  }
+
+  private static String in(String stack, String script) throws Exception {
+    return node.dockerd().docker("exec", id(stack), "sh", "-c", script);
+  }
+
+  private static String inspected(String format) throws Exception {
+    return node.dockerd().docker("inspect", "-f", format, id("wiki"));
+  }
+
+  private void fetch(Copy copy, Parcel.Source source) throws IOException {
+    sent.clear();
+    there.fetch(
+        copy,
+        here.pieces(copy.id()),
+        piece -> {
+          sent.add(piece);
+          return source.open(piece);
+        },
+        () -> {});
+  }
+
+  private static Changes changes() throws IOException {
+    try (var data =
+        new Changes.Reader(node.engine(), node.stacks().data("wiki").own(), node.stacks().work())) {
+      return data.read(node.stacks().appliedFiles("wiki").hash());
+    }
+  }
+
+  @Test
+  void onlyWhatChangedIsSentAndABadPieceLeavesTheLastCopyWhole() throws Exception {
+    String started = inspected("{{.State.StartedAt}}");
+    Copy first = here.pack("wiki", Progress.NONE);
+    fetch(first, here::open);
+    assertThat(sent.stream().mapToLong(Piece::size).sum()).isGreaterThan(300_000);
+    assertThat(changes()).isEqualTo(first.changes());
+
+    in("wiki", "echo later > /data/note; touch -d '2001-01-01 00:00' /data/note");
+    assertThat(changes().fingerprint()).isNotEqualTo(first.changes().fingerprint());
+    Copy second = here.pack("wiki", Progress.NONE);
+    here.keepOnly(second);
+    assertThatThrownBy(
+            () ->
+                fetch(
+                    second,
+                    piece ->
+                        piece.path().startsWith("snapshots")
+                            ? new ByteArrayInputStream(new byte[9])
+                            : here.open(piece)))
+        .hasMessageContaining("did not come as it was sent");
+    assertThat(sent.stream().mapToLong(Piece::size).sum()).isLessThan(50_000);
+    assertThat(there.keep(first)).isEqualTo(first.id());
+    assertThat(node.backups().check(first.id(), Progress.NONE).stack()).isEqualTo("wiki");
+
+    fetch(second, here::open);
+    assertThat(sent).hasSize(1);
+    assertThat(there.has(first)).isFalse();
+    there.show(second, "wiki-attic", Progress.NONE);
+    assertThat(in("wiki-attic", "cat /data/note")).isEqualTo("later");
+    assertThat(node.content("wiki-attic_data")).isEqualTo(node.content("wiki_data"));
+    assertThat(node.stacks().names()).containsExactly("wiki");
+    assertThat(inspected("{{.State.StartedAt}} {{.State.Status}}")).isEqualTo(started + " running");
+  }
+
+  @Test
+  void thePolicyJudgesWhatIsOnlyShownAsItWouldRunAndADeviceCannotGoAlong() throws Exception {
+    Grant device = Grant.parse("device:/dev/zero");
+    node.stacks().grant("wiki", device, "ana");
+    String more =
+        "devices: [/dev/zero]\n    environment: {A: 'http://10.1.1.1:80', B: pad.attic.z, C: 10.1.1.12}";
+    node.stacks()
+        .update("wiki", StackFiles.of(APP.formatted(more)), Optional.empty(), "ana", Progress.NONE);
+    assertThat(node.stacks().relief().obstacles("wiki", List.of("10.1.1.1", "attic.z", "10.1.1")))
+        .containsExactly(
+            new Obstacle("app uses devices of this box.", true),
+            new Obstacle("app has 10.1.1.1 in its settings, which stays this box's.", false));
+
+    Copy copy = here.pack("wiki", Progress.NONE);
+    assertThatThrownBy(() -> here.show(copy, "wiki-attic", Progress.NONE))
+        .isInstanceOf(PolicyException.class);
+    node.stacks().grant("wiki-attic", device, "ana");
+    here.show(copy, "wiki-attic", Progress.NONE);
+    here.start(copy, "wiki-attic", Progress.NONE);
+    assertThat(node.stacks().names()).contains("wiki-attic");
+  }
+
+  @Test
+  void aStackThatAsksFirstIsStartedOnlyWhenItIsLetGoAndNeverStaysFrozen() throws Exception {
+    node.stacks().relief().keepUp("wiki");
+    assertThat(inspected("{{.HostConfig.RestartPolicy.Name}}")).isEqualTo("no");
+    node.stacks().relief().freeze("wiki");
+    Stacks again = node.stacksAnew(temp);
+    again.restore();
+    assertThat(inspected("{{.State.Status}}")).isEqualTo("running");
+
+    node.dockerd().docker("kill", id("wiki"));
+    again.restore();
+    assertThat(inspected("{{.State.Status}}")).isEqualTo("exited");
+    again.relief().keepUp("wiki");
+    assertThat(inspected("{{.State.Status}}")).isEqualTo("running");
+
+    again.relief().letGo("wiki");
+    assertThat(inspected("{{.HostConfig.RestartPolicy.Name}}")).isEqualTo("unless-stopped");
+  }
+}
