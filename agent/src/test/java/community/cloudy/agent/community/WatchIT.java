@@ -11,6 +11,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -19,14 +21,18 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The cellar watches two boxes behind a mast, which is a router in a namespace of its own, and
- * tells a web address beside it. With {@code -Dcloudy.pace=1} it takes as long as in a village.
+ * tells a web address beside it. With {@code -Dcloudy.pace=1} it takes as long as in a village,
+ * with twelve boxes there and a cut of five minutes.
  */
-@Timeout(1800)
+@Timeout(3000)
 final class WatchIT {
   private static final String SPACE = "cw" + ProcessHandle.current().pid();
   private static final int PACE = Integer.getInteger("cloudy.pace", 15);
   private static final Duration SOON = Duration.ofMinutes(PACE == 1 ? 10 : 3);
-  private static final List<String> SPACES = List.of("cellar", "mast", "chat", "attic", "mill");
+  private static final List<String> MORE =
+      IntStream.range(0, PACE == 1 ? 10 : 0).mapToObj(number -> "barn" + number).toList();
+  private static final List<String> SPACES =
+      Stream.concat(Stream.of("cellar", "mast", "chat", "attic", "mill"), MORE.stream()).toList();
   private static final String NETWORK =
       """
       link() { ip link add name $2 netns $S$1 type veth peer name $1 netns $S$2; ip -n $S$1 link set dev $2 up; ip -n $S$2 link set dev $1 up; }
@@ -39,7 +45,14 @@ final class WatchIT {
       ip -n ${S}attic route add default via 10.97.1.254
       ip -n ${S}mill route add default via 10.97.2.254
       ip netns exec ${S}mast sh -c 'echo 1 > /proc/sys/net/ipv4/ip_forward'
+      n=10
+      for barn in %s; do
+        n=$((n + 1)); link $barn mast; at $barn mast 10.97.$n.1; at mast $barn 10.97.$n.254
+        ip -n $S$barn route add default via 10.97.$n.254
+      done
       """;
+  private static final String MAST =
+      "ip netns exec ${S}mast sh -c 'iptables -P FORWARD %s; iptables -P OUTPUT %1$s'";
   private static final String CHAT =
       """
       from http.server import *
@@ -63,7 +76,7 @@ final class WatchIT {
           sh("ip netns add ${S}%s; ip -n ${S}%1$s link set lo up".formatted(name)) == 0,
           "needs the right to make network namespaces");
     }
-    assertThat(sh(NETWORK)).isZero();
+    assertThat(sh(NETWORK.formatted(String.join(" ", MORE)))).isZero();
     chat =
         new ProcessBuilder("ip", "netns", "exec", SPACE + "chat", "python3", "-c", CHAT)
             .redirectOutput(folder.resolve("messages").toFile())
@@ -109,6 +122,14 @@ final class WatchIT {
     await().atMost(SOON).pollInterval(Duration.ofSeconds(1)).ignoreExceptions().until(condition);
   }
 
+  private void quietFor(Duration time) {
+    await()
+        .during(time)
+        .atMost(time.plusMinutes(1))
+        .pollInterval(Duration.ofSeconds(1))
+        .until(() -> Files.size(folder.resolve("messages")) == 0);
+  }
+
   private String message(int number, String after) throws Exception {
     long begun = System.nanoTime();
     Path messages = folder.resolve("messages");
@@ -122,7 +143,11 @@ final class WatchIT {
     Site.Cloudy cellar = start("cellar", "10.97.0.1");
     Site.Cloudy attic = start("attic", "10.97.1.1");
     Site.Cloudy mill = start("mill", "10.97.2.1");
-    for (Site.Cloudy node : List.of(attic, mill)) {
+    List<Site.Cloudy> behind = new ArrayList<>(List.of(attic, mill));
+    for (String name : MORE) {
+      behind.add(start(name, "10.97.%d.1".formatted(11 + MORE.indexOf(name))));
+    }
+    for (Site.Cloudy node : behind) {
       node.cloudy("module", "config", "watch", "watchers=cellar", "to=http://10.97.9.2:8080/hook");
       until(() -> cellar.cloudy("watch", "allow", node.name()).contains("is watched"));
       until(() -> node.cloudy("watch").contains("watches this node"));
@@ -133,16 +158,20 @@ final class WatchIT {
             Files.readString(kept).contains("10.97.1.1")
                 && Files.readString(kept).contains("10.97.2.1"));
 
+    if (PACE == 1) {
+      assertThat(sh(MAST.formatted("DROP"))).isZero();
+      quietFor(Duration.ofMinutes(5));
+      assertThat(sh(MAST.formatted("ACCEPT"))).isZero();
+      quietFor(Duration.ofMinutes(4));
+    }
     attic.kill();
     assertThat(message(1, "the kill")).contains("cellar: attic is silent", "still answers");
     attic.start();
     assertThat(message(2, "the start")).contains("attic works again");
 
-    assertThat(
-            sh("ip netns exec ${S}mast sh -c 'iptables -P FORWARD DROP; iptables -P OUTPUT DROP'"))
-        .isZero();
+    assertThat(sh(MAST.formatted("DROP"))).isZero();
     assertThat(message(3, "the mast's end"))
-        .contains("2 nodes behind 10.97.0.254 are silent", "attic, mill");
+        .contains(behind.size() + " nodes behind 10.97.0.254 are silent", "attic, ", "mill");
     assertThat(cellar.cloudy("watch")).contains("and silent");
   }
 }
