@@ -155,7 +155,9 @@ record Deeds(ModuleContext context, Seats seats, Consumer<Seat> stir) {
   Seat end(Seat seat) {
     boolean isKept = seat.pact().place().consent() == Consent.KEPT;
     if (seat.isHome() || isKept) {
-      refuseWhileChanging(seat);
+      if (seat.phase() != Phase.LOSES) {
+        refuseWhileChanging(seat);
+      }
       seat.wish(new Seat.End());
     } else {
       seat.ledger()
