@@ -7,7 +7,7 @@ const SUITES = {
   community: ['services', 'network', 'away'],
   people: ['signing', 'people', 'node'],
   modules: ['modules', 'dns', 'graphs', 'padlock', 'door'],
-  sharing: ['sync', 'video', 'copies'],
+  sharing: ['sync', 'video', 'copies', 'standin'],
   stacks: ['stacks', 'engine'],
   apps: ['apps', 'backups', 'keyboard'],
   tasks: ['tasks'],

@@ -104,7 +104,7 @@ function Deeds({ one, reload }: Props) {
           <Button onClick={sure(t.end, ending, end)}>{t.end}</Button>
         )}
       </div>
-      {hasCopy && !one.heard && (
+      {hasCopy && (
         <Fold title={t.whenDead(plain(one.home))}>
           {!away && (
             <form class="narrow" noValidate onSubmit={(event) => event.preventDefault()}>
