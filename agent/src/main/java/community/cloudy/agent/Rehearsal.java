@@ -46,7 +46,7 @@ final class Rehearsal {
   /**
    * Returns 0 if the node started, answered and stopped.
    *
-   * @param idle whether nobody uses it but to look at the dashboard and by one command
+   * @param idle whether nobody uses it but to look at the dashboard
    */
   static int run(
       String version, boolean idle, Function<AgentConfig, Agent.CommunityStarter> gossip) {
@@ -71,7 +71,7 @@ final class Rehearsal {
     Logging.start(config.log());
     // Nobody needs the password of an admin who is gone at once.
     try (Agent agent = quietly(() -> Agent.start(version, files, config, gossip.apply(config)))) {
-      return idle ? look(agent.api()) + command("members", "--api", socket()) : use(agent.api());
+      return idle ? look(agent.api()) : use(agent.api());
     }
   }
 
