@@ -26,7 +26,13 @@ final class NgDaemon {
   private static final int UNKNOWN = 404;
 
   private final String address;
-  private final HttpClient client = HttpClient.newBuilder().connectTimeout(ANSWERS).build();
+
+  /**
+   * Made when first used: it loads all of TLS and its certificates, and most nodes have no daemon.
+   */
+  private static final class Shared {
+    static final HttpClient CLIENT = HttpClient.newBuilder().connectTimeout(ANSWERS).build();
+  }
 
   /** Makes a client of the daemon at a URL. */
   NgDaemon(String address) {
@@ -82,7 +88,7 @@ final class NgDaemon {
             .build();
     try {
       HttpResponse<InputStream> response =
-          client.send(request, HttpResponse.BodyHandlers.ofInputStream());
+          Shared.CLIENT.send(request, HttpResponse.BodyHandlers.ofInputStream());
       try (InputStream in = response.body()) {
         byte[] body = in.readNBytes(MOST);
         boolean isJson = response.statusCode() == OK && body.length > 0;
