@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Makes records of what a person wrote, and collects all that is wrong with it. */
 final class Binder {
@@ -144,13 +145,9 @@ final class Binder {
     return Optional.of(Collections.unmodifiableMap(values));
   }
 
-  private interface Attempt {
-    Object make();
-  }
-
-  private Optional<Object> tried(String at, Attempt attempt) {
+  private Optional<Object> tried(String at, Supplier<Object> maker) {
     try {
-      return Optional.of(attempt.make());
+      return Optional.of(maker.get());
     } catch (IllegalArgumentException e) {
       return refuse(at, String.valueOf(e.getMessage()));
     }

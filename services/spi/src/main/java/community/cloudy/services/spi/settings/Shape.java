@@ -1,8 +1,6 @@
 package community.cloudy.services.spi.settings;
 
 import community.cloudy.settings.Network;
-import java.lang.reflect.Constructor;
-import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -10,7 +8,6 @@ import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -42,7 +39,7 @@ record Shape(Class<? extends Record> type, List<Field> fields) {
     }
 
     Object of(Record record) {
-      return invoke(() -> component.getAccessor().invoke(record));
+      return read(component, record);
     }
   }
 
@@ -132,8 +129,10 @@ record Shape(Class<? extends Record> type, List<Field> fields) {
     Kind.Single text = Kind.text(setting, longest);
     return new Kind.Single(
         "string",
-        written -> make(type, List.of(text.parser().apply(written))),
-        value -> (String) invoke(() -> components[0].getAccessor().invoke(value)));
+        written ->
+            community.cloudy.services.spi.json.Field.make(
+                type, List.of(text.parser().apply(written))),
+        value -> (String) read(components[0], value));
   }
 
   /** Returns the keys of all fields. */
@@ -143,35 +142,12 @@ record Shape(Class<? extends Record> type, List<Field> fields) {
 
   /** Makes the record; throws what its constructor refuses. */
   Record make(List<Object> values) {
-    return make(type, values);
+    return community.cloudy.services.spi.json.Field.make(type, values);
   }
 
-  private static Record make(Class<? extends Record> type, List<Object> values) {
-    Class<?>[] types =
-        Arrays.stream(type.getRecordComponents())
-            .map(RecordComponent::getType)
-            .toArray(Class<?>[]::new);
-    return (Record)
-        invoke(
-            () -> {
-              Constructor<? extends Record> constructor = type.getDeclaredConstructor(types);
-              constructor.setAccessible(true);
-              return constructor.newInstance(values.toArray());
-            });
-  }
-
-  private interface Reflection {
-    Object call() throws ReflectiveOperationException;
-  }
-
-  private static Object invoke(Reflection call) {
+  private static Object read(RecordComponent component, Object record) {
     try {
-      return call.call();
-    } catch (InvocationTargetException e) {
-      if (e.getCause() instanceof RuntimeException refusal) {
-        throw refusal;
-      }
-      throw new IllegalStateException(e);
+      return component.getAccessor().invoke(record);
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException(e);
     }
