@@ -1,7 +1,7 @@
 package community.cloudy.containers.stores;
 
+import community.cloudy.base.BoundedInput;
 import java.io.BufferedInputStream;
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -59,12 +59,12 @@ final class Unpacking {
     in.reset();
     Unpacking unpacking = new Unpacking(folder, most);
     if (begins(start, 'P', 'K')) {
-      unpacking.zip(new ZipInputStream(new Bounded(in, most)));
+      unpacking.zip(new ZipInputStream(unpacking.bounded(in)));
     } else if (begins(start, 0x1f, 0x8b)) {
-      unpacking.tar(new TarArchiveInputStream(new Bounded(new GZIPInputStream(in), most)));
+      unpacking.tar(new TarArchiveInputStream(unpacking.bounded(new GZIPInputStream(in))));
     } else if (start.length > 262
         && new String(start, 257, 5, StandardCharsets.US_ASCII).equals("ustar")) {
-      unpacking.tar(new TarArchiveInputStream(new Bounded(in, most)));
+      unpacking.tar(new TarArchiveInputStream(unpacking.bounded(in)));
     } else {
       boolean isList =
           new String(start, StandardCharsets.US_ASCII).matches("(?s)[^\\[{a-zA-Z#]*[\\[{].*");
@@ -77,7 +77,7 @@ final class Unpacking {
   }
 
   private void zip(ZipInputStream zip) throws IOException {
-    Bounded content = new Bounded(zip, most);
+    InputStream content = bounded(zip);
     for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
       take(entry.getName(), entry.isDirectory(), content);
     }
@@ -131,41 +131,7 @@ final class Unpacking {
   }
 
   /** Ends what unfolds to more than a store can be. */
-  private static final class Bounded extends FilterInputStream {
-    private final long most;
-    private long read;
-
-    Bounded(InputStream in, long most) {
-      super(in);
-      this.most = most;
-    }
-
-    @Override
-    public int read() throws IOException {
-      int next = super.read();
-      count(next < 0 ? 0 : 1);
-      return next;
-    }
-
-    @Override
-    public int read(byte[] buffer, int offset, int length) throws IOException {
-      int got = super.read(buffer, offset, length);
-      count(Math.max(0, got));
-      return got;
-    }
-
-    @Override
-    public long skip(long bytes) throws IOException {
-      long skipped = super.skip(bytes);
-      count(skipped);
-      return skipped;
-    }
-
-    private void count(long more) throws IOException {
-      read += more;
-      if (read > most) {
-        throw new IOException("the archive unfolds to more than " + (most >> 20) + " MiB");
-      }
-    }
+  private InputStream bounded(InputStream in) {
+    return new BoundedInput(in, most, "the archive unfolds to more than " + (most >> 20) + " MiB");
   }
 }

@@ -1,5 +1,6 @@
 package community.cloudy.services.graphs.store;
 
+import community.cloudy.base.BoundedInput;
 import community.cloudy.services.graphs.store.Layout.Archive;
 import community.cloudy.services.graphs.store.Layout.Function;
 import community.cloudy.services.graphs.store.Layout.Source;
@@ -49,7 +50,7 @@ final class Restore {
   static long from(InputStream dump, Path to) throws IOException {
     Restore restore = new Restore();
     try {
-      restore.read(new Bounded(dump));
+      restore.read(new BoundedInput(dump, MAX_BYTES, "it is larger than 64 MiB"));
       Layout layout = restore.layout();
       Head head = restore.head(layout);
       if (restore.count != (int) ((head.offset(layout.archives().size()) - head.size()) / 8)) {
@@ -192,31 +193,5 @@ final class Restore {
       case "-inf" -> Double.NEGATIVE_INFINITY;
       default -> Double.parseDouble(text);
     };
-  }
-
-  /** Ends after so many bytes. */
-  private static final class Bounded extends InputStream {
-    private final InputStream in;
-    private long left = MAX_BYTES;
-
-    Bounded(InputStream in) {
-      this.in = in;
-    }
-
-    @Override
-    public int read() throws IOException {
-      byte[] one = new byte[1];
-      return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
-    }
-
-    @Override
-    public int read(byte[] bytes, int offset, int length) throws IOException {
-      int read = in.read(bytes, offset, (int) Math.min(length, left));
-      left -= Math.max(0, read);
-      if (left == 0) {
-        throw new IOException("it is larger than 64 MiB");
-      }
-      return read;
-    }
   }
 }

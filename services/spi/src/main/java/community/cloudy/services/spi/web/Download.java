@@ -1,7 +1,7 @@
 package community.cloudy.services.spi.web;
 
+import community.cloudy.base.BoundedInput;
 import java.io.Closeable;
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -125,38 +125,11 @@ public final class Download implements Closeable {
    * @param most bytes, more of which are refused while reading
    */
   public InputStream content(long most) throws IOException {
-    return new Bounded(connection.getInputStream(), most);
+    return new BoundedInput(connection.getInputStream(), most);
   }
 
   @Override
   public void close() {
     connection.disconnect();
-  }
-
-  private static final class Bounded extends FilterInputStream {
-    private final long most;
-    private long left;
-
-    Bounded(InputStream in, long most) {
-      super(in);
-      this.most = most;
-      left = most;
-    }
-
-    @Override
-    public int read() throws IOException {
-      byte[] one = new byte[1];
-      return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
-    }
-
-    @Override
-    public int read(byte[] buffer, int offset, int length) throws IOException {
-      int read = super.read(buffer, offset, length);
-      left -= Math.max(0, read);
-      if (left < 0) {
-        throw new IOException("it has more than " + most + " bytes");
-      }
-      return read;
-    }
   }
 }
