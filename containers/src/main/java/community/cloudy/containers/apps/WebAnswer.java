@@ -1,8 +1,11 @@
 package community.cloudy.containers.apps;
 
+import community.cloudy.base.BoundedInput;
 import community.cloudy.base.Deadline;
+import community.cloudy.base.http.Head;
 import java.io.BufferedInputStream;
 import java.io.Closeable;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -24,14 +27,12 @@ public final class WebAnswer implements Closeable {
   private static final int MAX_HEAD = 16 * 1024;
 
   private final URI uri;
-  private final Deadline deadline;
   private final Socket socket;
   private final InputStream in;
-  private final String head;
+  private final Head head;
 
   private WebAnswer(URI uri, Socket socket, Deadline deadline) throws IOException {
     this.uri = uri;
-    this.deadline = deadline;
     this.socket = socket;
     String path =
         uri.getRawPath() + Optional.ofNullable(uri.getRawQuery()).map(q -> "?" + q).orElse("");
@@ -46,11 +47,16 @@ public final class WebAnswer implements Closeable {
             "",
             "");
     socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
-    this.in = new BufferedInputStream(socket.getInputStream());
-    this.head = line("\r\n\r\n");
-    if (!head.matches("(?s)HTTP/1\\.[01] [1-5][0-9][0-9][ \r].*")) {
-      throw new IOException("the server does not speak HTTP");
-    }
+    InputStream patient =
+        new FilterInputStream(socket.getInputStream()) {
+          @Override
+          public int read(byte[] buffer, int offset, int length) throws IOException {
+            socket.setSoTimeout(deadline.patience());
+            return super.read(buffer, offset, length);
+          }
+        };
+    this.in = new BufferedInputStream(patient);
+    this.head = Head.read(in, MAX_HEAD);
   }
 
   /**
@@ -82,36 +88,14 @@ public final class WebAnswer implements Closeable {
     return secure;
   }
 
-  /** Reads until {@code end} has come. */
-  private String line(String end) throws IOException {
-    StringBuilder text = new StringBuilder();
-    while (text.indexOf(end, text.length() - end.length()) < 0) {
-      socket.setSoTimeout(deadline.patience());
-      int next = in.read();
-      if (next < 0 || text.length() >= MAX_HEAD) {
-        throw new IOException("the server's answer has no proper head");
-      }
-      text.append((char) next);
-    }
-    return text.toString();
-  }
-
   /** Returns what the head says of {@code name}. */
   public Optional<String> header(String name) {
-    String wanted = name.toLowerCase(Locale.ROOT) + ":";
-    return head.lines()
-        .filter(line -> line.toLowerCase(Locale.ROOT).startsWith(wanted))
-        .map(line -> line.substring(wanted.length()).strip())
-        .findFirst();
-  }
-
-  private int status() {
-    return Integer.parseInt(head.substring(9, 12));
+    return head.field(name.toLowerCase(Locale.ROOT));
   }
 
   /** Returns where to ask instead, if the answer says so. */
   public Optional<URI> redirect() throws IOException {
-    if (status() < 300 || status() > 399) {
+    if (head.status() < 300 || head.status() > 399) {
       return Optional.empty();
     }
     try {
@@ -127,81 +111,16 @@ public final class WebAnswer implements Closeable {
    * @param most after which reading it fails
    */
   public InputStream body(long most) throws IOException {
-    if (status() != 200) {
-      throw new IOException("the server answered " + status());
+    if (head.status() != 200) {
+      throw new IOException("the server answered " + head.status());
     }
     Optional<String> encoding = header("Transfer-Encoding");
-    if (encoding.isPresent()) {
-      if (!encoding.get().equalsIgnoreCase("chunked")) {
-        throw new IOException("the server encodes its answer as " + encoding.get());
-      }
-      return new Body(most, 0, true);
-    }
-    String length = header("Content-Length").orElse("");
-    if (!length.matches("[0-9]{0,15}")) {
-      throw new IOException("the server's answer has no proper head");
-    }
-    long bytes = length.isEmpty() ? -1 : Long.parseLong(length);
-    if (bytes > most) {
+    if (encoding.isPresent() && !encoding.get().equalsIgnoreCase("chunked")) {
+      throw new IOException("the server encodes its answer as " + encoding.get());
+    } else if (encoding.isEmpty() && head.length() > most) {
       throw new IOException("it has more than " + most + " bytes");
     }
-    return new Body(most, bytes, false);
-  }
-
-  /** The content, of a known length, in chunks (RFC 9112, 7.1), or until the server hangs up. */
-  private final class Body extends InputStream {
-    private final long most;
-    private final boolean chunked;
-    private long left;
-    private long read;
-    private boolean ended;
-
-    Body(long most, long length, boolean chunked) {
-      this.most = most;
-      this.left = length;
-      this.chunked = chunked;
-    }
-
-    @Override
-    public int read() throws IOException {
-      byte[] one = new byte[1];
-      return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
-    }
-
-    @Override
-    public int read(byte[] buffer, int offset, int length) throws IOException {
-      if (left == 0 && chunked && !ended) {
-        nextChunk();
-      }
-      if (left == 0 || length == 0) {
-        return length == 0 ? 0 : -1;
-      }
-      socket.setSoTimeout(deadline.patience());
-      int got = in.read(buffer, offset, left < 0 ? length : (int) Math.min(length, left));
-      if (got < 0) {
-        if (left > 0) {
-          throw new IOException("the answer ended early");
-        }
-        return -1;
-      }
-      left -= left > 0 ? got : 0;
-      read += got;
-      if (read > most) {
-        throw new IOException("it has more than " + most + " bytes");
-      }
-      return got;
-    }
-
-    private void nextChunk() throws IOException {
-      String size = line("\r\n").strip();
-      // After a chunk stands the end of its line.
-      size = (size.isEmpty() ? line("\r\n") : size).split(";", 2)[0].strip();
-      if (!size.matches("[0-9a-fA-F]{1,12}")) {
-        throw new IOException("the server's answer has no proper chunks");
-      }
-      left = Long.parseLong(size, 16);
-      ended = left == 0;
-    }
+    return new BoundedInput(head.content(in), most);
   }
 
   @Override

@@ -31,11 +31,16 @@ public record Head(String line, Map<String, String> fields) {
 
   /** Reads that of an answer, of at most 8 KiB and 64 fields, and nothing after it. */
   public static Head read(InputStream in) throws IOException {
-    String first = line(in, MOST);
+    return read(in, MOST);
+  }
+
+  /** Reads the same of at most {@code most} bytes. */
+  public static Head read(InputStream in, int most) throws IOException {
+    String first = line(in, most);
     if (!STATUS.matcher(first).matches()) {
       throw new IOException(OTHER);
     }
-    int left = MOST - first.length();
+    int left = most - first.length();
     Map<String, String> fields = new HashMap<>();
     for (String line = line(in, left); !line.isEmpty(); line = line(in, left)) {
       int colon = line.indexOf(':');
