@@ -1,8 +1,8 @@
 package community.cloudy.services.squid.conf;
 
+import community.cloudy.services.spi.settings.GroupName;
 import community.cloudy.services.spi.settings.PersonName;
 import community.cloudy.services.squid.login.Marks;
-import community.cloudy.services.squid.settings.GroupName;
 import java.util.List;
 
 /** Some people, as a list of Squid's. */

@@ -1,8 +1,8 @@
 package community.cloudy.services.squid.conf;
 
+import community.cloudy.services.spi.settings.GroupName;
 import community.cloudy.services.spi.settings.PersonName;
 import community.cloudy.services.spi.settings.Times;
-import community.cloudy.services.squid.settings.GroupName;
 import community.cloudy.settings.Network;
 import java.time.DayOfWeek;
 import java.util.List;

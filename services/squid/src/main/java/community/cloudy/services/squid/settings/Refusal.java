@@ -1,5 +1,6 @@
 package community.cloudy.services.squid.settings;
 
+import community.cloudy.services.spi.settings.GroupName;
 import community.cloudy.services.spi.settings.PersonName;
 import community.cloudy.services.spi.settings.Setting;
 import community.cloudy.services.spi.settings.Times;

@@ -1,6 +1,9 @@
 package community.cloudy.services.web.settings;
 
+import com.unboundid.ldap.sdk.DN;
+import com.unboundid.ldap.sdk.LDAPException;
 import community.cloudy.services.spi.People.Visitor;
+import community.cloudy.services.spi.settings.GroupName;
 import community.cloudy.services.spi.settings.PersonName;
 import community.cloudy.services.spi.settings.Setting;
 import java.util.List;
@@ -25,16 +28,37 @@ public record Allowed(
             es = "Grupos del directorio, o roles en este nodo, cuyos miembros pueden abrirlo",
             max = 100)
         List<GroupName> groups) {
-  /** Copies the lists. */
+  /** Copies the lists, and checks that the groups can be compared. */
   public Allowed {
     logins = List.copyOf(logins);
     groups = List.copyOf(groups);
+    for (GroupName group : groups) {
+      if (!GroupName.ROLES.contains(group.text()) && !DN.isValidDN(group.text())) {
+        throw new IllegalArgumentException(
+            "has the group " + group.text() + ", which is no distinguished name");
+      }
+    }
   }
 
   /** Tells whether somebody may open it. */
   public boolean admits(Visitor who) {
     return (logins.isEmpty() && groups.isEmpty())
         || logins.stream().anyMatch(login -> login.equals(new PersonName(who.login())))
-        || groups.stream().anyMatch(group -> who.groups().stream().anyMatch(group::holds));
+        || groups.stream()
+            .anyMatch(group -> who.groups().stream().anyMatch(had -> holds(group.text(), had)));
+  }
+
+  /**
+   * Tells whether who is in {@code had} is in {@code group}: spelled in another way, or as a role.
+   */
+  private static boolean holds(String group, String had) {
+    if (GroupName.ROLES.contains(group)) {
+      return GroupName.ROLES.indexOf(had) >= GroupName.ROLES.indexOf(group);
+    }
+    try {
+      return DN.equals(group, had);
+    } catch (LDAPException e) {
+      return false;
+    }
   }
 }

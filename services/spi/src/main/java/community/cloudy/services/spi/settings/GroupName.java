@@ -1,5 +1,7 @@
-package community.cloudy.services.squid.settings;
+package community.cloudy.services.spi.settings;
 
+import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
@@ -9,14 +11,19 @@ import java.util.regex.Pattern;
  *     {@code viewer}, {@code operator} or {@code admin}
  */
 public record GroupName(String text) {
+  /** The roles; each may do all that the ones before it may. */
+  public static final List<String> ROLES = List.of("viewer", "operator", "admin");
+
   private static final Pattern FORM =
-      Pattern.compile(
-          "[A-Za-z][A-Za-z0-9-]*=[^\\p{Cntrl}\\p{Zl}\\p{Zp}]{1,240}|(?i:viewer|operator|admin)");
+      Pattern.compile("[A-Za-z0-9][A-Za-z0-9. -]{0,63}=[^\\p{Cntrl}\\p{Zl}\\p{Zp}]{1,1024}");
 
   /** Checks that it begins as one and is on one line. */
   public GroupName {
     text = text.strip();
-    if (!FORM.matcher(text).matches()) {
+    String role = text.toLowerCase(Locale.ROOT);
+    if (ROLES.contains(role)) {
+      text = role;
+    } else if (!FORM.matcher(text).matches()) {
       throw new IllegalArgumentException(
           "must be a distinguished name such as cn=friends,ou=groups,dc=example,dc=org, or viewer,"
               + " operator or admin");
