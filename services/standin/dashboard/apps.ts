@@ -28,6 +28,7 @@ export interface Shared {
   own: boolean;
   stack?: string;
   state: keyof typeof TONES;
+  bytes: number;
   heard: boolean;
   silence_minutes?: number;
   max_age_minutes?: number;
@@ -45,8 +46,7 @@ export interface Shared {
 export interface Asked {
   password: string;
   deputies: Record<string, string>;
-  notes: string[];
-  notes_said?: Said[];
+  notes_said: Said['values'];
 }
 
 export const at = (one: Shared) => APPS + path`/${one.home}/${one.app}`;

@@ -46,13 +46,12 @@ export function Offer({ stack, one, others, done }: OfferProps) {
     }
   };
   const move = async () => {
-    const { obstacles, obstacles_said } = await get<{
-      obstacles: string[];
-      obstacles_said?: Said[];
-    }>(path`/v1/modules/standin/obstacles/${stack}`);
+    const found = await get<{ obstacles_said: Said['values'] }>(
+      path`/v1/modules/standin/obstacles/${stack}`,
+    );
     const lost = [
       t.moveLoses(plain(node)),
-      ...obstacles.map((it, i) => said(it, obstacles_said?.[i])),
+      ...found.obstacles_said.map((it) => said(it.text, it.said)),
     ];
     if (await ask(t.move(plain(node)), lost.join(' '), t.move(plain(node))))
       await begin('POST', path`/v1/stacks/${stack}/hand-over`, { node, anyway: true });
@@ -72,10 +71,12 @@ export function Offer({ stack, one, others, done }: OfferProps) {
         </Field>
       )}
       {mayAsk && (
-        <Fold title={t.more}>
-          <Terms one={one} />
-          {one?.silence_minutes && <Button onClick={request}>{t.again}</Button>}
-        </Fold>
+        <div class="spaced">
+          <Fold title={t.more}>
+            <Terms one={one} />
+            {one?.silence_minutes && <Button onClick={request}>{t.again}</Button>}
+          </Fold>
+        </div>
       )}
       <div class="row spaced">
         {mayAsk && !one?.silence_minutes && (

@@ -1,7 +1,7 @@
 /** How one app is that two boxes share, and what can be done about it. */
 import { useRef } from 'preact/hooks';
 import { call } from 'cloudy/api';
-import { moment, span } from 'cloudy/i18n';
+import { bytes, moment, span } from 'cloudy/i18n';
 import { begin } from 'cloudy/jobs';
 import { plain } from 'cloudy/plain';
 import { said } from 'cloudy/said';
@@ -19,18 +19,21 @@ export function SharedApp({ one, reload }: Props) {
   const t = standin();
   const admin = useMay('admin');
   const [home, neighbour] = [plain(one.home), plain(one.neighbour)];
+  const isMine = !one.own && one.state === 'asked';
   const waits = ['ready', 'stale', 'unheard', 'shown'].includes(one.state);
   return (
     <>
       <p>
-        <State state={TONES[one.state]} word={t.states(home, neighbour)[one.state]} />
+        <State
+          state={TONES[one.state]}
+          word={isMine ? t.yours : t.states(home, neighbour)[one.state]}
+        />
       </p>
       {one.problem && <p class="remedy">{said(one.problem, one.problem_said)}</p>}
-      {one.state === 'asked' && !one.own && (
-        <p>{one.silence_minutes ? t.agreeing(home) : t.agreeingMove(home)}</p>
-      )}
+      {isMine && <p>{one.silence_minutes ? t.agreeing(home) : t.agreeingMove(home)}</p>}
       <Facts
         facts={[
+          [t.size, isMine && bytes(one.bytes)],
           [t.asOf, waits && one.as_of && <Ago time={one.as_of} />],
           [t.after, waits && one.silence_minutes && span(60 * one.silence_minutes)],
           [t.upIn, waits && one.restore_seconds && span(one.restore_seconds)],
@@ -105,20 +108,22 @@ function Deeds({ one, reload }: Props) {
         )}
       </div>
       {hasCopy && (
-        <Fold title={t.whenDead(plain(one.home))}>
-          {!away && (
-            <form class="narrow" noValidate onSubmit={(event) => event.preventDefault()}>
-              <Field label={t.password} hint={t.passwordHint}>
-                <input ref={password} autocomplete="off" spellcheck={false} />
-              </Field>
-              <Button type="submit" onClick={open}>
-                {t.open}
-              </Button>
-            </form>
-          )}
-          <p class="spaced">{t.keepWhen}</p>
-          <Button onClick={sure(t.keep, t.keepLoses(plain(one.home)), keep)}>{t.keep}</Button>
-        </Fold>
+        <div class="spaced">
+          <Fold title={t.whenDead(plain(one.home))}>
+            {!away && (
+              <form class="narrow" noValidate onSubmit={(event) => event.preventDefault()}>
+                <Field label={t.password} hint={t.passwordHint}>
+                  <input ref={password} autocomplete="off" spellcheck={false} />
+                </Field>
+                <Button type="submit" onClick={open}>
+                  {t.open}
+                </Button>
+              </form>
+            )}
+            <p class="spaced">{t.keepWhen}</p>
+            <Button onClick={sure(t.keep, t.keepLoses(plain(one.home)), keep)}>{t.keep}</Button>
+          </Fold>
+        </div>
       )}
     </>
   );

@@ -61,13 +61,15 @@ function Passwords({ asked }: { asked: Asked }) {
         {all.map(([who, password]) => (
           <li key={password}>
             <span class="grow">
-              {plain(who)}: <code>{password}</code>
+              {plain(who)}
+              <br />
+              <code>{password}</code>
             </span>
             <Copy text={password} />
           </li>
         ))}
       </ul>
-      <p class="dim">{asked.notes.map((note, i) => said(note, asked.notes_said?.[i])).join(' ')}</p>
+      <p class="dim">{asked.notes_said.map((note) => said(note.text, note.said)).join(' ')}</p>
     </div>
   );
 }

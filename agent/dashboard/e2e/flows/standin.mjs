@@ -61,6 +61,7 @@ describe('standing in', () => {
     await both(page, 'standin-ask');
     await sure(page, button(own, t.ask('mill')), t.anyway, 'cap nom amb cadenat');
     const password = await row(own, 'Maria <b>').locator('code').innerText();
+    await own.getByText('El propietari de mill pot llegir').waitFor();
     await own.getByText(states.asked).waitFor();
     await both(page, 'standin-passwords');
 

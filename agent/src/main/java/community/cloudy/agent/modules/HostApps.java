@@ -3,6 +3,7 @@ package community.cloudy.agent.modules;
 import community.cloudy.agent.containers.ContainerHost;
 import community.cloudy.containers.FileTrouble;
 import community.cloudy.containers.Progress;
+import community.cloudy.containers.backup.Backups;
 import community.cloudy.containers.backup.Parcel;
 import community.cloudy.containers.data.Changes;
 import community.cloudy.containers.engine.ComposeLabels;
@@ -56,6 +57,14 @@ record HostApps(ContainerHost host) implements Apps {
           .ifPresent(address -> addresses.putIfAbsent(service, address));
     }
     return addresses;
+  }
+
+  @Override
+  public long size(String stack) {
+    return host.apps().backups().places(stack).stream()
+        .filter(Backups.Kept::saved)
+        .mapToLong(place -> Math.max(0, place.size()))
+        .sum();
   }
 
   @Override

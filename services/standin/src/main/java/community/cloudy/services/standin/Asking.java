@@ -85,6 +85,7 @@ record Asking(ModuleContext context) {
         new Terms.Party(context.node(), context.key()),
         Wire.party(at),
         Base64.getUrlEncoder().withoutPadding().encodeToString(random),
+        context.apps().size(app),
         promise,
         new Terms.Names(sites(app), "", ""));
   }

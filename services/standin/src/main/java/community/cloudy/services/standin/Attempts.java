@@ -31,6 +31,7 @@ final class Attempts {
     COPY,
     PROVE,
     RUN,
+    TALK,
     TIDY
   }
 
@@ -80,7 +81,9 @@ final class Attempts {
     Failure last = failures.get(kind);
     long pause = last == null ? FIRST : Math.min(LONGEST, 2 * last.pause());
     failures.put(kind, new Failure(reason, pause, looks.getAsLong() + pause));
-    log.warn("standing in failed step={} reason={}", kind, reason);
+    if (last == null || !last.reason().equals(reason)) {
+      log.warn("standing in failed step={} reason={}", kind, reason);
+    }
   }
 
   /** Forgets failures, of these kinds or of all: something is other than it was. */

@@ -214,7 +214,7 @@ final class Seat {
       if (hasIt && (!isHome || theirs.pact().proof().files().equals(mine.copy().files()))) {
         ledger.change(it -> it.with(Phase.STOPS));
       }
-    } else if (wanted || (isFollowed() && (isLost || isDue(hasIt)))) {
+    } else if (wanted || (isFollowed() && (isLost || isDue(hasIt))) || isToBeSeen(theirs)) {
       copies.pack(it -> it);
       copiedForIt = wanted;
     }
@@ -222,6 +222,11 @@ final class Seat {
 
   private boolean isFollowed() {
     return pact().terms().promise().standsIn() && !claim().stays();
+  }
+
+  /** Who is to choose wants to see what was changed here. */
+  private boolean isToBeSeen(Word theirs) {
+    return theirs.turn().phase() == Phase.TORN && pact().held().isOfHome();
   }
 
   /** One that is still on its way over a slow link is given time. */

@@ -9,6 +9,7 @@ import community.cloudy.services.spi.cli.RequestPath;
 import community.cloudy.services.spi.cli.Table;
 import community.cloudy.services.spi.cli.Terminal;
 import community.cloudy.services.spi.json.Json;
+import community.cloudy.services.spi.settings.Size;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,10 +56,11 @@ final class StandInCommand implements Runnable {
   @Override
   public void run() {
     JsonNode answer = cloudy.client().get(PATH);
-    Table table = cloudy.table(answer, "APP", "STATE", "COPY AS OF", "UP IN");
+    Table table = cloudy.table(answer, "APP", "SIZE", "STATE", "COPY AS OF", "UP IN");
     for (JsonNode one : answer.path("apps")) {
       table.add(
           id(one),
+          Size.text(one.path("bytes").asLong()),
           WORDS
               .getOrDefault(one.path("state").asText(), "unknown")
               .formatted(one.path("home").asText(), one.path("neighbour").asText()),

@@ -18,6 +18,7 @@ record Standing(
     @Doc("Whether this node is its home.") boolean own,
     @Doc("Its name on this node; none before the neighbour has agreed.") Optional<String> stack,
     State state,
+    @Doc("Of its data, when the neighbour was asked.") long bytes,
     @Doc("Whether the other node answers.") boolean heard,
     @Doc("After so many minutes the neighbour shows it; none if it is only moved.")
         Optional<Long> silenceMinutes,
@@ -83,6 +84,7 @@ record Standing(
         seat.isHome(),
         text(seat.stack()),
         state(seat),
+        terms.bytes(),
         seat.theirs().isPresent(),
         made.map(it -> it.silence() / 60),
         made.map(it -> it.maxAge() / 60),
@@ -165,7 +167,9 @@ record Standing(
 
   private static State waiting(Seat seat) {
     if (seat.isHome() && seat.theirs().isEmpty()) {
-      return seat.pact().held().isThere() ? State.UNHEARD : State.ASKED;
+      // No copies are made meanwhile, so the neighbour's is as old as the last here at least.
+      boolean isStale = seat.pact().terms().promise().standsIn() && seat.isStale();
+      return !seat.pact().held().isThere() ? State.ASKED : isStale ? State.STALE : State.UNHEARD;
     }
     Pact neighbours = seat.isHome() ? seat.last().orElseThrow().pact() : seat.pact();
     Terms.Promise promise = seat.pact().terms().promise();
@@ -189,6 +193,8 @@ record Standing(
           Optional.of(
               "%s was written to here and at %s. Choose which goes on; the other is kept."
                   .formatted(app, neighbour));
+      case REFUSED ->
+          Optional.of("%s does not stand in for %s.".formatted(neighbour, app)).filter(any -> own);
       case NOWHERE -> Optional.of("Neither %s nor %s runs %s.".formatted(home, neighbour, app));
       default -> problem;
     };

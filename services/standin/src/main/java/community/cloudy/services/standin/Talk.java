@@ -8,14 +8,12 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps one seat and the other node's in step. Used by one thread at a time, but for {@link #stir}.
  */
 final class Talk {
-  private static final Logger log = LoggerFactory.getLogger(Talk.class);
+  private static final int MISSES = 3;
 
   /** While nothing changes, the other is asked at each so many-th look. */
   private static final long AT_REST = Seat.looks(Duration.ofMinutes(1));
@@ -26,6 +24,7 @@ final class Talk {
   private final Seat seat;
   private final AtomicBoolean hasNews = new AtomicBoolean(true);
   private final AtomicLong unasked = new AtomicLong();
+  private int misses;
   private Optional<Word> told = Optional.empty();
 
   Talk(ModuleContext context, Client client, Seats seats, Seat seat) {
@@ -53,6 +52,7 @@ final class Talk {
     Optional<Service> at = Wire.announced(context, seat.party());
     if (at.isEmpty()) {
       seat.hear(Optional.empty());
+      note("");
       stir();
     } else if (hasNews.getAndSet(false) || seat.isAsking()) {
       unasked.set(0);
@@ -66,6 +66,11 @@ final class Talk {
       Optional<Word> word =
           client.word(at, terms.id()).filter(it -> isSame(it.pact().terms(), terms));
       seat.hear(word);
+      note(
+          word.isPresent() || !seat.isHome()
+              ? ""
+              : "%s has not fetched the request. See that it reaches this node's port for standing in."
+                  .formatted(at.node()));
       if (seat.isHome()) {
         if (word.isEmpty()) {
           client.tell(at, terms.id());
@@ -77,8 +82,20 @@ final class Talk {
         ended();
       }
     } catch (IOException e) {
-      log.debug("No word id={} reason={}", terms.id(), e.getMessage());
       seat.hear(Optional.empty());
+      note(
+          "%s is there, but does not answer at its port %d: %s."
+              .formatted(at.node(), at.offer().endpoints().get(0).port(), e.getMessage()));
+    }
+  }
+
+  /** An agent that restarts, or has not heard of this one yet, is no trouble. */
+  private void note(String trouble) {
+    misses = trouble.isEmpty() ? 0 : misses + 1;
+    if (misses == 0) {
+      seat.attempts().forget(Attempts.Kind.TALK);
+    } else if (misses >= MISSES) {
+      seat.attempts().fail(Attempts.Kind.TALK, trouble);
     }
   }
 

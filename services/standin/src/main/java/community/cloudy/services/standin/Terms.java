@@ -14,9 +14,16 @@ import java.util.List;
  * What the app's own node asks of a neighbour; it alone changes them.
  *
  * @param password of the app's copies, and of no others
+ * @param bytes of its data when the neighbour was asked
  */
 record Terms(
-    String app, Party home, Party neighbour, String password, Promise promise, Names names) {
+    String app,
+    Party home,
+    Party neighbour,
+    String password,
+    long bytes,
+    Promise promise,
+    Names names) {
   /** Checks what becomes names of files and stacks: another node may say it. */
   Terms {
     if (!app.matches("[a-z0-9][a-z0-9-]{0,39}") || !password.matches("[\\w-]{43}")) {
@@ -112,11 +119,11 @@ record Terms(
   }
 
   Terms with(Promise other) {
-    return new Terms(app, home, neighbour, password, other, names);
+    return new Terms(app, home, neighbour, password, bytes, other, names);
   }
 
   Terms with(Names other) {
-    return new Terms(app, home, neighbour, password, promise, other);
+    return new Terms(app, home, neighbour, password, bytes, promise, other);
   }
 
   @Override

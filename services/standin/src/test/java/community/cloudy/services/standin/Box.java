@@ -138,6 +138,11 @@ final class Box implements Apps, Parcel {
   }
 
   @Override
+  public long size(String stack) {
+    return data.size();
+  }
+
+  @Override
   public Changes changes(String stack) {
     return new Changes(
         isHome + " " + data.size() + " " + data.hashCode(),

@@ -46,6 +46,7 @@ final class Pair {
             new Terms.Party("attic", "a"),
             new Terms.Party("cellar", "c"),
             "p".repeat(43),
+            0,
             new Terms.Promise(1800, 86_400, false, List.of()),
             new Terms.Names(List.of(site), "certificate", "permit"));
     attic = new Box(this, Pact.of(terms, true), true);

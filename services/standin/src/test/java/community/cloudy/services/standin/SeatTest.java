@@ -97,6 +97,23 @@ final class SeatTest {
   }
 
   @Test
+  void theOwnerIsToldOfANeighbourThatIsGoneOrHasMadeAnEnd() {
+    cellar.off();
+    pair.pass(Duration.ofHours(23));
+    assertThat(Standing.of(attic.seat).alert()).isEmpty();
+    pair.pass(Duration.ofHours(2));
+    assertThat(Standing.of(attic.seat).alert().orElseThrow()).contains("too old");
+
+    cellar.on();
+    cellar.seat.ledger().change(it -> it.with(Pact.Consent.NO));
+    pair.minutes(1);
+
+    assertThat(Standing.of(attic.seat).alert()).contains("cellar does not stand in for pad.");
+    assertThat(cellar.parcel).isEmpty();
+    assertThat(cellar.data).isNull();
+  }
+
+  @Test
   void aBoxThatComesBackAsksFirstAndTakesTheNewerData() {
     attic.off();
     open();
@@ -119,11 +136,12 @@ final class SeatTest {
     open();
     pair.write(attic);
     pair.isCut = false;
-    pair.minutes(90);
+    pair.minutes(1);
     assertThat(state(attic)).isEqualTo(State.TORN);
     assertThat(Standing.of(attic.seat).versions())
         .hasSize(2)
         .allMatch(it -> it.changed().isPresent());
+    pair.minutes(90);
     assertThat(attic.runs).isFalse();
     assertThat(pair.write(cellar)).isTrue();
 

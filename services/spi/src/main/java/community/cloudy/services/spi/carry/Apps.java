@@ -28,6 +28,9 @@ public interface Apps {
   /** Returns where the node reaches the containers of a stack that run, by service. */
   Map<String, String> addresses(String stack);
 
+  /** Returns about how many bytes of data a copy of a stack has. */
+  long size(String stack);
+
   /** Returns how the data and the files of a stack are now. */
   Changes changes(String stack);
 

@@ -4,24 +4,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import community.cloudy.containers.Dockerd;
+import community.cloudy.containers.Exec;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.policy.Grant;
 import community.cloudy.containers.stacks.StackFiles;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Copies of databases that are written without a pause: each must start, and have all that was
- * committed before it was begun. Needs Debian's PostgreSQL and MariaDB, which the suite does not
- * install; see the page on performance.
+ * What copies for a neighbour take, and copies of databases that are written without a pause: each
+ * must start, and have all that was committed before it was begun. Needs Debian's PostgreSQL and
+ * MariaDB, which the suite does not install; see the page on performance.
  */
 @Timeout(1800)
-final class FrozenDatabasesBenchmark {
+final class ParcelBenchmark {
   private static final int COPIES = 5;
   private static final String ROW =
       "insert into rows_(t) select '" + "x".repeat(500) + "' from ten";
@@ -104,18 +109,8 @@ final class FrozenDatabasesBenchmark {
     Parcel parcel = node.backups().parcel(one.name(), "p".repeat(43));
     for (int i = 0; i < COPIES; i++) {
       long before = count(node, one, one.name());
-      long since = Instant.now().getEpochSecond();
       Parcel.Copy made = parcel.pack(one.name(), Progress.NONE);
-      String events =
-          node.dockerd()
-              .docker(
-                  "events",
-                  "--since=" + since,
-                  "--until=" + (Instant.now().getEpochSecond() + 1),
-                  "-f=event=pause",
-                  "-f=event=unpause",
-                  "--format={{.TimeNano}}");
-      long[] times = events.lines().mapToLong(Long::parseLong).toArray();
+      long frozen = frozen(node);
       parcel.show(made, copy, Progress.NONE);
       await()
           .atMost(Duration.ofMinutes(2))
@@ -124,12 +119,87 @@ final class FrozenDatabasesBenchmark {
       assertThat(count(node, one, copy) % 10).as("rows of half a statement").isZero();
       System.out.printf(
           "%s: frozen for %d ms; %d rows before, %d in the copy%n",
-          one.name(),
-          (times[times.length - 1] - times[times.length - 2]) / 1_000_000,
-          before,
-          count(node, one, copy));
+          one.name(), frozen, before, count(node, one, copy));
     }
     List.of(one.name(), copy).forEach(stack -> node.stacks().remove(stack, false, Progress.NONE));
+  }
+
+  /** Returns for how many milliseconds a container was frozen last. */
+  private static long frozen(SavingNode node) throws Exception {
+    long[] times =
+        node.dockerd()
+            .docker(
+                "events",
+                "--since=1",
+                "--until=" + (Instant.now().getEpochSecond() + 1),
+                "-f=event=pause",
+                "-f=event=unpause",
+                "--format={{.TimeNano}}")
+            .lines()
+            .mapToLong(Long::parseLong)
+            .toArray();
+    return (times[times.length - 1] - times[times.length - 2]) / 1_000_000;
+  }
+
+  private static double seconds(Callable<?> work) throws Exception {
+    long begun = System.nanoTime();
+    work.call();
+    return (System.nanoTime() - begun) / 1e9;
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {10, 100})
+  void filesBesidePlainRestic(int thousands, @TempDir Path folder) throws Exception {
+    try (SavingNode node = SavingNode.withRepository(folder)) {
+      String compose =
+          "services: {app: {image: 'stand-in:1', volumes: ['data:/data']}}\nvolumes: {data: {}}";
+      node.stacks().create("files", StackFiles.of(compose), "ana", Progress.NONE);
+      String data =
+          node.dockerd().docker("volume", "inspect", "-f", "{{.Mountpoint}}", "files_data");
+      String fill =
+          "cd %s; for d in $(seq %d); do mkdir $d; head -c 20000000 /dev/urandom | split -b 20000 -a 3 - $d/; done; sync";
+      Exec.run("sh", "-c", fill.formatted(data, thousands));
+      String restic = "RESTIC_PASSWORD=x restic --no-cache -q -r " + folder + "/plain ";
+      Exec.run("sh", "-c", restic + "init");
+      Parcel here = node.backups().parcel("here", "p".repeat(43));
+      Parcel there = node.backups().parcel("there", "p".repeat(43));
+      List<Parcel.Copy> copies = new ArrayList<>();
+      for (String step : List.of("first", "next")) {
+        double ours = seconds(() -> copies.add(0, here.pack("files", Progress.NONE)));
+        long frozen = frozen(node);
+        double sent =
+            seconds(
+                () -> {
+                  there.fetch(copies.get(0), here.pieces(copies.get(0).id()), here::open, () -> {});
+                  return 0;
+                });
+        double plain = seconds(() -> Exec.run("sh", "-c", restic + "backup " + data));
+        System.out.printf(
+            "%d,000 files, %s copy: %.1f s, frozen for %d ms, taken in %.1f s; restic %.1f s%n",
+            thousands, step, ours, frozen, sent, plain);
+        Exec.run("sh", "-c", "head -c 1000000 /dev/urandom > " + data + "/" + step);
+      }
+      double shown =
+          seconds(
+              () -> {
+                there.show(copies.get(0), "shown", Progress.NONE);
+                return 0;
+              });
+      double plain =
+          seconds(
+              () -> Exec.run("sh", "-c", restic + "restore latest --target " + folder + "/back"));
+      assertThat(
+              node.dockerd()
+                  .docker(
+                      "exec",
+                      "shown_app_1",
+                      "sh",
+                      "-c",
+                      "ls /data/%d | wc -l".formatted(thousands)))
+          .isEqualTo("1000");
+      System.out.printf(
+          "%d,000 files, up in %.1f s; restic restore %.1f s%n", thousands, shown, plain);
+    }
   }
 
   private static long count(SavingNode node, Database one, String stack) throws Exception {
