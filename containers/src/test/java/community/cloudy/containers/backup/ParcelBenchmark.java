@@ -11,7 +11,8 @@ import community.cloudy.containers.stacks.StackFiles;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
@@ -163,14 +164,15 @@ final class ParcelBenchmark {
       Exec.run("sh", "-c", restic + "init");
       Parcel here = node.backups().parcel("here", "p".repeat(43));
       Parcel there = node.backups().parcel("there", "p".repeat(43));
-      List<Parcel.Copy> copies = new ArrayList<>();
+      Deque<Parcel.Copy> copies = new ArrayDeque<>();
       for (String step : List.of("first", "next")) {
-        double ours = seconds(() -> copies.add(0, here.pack("files", Progress.NONE)));
+        double ours = seconds(() -> copies.offerFirst(here.pack("files", Progress.NONE)));
         long frozen = frozen(node);
         double sent =
             seconds(
                 () -> {
-                  there.fetch(copies.get(0), here.pieces(copies.get(0).id()), here::open, () -> {});
+                  there.fetch(
+                      copies.getFirst(), here.pieces(copies.getFirst().id()), here::open, () -> {});
                   return 0;
                 });
         double plain = seconds(() -> Exec.run("sh", "-c", restic + "backup " + data));
@@ -182,7 +184,7 @@ final class ParcelBenchmark {
       double shown =
           seconds(
               () -> {
-                there.show(copies.get(0), "shown", Progress.NONE);
+                there.show(copies.getFirst(), "shown", Progress.NONE);
                 return 0;
               });
       double plain =

@@ -264,7 +264,7 @@ final class StacksEndpoint {
             () ->
                 new ServiceException(
                     ServiceException.Code.CONFLICT,
-                    "No module is on that moves stacks between nodes. See: cloudy module ls"));
+                    "To move a stack, turn on the module for standing in, on both nodes: cloudy module ls"));
     return job(
         call,
         "stack.hand-over",
