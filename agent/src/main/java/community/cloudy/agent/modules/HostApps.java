@@ -29,6 +29,13 @@ record HostApps(ContainerHost host) implements Apps {
   }
 
   @Override
+  public boolean isTaken(String stack) {
+    return host.stacks().keeps(stack)
+        || !host.engine().containers().list(Map.of(ComposeLabels.PROJECT, stack)).isEmpty()
+        || !host.apps().backups().volumes(stack).isEmpty();
+  }
+
+  @Override
   public List<Obstacle> obstacles(String stack, List<String> addresses) {
     return host.stacks().relief().obstacles(stack, addresses);
   }

@@ -8,6 +8,7 @@ import community.cloudy.containers.data.Carrier;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.data.Sizes;
 import community.cloudy.containers.data.StackData;
+import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.engine.EngineException;
 import community.cloudy.containers.policy.Exceptions;
@@ -287,7 +288,7 @@ public final class Backups {
   }
 
   /** Saves volumes that a removed stack left; there are no files of it. */
-  private void saveLeft(String name, List<Place> left, Progress progress) {
+  void saveLeft(String name, List<Place> left, Progress progress) {
     StackFiles none = new StackFiles(new TreeMap<>());
     SavedStack unused =
         write(
@@ -505,6 +506,16 @@ public final class Backups {
   public Parcel parcel(String name, String password) {
     Path own = folder.resolve("parcels").resolve(Identifiers.of(name, 80));
     return new ResticParcel(own, password, this, engine, stacks, floor, clock);
+  }
+
+  /** Returns the volumes of a Compose project, whether or not it is still there. */
+  public List<Place> volumes(String stack) {
+    return engine.volumes().list().stream()
+        .filter(it -> stack.equals(it.labels().get(ComposeLabels.PROJECT)))
+        .map(
+            it ->
+                Place.volume(it.labels().getOrDefault(ComposeLabels.VOLUME, it.name()), it.name()))
+        .toList();
   }
 
   Path program() {

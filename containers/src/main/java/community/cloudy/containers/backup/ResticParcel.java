@@ -4,6 +4,7 @@ import community.cloudy.base.SafeFile;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.apps.App;
 import community.cloudy.containers.data.Changes;
+import community.cloudy.containers.data.Place;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.Stacks;
@@ -201,6 +202,13 @@ final class ResticParcel implements Parcel {
 
   @Override
   public void show(Copy copy, String stack, Progress progress) {
+    List<Place> left = backups.volumes(stack);
+    boolean isThere =
+        stacks.keeps(stack) || stacks.list().stream().anyMatch(it -> it.name().equals(stack));
+    if (!isThere && !left.isEmpty()) {
+      // A removed stack of that name left them, and they would go with what is shown.
+      backups.saveLeft(stack, left, progress);
+    }
     restore(copy, stack, progress, restoring -> restoring.tryOut(BY, true));
   }
 

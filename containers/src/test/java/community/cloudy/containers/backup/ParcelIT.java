@@ -14,7 +14,9 @@ import community.cloudy.containers.stacks.Obstacle;
 import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.Stacks;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -145,6 +147,25 @@ final class ParcelIT {
     assertThat(node.content("wiki-attic_data")).isEqualTo(node.content("wiki_data"));
     assertThat(node.stacks().names()).containsExactly("wiki");
     assertThat(inspected("{{.State.StartedAt}} {{.State.Status}}")).isEqualTo(started + " running");
+  }
+
+  @Test
+  void whatARemovedStackLeftUnderThatNameIsSavedBeforeACopyIsShown() throws Exception {
+    node.stacks().create("wiki-attic", StackFiles.of(APP.formatted("")), "ana", Progress.NONE);
+    in("wiki-attic", "echo mine > /data/diary");
+    node.stacks().remove("wiki-attic", true, Progress.NONE);
+
+    here.show(here.pack("wiki", Progress.NONE), "wiki-attic", Progress.NONE);
+
+    String saved =
+        node.backups().list().stream()
+            .filter(it -> it.stack().equals("wiki-attic"))
+            .findFirst()
+            .orElseThrow()
+            .id();
+    ByteArrayOutputStream diary = new ByteArrayOutputStream();
+    node.backups().writeFile(saved, "diary", diary);
+    assertThat(diary.toString(StandardCharsets.UTF_8)).isEqualTo("mine\n");
   }
 
   @Test

@@ -146,7 +146,7 @@ record Deeds(ModuleContext context, Seats seats, Consumer<Seat> stir) {
     return Stream.concat(
             terms.promise().standsIn() ? Stream.of(longer) : Stream.of(terms.app(), longer),
             IntStream.range(2, Seats.MOST).mapToObj(number -> longer + "-" + number))
-        .filter(name -> !context.apps().has(name) && seats.ofStack(name).isEmpty())
+        .filter(name -> !context.apps().isTaken(name) && seats.ofStack(name).isEmpty())
         .findFirst()
         .orElseThrow();
   }

@@ -138,6 +138,11 @@ final class Box implements Apps, Parcel {
   }
 
   @Override
+  public boolean isTaken(String stack) {
+    return data != null;
+  }
+
+  @Override
   public long size(String stack) {
     return data.size();
   }

@@ -15,6 +15,9 @@ public interface Apps {
   /** Tells whether the node keeps a stack of that name, and not only shows one. */
   boolean has(String stack);
 
+  /** Tells whether anything here has that name: a stack, also of others, or what one has left. */
+  boolean isTaken(String stack);
+
   /**
    * Returns what ties a stack to this box.
    *
