@@ -9,6 +9,7 @@ export const TONES = {
   refused: 'off',
   preparing: 'waiting',
   ready: 'ok',
+  movable: 'off',
   stale: 'warning',
   unheard: 'warning',
   asking: 'waiting',

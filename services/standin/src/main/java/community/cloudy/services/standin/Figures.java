@@ -37,7 +37,10 @@ final class Figures {
                         count(
                             all,
                             it ->
-                                it.own() && it.state() != State.READY && it.state() != State.MOVED),
+                                it.own()
+                                    && it.state() != State.READY
+                                    && it.state() != State.MOVED
+                                    && it.silenceMinutes().isPresent()),
                 "guests", (double) count(all, it -> !it.own() && SERVED.contains(it.state())),
                 "requests", (double) count(all, it -> !it.own() && it.state() == State.ASKED))));
   }

@@ -36,6 +36,7 @@ final class StandInCommand implements Runnable {
           Map.entry("refused", "refused by %2$s"),
           Map.entry("preparing", "%2$s has not brought a copy up yet"),
           Map.entry("ready", "ready at %2$s"),
+          Map.entry("movable", "can be moved to %2$s; nobody stands in"),
           Map.entry("stale", "the copy at %2$s is too old to be shown"),
           Map.entry("unheard", "%2$s does not answer"),
           Map.entry("asking", "waits for the other node's word before it starts"),
@@ -222,6 +223,6 @@ final class StandInCommand implements Runnable {
         isAway
             ? "It stays with %s, whose own settings alone say who may open it once it ends there, too."
                 .formatted(answer.path("neighbour").asText())
-            : "%s stands in for %s no more.".formatted(answer.path("neighbour").asText(), app));
+            : "Ended: %s keeps no copy of %s.".formatted(answer.path("neighbour").asText(), app));
   }
 }

@@ -42,6 +42,8 @@ record Standing(
     /** The neighbour has not brought a copy up yet. */
     PREPARING,
     READY,
+    /** It runs at home and may be moved, but nobody stands in. */
+    MOVABLE,
     /** The neighbour's copy is older than the owner wants one shown. */
     STALE,
     /** The neighbour does not answer, so nobody knows whether it could. */
@@ -180,7 +182,7 @@ record Standing(
         seat.isHome()
             ? seat.last().orElseThrow().now() - neighbours.held().made() > promise.maxAge()
             : seat.isStale();
-    return isStale && promise.standsIn() ? State.STALE : State.READY;
+    return !promise.standsIn() ? State.MOVABLE : isStale ? State.STALE : State.READY;
   }
 
   /** Returns what the node's owner is told of it; empty while nobody need do anything. */

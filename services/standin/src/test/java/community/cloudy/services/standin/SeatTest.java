@@ -218,6 +218,20 @@ final class SeatTest {
   }
 
   @Test
+  void anAppThatIsOnlyMovedIsNeitherCalledReadyNorShown() {
+    List.of(attic, cellar)
+        .forEach(
+            box -> box.seat.ledger().change(it -> it.with(it.terms().with(Terms.Promise.NONE))));
+    pair.minutes(1);
+    assertThat(state(attic)).isEqualTo(State.MOVABLE);
+
+    attic.off();
+    pair.minutes(90);
+
+    assertThat(Lodging.entry(cellar.seat)).isEqualTo(Entry.NONE);
+  }
+
+  @Test
   void anAppThatDoesNotComeUpThereRunsOnHere() {
     attic.seat.move(true);
     while (cellar.seat.phase() != Pact.Phase.STARTS) {
