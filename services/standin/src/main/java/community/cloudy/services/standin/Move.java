@@ -12,17 +12,19 @@ import java.util.Optional;
 record Move(Seat seat, Progress progress) {
   private static final long PAUSE_MILLIS = 250;
 
-  /** So many pauses a node may be silent before the app is stopped. */
+  /** So many pauses a node may be silent; trouble may pass in half as many. */
   private static final long PATIENCE = Duration.ofSeconds(30).toMillis() / PAUSE_MILLIS;
 
   /** Returns once the app is well on the other node; throws why it stays here. */
   void await() throws InterruptedException {
     String step = "";
     long silent = 0;
+    long troubled = 0;
     while (seat.claim().isHome() == seat.isHome()) {
       if (seat.phase() == Phase.WRITES) {
         silent = seat.theirs().isPresent() ? 0 : silent + 1;
-        check(silent > PATIENCE);
+        troubled = Standing.of(seat).problem().isPresent() ? troubled + 1 : 0;
+        check(silent > PATIENCE, troubled > PATIENCE / 2);
       }
       if (!step.equals(step())) {
         step = step();
@@ -36,7 +38,7 @@ record Move(Seat seat, Progress progress) {
             : "The stack here is removed.");
   }
 
-  private void check(boolean isSilent) {
+  private void check(boolean isSilent, boolean isTroubled) {
     Optional<Word> theirs = seat.theirs();
     Consent consent = theirs.map(Word::consent).orElse(Consent.YES);
     String id = seat.pact().terms().id();
@@ -50,7 +52,7 @@ record Move(Seat seat, Progress progress) {
       throw stays("%s does not answer.".formatted(seat.other()));
     }
     Optional<String> problem = Standing.of(seat).problem();
-    if (problem.isPresent() || (!seat.isMoving() && seat.phase() == Phase.WRITES)) {
+    if (isTroubled || (!seat.isMoving() && seat.phase() == Phase.WRITES)) {
       throw stays(problem.orElse("It was called off."));
     }
   }

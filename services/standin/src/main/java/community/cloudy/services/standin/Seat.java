@@ -100,6 +100,10 @@ final class Seat {
   void hear(Optional<Word> word) {
     isHeard = word.isPresent();
     if (isHeard) {
+      if (!word.map(Word::held).equals(last.map(Word::held))) {
+        // The copy that did not come may only have given way to this one.
+        attempts.forget(Kind.COPY);
+      }
       heardAt = copies.now();
       last = word;
     }

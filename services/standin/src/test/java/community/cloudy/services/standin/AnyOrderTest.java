@@ -68,9 +68,9 @@ final class AnyOrderTest {
         (random.nextBoolean() ? pair.attic : pair.cellar).fuse = random.nextInt(30);
         for (int look = 0; look < 30; look++) {
           pair.pass(Seat.LOOK);
-          // Names lead to who has the number.
+          // Names lead to who has the number, also while it hands over.
           Stream.of(pair.attic, pair.cellar)
-              .filter(box -> box.seat != null && box.seat.phase() == Pact.Phase.WRITES)
+              .filter(box -> box.seat != null && box.seat.claim().isHome() == box.isHome)
               .forEach(pair::write);
           pair.attic.on();
           pair.cellar.on();
