@@ -3,9 +3,9 @@ package community.cloudy.agent.modules;
 import community.cloudy.agent.containers.ContainerHost;
 import community.cloudy.containers.FileTrouble;
 import community.cloudy.containers.Progress;
-import community.cloudy.containers.backup.Backups;
 import community.cloudy.containers.backup.Parcel;
 import community.cloudy.containers.data.Changes;
+import community.cloudy.containers.data.Sizes;
 import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.containers.engine.Container;
 import community.cloudy.containers.engine.PublishedPort;
@@ -68,9 +68,8 @@ record HostApps(ContainerHost host) implements Apps {
 
   @Override
   public long size(String stack) {
-    return host.apps().backups().places(stack).stream()
-        .filter(Backups.Kept::saved)
-        .mapToLong(place -> Math.max(0, place.size()))
+    return Sizes.of(host.engine(), host.stacks().data(stack).own()).values().stream()
+        .mapToLong(size -> Math.max(0, size))
         .sum();
   }
 
@@ -110,7 +109,7 @@ record HostApps(ContainerHost host) implements Apps {
 
   @Override
   public String setAside(String stack) {
-    return host.apps().backups().create(stack, "set aside", Progress.NONE).id();
+    return host.apps().backups().setAside(stack).id();
   }
 
   @Override

@@ -508,6 +508,28 @@ public final class Backups {
     return new ResticParcel(own, password, this, engine, stacks, floor, clock);
   }
 
+  /**
+   * Saves a stack that is down with all its data, also those that its app has backups leave out.
+   */
+  public SavedStack setAside(String stack) {
+    Content what =
+        new Content(
+            stack,
+            "set aside",
+            stacks.composeFile(stack),
+            stacks.appliedFiles(stack),
+            stacks.data(stack).own(),
+            false);
+    return stacks.backUp(
+        stack,
+        () ->
+            write(
+                what,
+                () -> Quiet.begin(engine, stacks, stack, Optional.empty(), Progress.NONE),
+                true,
+                Progress.NONE));
+  }
+
   /** Returns the volumes of a Compose project, whether or not it is still there. */
   public List<Place> volumes(String stack) {
     return engine.volumes().list().stream()

@@ -59,8 +59,8 @@ public interface Parcel {
   }
 
   /**
-   * Makes a copy of a stack. One that runs is not stopped: it does what its app says, or is frozen
-   * for what changed in the last moments.
+   * Makes a copy of a stack with all its data. One that runs is not stopped: it does what its app
+   * says, or is frozen for what changed in the last moments.
    */
   Copy pack(String stack, Progress progress);
 

@@ -91,10 +91,12 @@ final class ResticParcel implements Parcel {
 
   private Copy store(String stack, Progress progress) throws IOException {
     StackFiles files = stacks.appliedFiles(stack);
-    Optional<App> app = App.among(files.content());
-    Content what =
-        new Content(
-            stack, REASON, stacks.composeFile(stack), files, backups.places(stack, app), false);
+    List<Place> places = stacks.data(stack).own();
+    // A command that dumps what backups leave out does not keep that still.
+    Optional<App> app =
+        App.among(files.content())
+            .filter(it -> backups.places(stack, Optional.of(it)).equals(places));
+    Content what = new Content(stack, REASON, stacks.composeFile(stack), files, places, false);
     Progress watched =
         (step, done, total) -> {
           progress.report(step, done, total);
@@ -102,7 +104,7 @@ final class ResticParcel implements Parcel {
         };
     watched.report("copy " + stack, 0, Progress.UNKNOWN);
     AtomicReference<Changes> then = new AtomicReference<>(Changes.NONE);
-    try (var data = new Changes.Reader(engine, stacks.data(stack).own(), stacks.work())) {
+    try (var data = new Changes.Reader(engine, places, stacks.work())) {
       Supplier<Quiet> silence =
           () -> {
             Quiet quiet = Quiet.brief(engine, stacks, stack, app, progress);

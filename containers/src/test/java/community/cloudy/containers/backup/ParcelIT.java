@@ -169,6 +169,37 @@ final class ParcelIT {
   }
 
   @Test
+  void whatAnAppHasItsBackupsLeaveOutGoesAlongAndIsSetAside() throws Exception {
+    String compose =
+        APP.formatted("")
+            .replace("\"data:/data\"", "data:/data, db:/db")
+            .replace("{data: {}}", "{data: {}, db: {}}");
+    String app =
+        """
+        {id: wiki, version: "1", title: {en: W}, tagline: {en: W}, description: {en: W}, category: documents,
+         licence: MIT, memory: 16m, disk: 1m, backup: {volumes: [data], before: {service: app, command: ["true"]}}}
+        """;
+    node.stacks()
+        .update(
+            "wiki",
+            StackFiles.of(compose).with("app.yaml", app),
+            Optional.empty(),
+            "ana",
+            Progress.NONE);
+    String backup = node.backups().create("wiki", "asked", Progress.NONE).id();
+    assertThat(node.backups().manifest(backup).data()).hasSize(1);
+    in("wiki", "echo undumped > /db/rows");
+    node.stacks().relief().hold("wiki", "It is elsewhere.");
+
+    here.start(here.pack("wiki", Progress.NONE), "wiki-attic", Progress.NONE);
+
+    assertThat(in("wiki-attic", "cat /db/rows")).isEqualTo("undumped");
+    assertThat(node.backups().manifest(node.backups().setAside("wiki").id()).data()).hasSize(2);
+    assertThatThrownBy(() -> node.stacks().up("wiki", Progress.NONE))
+        .hasMessage("It is elsewhere.");
+  }
+
+  @Test
   void thePolicyJudgesWhatIsOnlyShownAsItWouldRunAndADeviceCannotGoAlong() throws Exception {
     Grant device = Grant.parse("device:/dev/zero");
     node.stacks().grant("wiki", device, "ana");
