@@ -65,11 +65,26 @@ record Client(ModuleContext context, Seal seal) {
    * @throws IOException if it says nothing, or nothing that it has signed
    */
   Optional<Word> word(Service at, String id) throws IOException {
+    String sealed = signed(at, Wire.WORD, id);
+    if (sealed.isEmpty()) {
+      return Optional.empty();
+    }
+    String plain =
+        seal.read(at.node(), sealed).orElseThrow(() -> new IOException("its seal does not open"));
+    return Optional.of(Wire.read(plain, Word.class));
+  }
+
+  /** Tells whether a node that has no such pact has ended it, and not only lost it. */
+  boolean hasEnded(Service at, Terms terms) throws IOException {
+    return !signed(at, Wire.ENDED, terms.file()).isEmpty();
+  }
+
+  private String signed(Service at, String path, String id) throws IOException {
     String nonce = nonce();
     Map<String, String> asked = Map.of("id", id, "from", context.node(), "nonce", nonce);
-    List<String> answer = text(at, Wire.WORD, asked, Wire.MOST_WORD);
-    String sealed = answer.get(1);
-    byte[] signed = Wire.signed(nonce, id, context.node(), sealed);
+    List<String> answer = text(at, path, asked, Wire.MOST_WORD);
+    String said = answer.get(1);
+    byte[] signed = Wire.signed(nonce, id, context.node(), said);
     if (!answer.get(0).matches("[A-Za-z0-9+/]{86}==")) {
       throw new IOException("it does not answer as this module does");
     }
@@ -77,12 +92,7 @@ record Client(ModuleContext context, Seal seal) {
     if (!ModuleSignature.isGenuine(at.key().orElseThrow(), Delegation.MODULE, signed, signature)) {
       throw new IOException("it has not signed its answer");
     }
-    if (sealed.isEmpty()) {
-      return Optional.empty();
-    }
-    String plain =
-        seal.read(at.node(), sealed).orElseThrow(() -> new IOException("its seal does not open"));
-    return Optional.of(Wire.read(plain, Word.class));
+    return said;
   }
 
   /** Brings a copy from the other node of a pact. */

@@ -5,6 +5,7 @@ import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
 import community.cloudy.services.spi.carry.Doorway;
+import community.cloudy.services.spi.json.StateFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 /** All apps that this node shares with another, each in a file of its own. Thread-safe. */
 final class Seats {
@@ -25,7 +27,11 @@ final class Seats {
   private final Client client;
   private final BiConsumer<String, String> news;
   private final Path folder;
+  private final StateFile<Ended> ended;
   private final Map<String, Seat> seats = new ConcurrentSkipListMap<>();
+
+  /** The last pacts that were ended here, by {@link Terms#file}. */
+  record Ended(List<String> pacts) {}
 
   /**
    * Reads those that are kept.
@@ -37,6 +43,8 @@ final class Seats {
     this.client = client;
     this.news = news;
     folder = context.folder().resolve("pacts");
+    ended =
+        new StateFile<>(context.folder().resolve("ended.json"), Ended.class, new Ended(List.of()));
     Path reading = folder;
     try {
       SafeFile.createFolder(folder);
@@ -102,12 +110,18 @@ final class Seats {
 
   synchronized void remove(Seat seat) {
     Path file = file(seat.pact().terms());
+    Stream<String> one = Stream.of(seat.pact().terms().file());
+    ended.change(it -> new Ended(Stream.concat(one, it.pacts().stream()).limit(MOST).toList()));
     try {
       Files.deleteIfExists(file);
     } catch (IOException e) {
       throw failed("remove", file, e);
     }
     seats.remove(seat.pact().terms().id(), seat);
+  }
+
+  boolean hasEnded(String pact) {
+    return ended.get().pacts().contains(pact);
   }
 
   List<Seat> all() {

@@ -26,24 +26,33 @@ record Server(ModuleContext context, Seats seats) implements Listener.Handler {
         seats.hasNews(asked.getOrDefault("from", ""), id);
         exchange.answer(200);
       }
-      case Wire.WORD -> word(exchange, id, asked);
+      case Wire.WORD -> sign(exchange, asked, word(id, asked.getOrDefault("from", "")));
+      case Wire.ENDED -> sign(exchange, asked, Optional.of(seats.hasEnded(id) ? "ended" : ""));
       case Wire.PIECES, Wire.PIECE -> copy(exchange, id, asked);
       case Doorway.PAGE -> new CopyPage(seats).answer(exchange);
       default -> exchange.answer(404, "There is nothing here.");
     }
   }
 
-  private void word(Exchange exchange, String id, Map<String, String> asked) throws IOException {
+  /** Returns what is said of an app: nothing if there is no such pact with who asks. */
+  private Optional<String> word(String id, String asker) {
+    Optional<Seat> seat = seats.find(id).filter(it -> it.other().equals(asker));
+    return seat.isEmpty() ? Optional.of("") : sealed(seat.get());
+  }
+
+  private void sign(Exchange exchange, Map<String, String> asked, Optional<String> said)
+      throws IOException {
+    String id = asked.getOrDefault("id", "");
     String asker = asked.getOrDefault("from", "");
     String nonce = asked.getOrDefault("nonce", "");
-    Optional<Seat> seat = seats.find(id).filter(it -> it.other().equals(asker));
-    Optional<String> sealed = seat.isEmpty() ? Optional.of("") : sealed(seat.get());
-    if (sealed.isEmpty() || !(nonce + id + asker).matches("[^\n]{1,400}")) {
+    // A word's id has a slash, and a pact's has none: no answer can pass for the other's.
+    boolean isOfItsKind = id.contains("/") == exchange.path().equals(Wire.WORD);
+    if (said.isEmpty() || !isOfItsKind || !(nonce + id + asker).matches("[^\\n]{1,400}")) {
       exchange.answer(503, "This node does not know who asks.");
       return;
     }
-    byte[] signature = context.sign(Wire.signed(nonce, id, asker, sealed.get()));
-    exchange.answer(200, Base64.getEncoder().encodeToString(signature) + "\n" + sealed.get());
+    byte[] signature = context.sign(Wire.signed(nonce, id, asker, said.get()));
+    exchange.answer(200, Base64.getEncoder().encodeToString(signature) + "\n" + said.get());
   }
 
   private Optional<String> sealed(Seat seat) {

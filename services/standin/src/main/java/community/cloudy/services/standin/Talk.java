@@ -66,20 +66,11 @@ final class Talk {
       Optional<Word> word =
           client.word(at, terms.id()).filter(it -> isSame(it.pact().terms(), terms));
       seat.hear(word);
-      note(
-          word.isPresent() || !seat.isHome()
-              ? ""
-              : "%s has not fetched the request. See that it reaches this node's port for standing in."
-                  .formatted(at.node()));
+      note(word.isPresent() ? "" : unknown(at, terms));
       if (seat.isHome()) {
-        if (word.isEmpty()) {
-          client.tell(at, terms.id());
-        }
         new Asking(context).renew(seat);
-      } else if (word.isPresent()) {
-        take(word.get().pact().terms());
       } else {
-        ended();
+        word.ifPresent(it -> take(it.pact().terms()));
       }
     } catch (IOException e) {
       seat.hear(Optional.empty());
@@ -87,6 +78,23 @@ final class Talk {
           "%s is there, but does not answer at its port %d: %s."
               .formatted(at.node(), at.offer().endpoints().get(0).port(), e.getMessage()));
     }
+  }
+
+  /**
+   * Acts on the other's having no such pact, and returns the trouble that is. A box that was
+   * restored from an older backup has none either, and the copy here may be all that is left.
+   */
+  private String unknown(Service at, Terms terms) throws IOException {
+    if (seat.isHome()) {
+      client.tell(at, terms.id());
+      return "%s has not fetched the request. See that it reaches this node's port for standing in."
+          .formatted(at.node());
+    } else if (!seat.pact().held().isThere() || client.hasEnded(at, terms)) {
+      ended();
+      return "";
+    }
+    return "%s knows nothing of this any more. What is here stays until you keep it or make an end."
+        .formatted(at.node());
   }
 
   /** An agent that restarts, or has not heard of this one yet, is no trouble. */

@@ -35,6 +35,7 @@ final class Wire {
   static final String NEWS = "/1/news";
 
   static final String WORD = "/1/word";
+  static final String ENDED = "/1/ended";
   static final String PIECES = "/1/pieces";
   static final String PIECE = "/1/piece";
 

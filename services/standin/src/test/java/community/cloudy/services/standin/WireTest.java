@@ -38,6 +38,7 @@ final class WireTest {
   @TempDir private Path folder;
   private Listener listener;
   private Service attic;
+  private Seats seats;
   private Terms terms;
 
   private Client node(String name, int port) {
@@ -88,7 +89,7 @@ final class WireTest {
     attic = services.get(0);
     node("cellar", 1);
     node("mill", 1);
-    Seats seats = new Seats(home.context(), home, (node, id) -> {});
+    seats = new Seats(home.context(), home, (node, id) -> {});
     server.set(new Server(home.context(), seats));
     terms = new Asking(home.context()).terms("pad", "cellar", Terms.Promise.NONE);
     seats.add(terms);
@@ -117,6 +118,20 @@ final class WireTest {
     assertThat(clients.get("cellar").seal().read("attic", overheard).orElseThrow())
         .contains(terms.password());
     assertThat(clients.get("mill").seal().read("attic", overheard)).isEmpty();
+  }
+
+  @Test
+  void anEndIsToldApartFromAPactThatWasLost() throws IOException {
+    Terms lost =
+        new Asking(clients.get("attic").context()).terms("wiki", "cellar", Terms.Promise.NONE);
+
+    seats.remove(seats.get("attic", "pad"));
+
+    Client cellar = clients.get("cellar");
+    assertThat(cellar.word(attic, terms.id())).isEmpty();
+    assertThat(cellar.hasEnded(attic, terms)).isTrue();
+    assertThat(cellar.word(attic, lost.id())).isEmpty();
+    assertThat(cellar.hasEnded(attic, lost)).isFalse();
   }
 
   @Test
