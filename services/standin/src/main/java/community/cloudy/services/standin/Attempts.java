@@ -93,6 +93,8 @@ final class Attempts {
 
   /** Returns the reason that matters most; empty if all went well. */
   String problem() {
+    // What nobody has wanted to try again for an hour, such as a move, is over.
+    failures.values().removeIf(it -> looks.getAsLong() > it.until() + LONGEST);
     return failures.values().stream().map(Failure::reason).findFirst().orElse("");
   }
 }

@@ -243,5 +243,10 @@ final class SeatTest {
     assertThat(attic.takesChanges()).isTrue();
     assertThat(Standing.of(attic.seat).problem())
         .contains("cellar did not take pad over. The disk is full.");
+
+    cellar.isFull = false;
+    pair.minutes(65);
+
+    assertThat(Standing.of(attic.seat).problem()).isEmpty();
   }
 }
