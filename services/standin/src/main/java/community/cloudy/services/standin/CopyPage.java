@@ -97,7 +97,9 @@ record CopyPage(Seats seats) {
       return words.in("h1", "silent.title") + words.in("p", "none");
     } else if (entry == Entry.PAGE) {
       String why =
-          seat.isStale() ? "stale" : seat.attempts().problem().isEmpty() ? "soon" : "failed";
+          seat.standBy().isStale()
+              ? "stale"
+              : seat.attempts().problem().isEmpty() ? "soon" : "failed";
       return words.in("h1", "silent.title") + words.in("p", "whose") + words.in("p", why);
     }
     String form =

@@ -59,7 +59,8 @@ record Deeds(ModuleContext context, Seats seats, Consumer<Seat> stir) {
 
   Asked ask(Wish wish) {
     Duration silence = time("silence", wish.silence(), LEAST_SILENCE);
-    Duration maxAge = time("age", wish.maxAge(), silence.plus(Seat.BETWEEN_COPIES.multipliedBy(2)));
+    Duration maxAge =
+        time("age", wish.maxAge(), silence.plus(Supply.BETWEEN_COPIES.multipliedBy(2)));
     List<String> notes = new ArrayList<>();
     notes.add("%s's owner can read this app.".formatted(wish.neighbour()));
     notes.addAll(new Asking(context).check(wish.app(), wish.neighbour(), true, wish.anyway()));

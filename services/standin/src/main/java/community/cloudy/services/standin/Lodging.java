@@ -40,7 +40,7 @@ record Lodging(ModuleContext context, int port) {
       case WRITES -> Entry.OPEN;
       case SHOWS -> seat.pact().terms().promise().throwAway() ? Entry.THROW_AWAY : Entry.READ;
       case STARTS, STOPS, YIELDS -> Entry.PAGE;
-      case FOLLOWS, LOSES, TORN -> seat.isSilent() ? Entry.PAGE : Entry.NONE;
+      case FOLLOWS, LOSES, TORN -> seat.standBy().isSilent() ? Entry.PAGE : Entry.NONE;
     };
   }
 

@@ -169,6 +169,11 @@ record Pact(Terms terms, Place place, Turn turn, Held held, Proof proof, Aside a
         new Aside(Changes.NONE, List.of()));
   }
 
+  /** Tells whether copies are to follow: somebody stands in, and the app was not moved for good. */
+  boolean isFollowed() {
+    return terms.promise().standsIn() && !turn.claim().stays();
+  }
+
   Pact with(Terms other) {
     return new Pact(other, place, turn, held, proof, aside);
   }

@@ -16,7 +16,6 @@ import community.cloudy.services.standin.Pact.Intent;
 import community.cloudy.services.standin.Pact.Phase;
 import community.cloudy.services.standin.Pact.Proof;
 import community.cloudy.services.standin.Pact.Turn;
-import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -34,30 +33,26 @@ final class Seat {
   /** All times are counted in these, and none is read from a clock. */
   static final Duration LOOK = Duration.ofSeconds(10);
 
-  static final Duration BETWEEN_COPIES = Duration.ofMinutes(15);
-
   /** So long a box that comes back asks its neighbour, before it starts without its word. */
   private static final Duration ASKING = Duration.ofMinutes(2);
 
   /** So long a stopped app waits for a node that was to take it over and does not begin. */
   private static final Duration YIELDING = Duration.ofMinutes(10);
 
-  private static final Duration BETWEEN_PROOFS = Duration.ofDays(1);
-
   private final boolean isHome;
   private final Ledger ledger;
   private final Apps apps;
   private final Copies copies;
   private final Attempts attempts;
+  private final Supply supply;
+  private final StandBy standBy;
   private final AtomicLong looks = new AtomicLong();
-  private final AtomicLong silent = new AtomicLong();
   private final Queue<Wish> wishes = new ConcurrentLinkedQueue<>();
   private volatile Optional<Word> last = Optional.empty();
   private volatile long heardAt;
   private volatile boolean isHeard;
   private volatile boolean moving;
   private volatile boolean over;
-  private boolean copiedForIt;
   private long waitsSince;
 
   /** What a person says. */
@@ -84,6 +79,8 @@ final class Seat {
     this.apps = apps;
     copies = new Copies(ledger, parcel, fetcher, clock, looks::get);
     attempts = new Attempts(looks::get);
+    supply = new Supply(isHome, ledger, apps, copies, attempts);
+    standBy = new StandBy(ledger, apps, copies, attempts);
   }
 
   static long looks(Duration time) {
@@ -93,7 +90,7 @@ final class Seat {
   /** Counts a look, at which the other node is among those that gossip or is not. */
   void look(boolean isThere) {
     looks.incrementAndGet();
-    silent.set(isThere ? 0 : silent.get() + 1);
+    standBy.look(isThere);
   }
 
   /** Takes the other's word; empty if it did not answer. */
@@ -195,7 +192,7 @@ final class Seat {
     }
     theirs
         .filter(word -> word.consent() == Consent.YES)
-        .ifPresent(word -> attempts.inTime(Kind.COPY, () -> supply(word)));
+        .ifPresent(word -> attempts.inTime(Kind.COPY, () -> supply.step(word, moving)));
   }
 
   private void missing() {
@@ -203,43 +200,7 @@ final class Seat {
         ServiceException.Code.NOT_FOUND, "There is no stack %s here any more.".formatted(stack()));
   }
 
-  /** Keeps the other's copy young, and begins to hand over once it has one made for that. */
-  private void supply(Word theirs) throws IOException {
-    Held mine = pact().held();
-    boolean wanted = (moving || theirs.wants()) && attempts.may(Kind.HAND_OVER);
-    boolean isLost = !copies.parcel().has(mine.copy());
-    boolean hasIt = theirs.held().serial() == mine.serial() && !isLost;
-    copiedForIt &= wanted;
-    if (theirs.held().isThere() && (isLost || (isHome && theirs.held().serial() > mine.serial()))) {
-      copies.fetch(theirs, true);
-    } else if (!apps.has(stack())) {
-      return;
-    } else if (wanted && copiedForIt && !isLost) {
-      if (hasIt && (!isHome || theirs.pact().proof().files().equals(mine.copy().files()))) {
-        ledger.change(it -> it.with(Phase.STOPS));
-      }
-    } else if (wanted || (isFollowed() && (isLost || isDue(hasIt))) || isToBeSeen(theirs)) {
-      copies.pack(it -> it);
-      copiedForIt = wanted;
-    }
-  }
-
-  private boolean isFollowed() {
-    return pact().terms().promise().standsIn() && !claim().stays();
-  }
-
-  /** Who is to choose wants to see what was changed here. */
-  private boolean isToBeSeen(Word theirs) {
-    return theirs.turn().phase() == Phase.TORN && pact().held().isOfHome();
-  }
-
-  /** One that is still on its way over a slow link is given time. */
-  private boolean isDue(boolean hasIt) {
-    return copies.age().compareTo(BETWEEN_COPIES.multipliedBy(hasIt ? 1 : 4)) >= 0;
-  }
-
   private void stop() {
-    copiedForIt = false;
     boolean isPacked =
         attempts.now(
             Kind.HAND_OVER,
@@ -356,7 +317,7 @@ final class Seat {
     if (writer.filter(this::isHandedOver).isPresent() && turn.phase() != Phase.TORN) {
       begin(new Intent("", !isHome, isHome && turn.intent().own()));
     } else if (!isHome && pact().held().isThere() && !pact().place().owns()) {
-      standBy();
+      standBy.step();
     }
   }
 
@@ -382,43 +343,6 @@ final class Seat {
       apps.letGo(stack());
       ledger.change(it -> it.owning(false));
     }
-  }
-
-  private void standBy() {
-    if (phase() == Phase.SHOWS) {
-      if (silent.get() == 0 && attempts.now(Kind.SHOW, () -> apps.hide(stack()))) {
-        ledger.change(it -> it.with(Phase.FOLLOWS));
-      }
-    } else if (isSilent()) {
-      boolean mayShow = !isStale() && !pact().terms().names().certificate().isEmpty();
-      if (mayShow && attempts.inTime(Kind.SHOW, this::show)) {
-        ledger.change(it -> it.with(Phase.SHOWS));
-      }
-    } else if (silent.get() == 0) {
-      attempts.forget(Kind.SHOW);
-      prove();
-    }
-  }
-
-  private void prove() {
-    Proof proof = pact().proof();
-    boolean isOld = Math.abs(copies.now() - proof.at()) > BETWEEN_PROOFS.toSeconds();
-    if (!proof.files().equals(pact().held().copy().files()) || (isOld && isFollowed())) {
-      attempts.inTime(
-          Kind.PROVE,
-          () -> {
-            show();
-            apps.hide(stack());
-          });
-    }
-  }
-
-  private void show() {
-    long begun = System.nanoTime();
-    Parcel.Copy copy = pact().held().copy();
-    copies.parcel().show(copy, stack(), Progress.NONE);
-    long seconds = Duration.ofNanos(System.nanoTime() - begun).toSeconds() + 1;
-    ledger.change(it -> it.with(new Proof(seconds, copies.now(), copy.files())));
   }
 
   private void tidy() {
@@ -480,6 +404,10 @@ final class Seat {
     return copies;
   }
 
+  StandBy standBy() {
+    return standBy;
+  }
+
   Attempts attempts() {
     return attempts;
   }
@@ -515,17 +443,6 @@ final class Seat {
   /** Tells whether the app waits for the other's word before it starts. */
   boolean isAsking() {
     return last.isEmpty() && pact().held().isThere() && looks.get() < looks(ASKING);
-  }
-
-  /** Tells whether the app's own node is silent for as long as its owner has said. */
-  boolean isSilent() {
-    Terms.Promise promise = pact().terms().promise();
-    return !isHome && promise.standsIn() && silent.get() * LOOK.toSeconds() >= promise.silence();
-  }
-
-  /** Tells whether the copy here is older than the owner wants one shown. */
-  boolean isStale() {
-    return copies.age().toSeconds() > pact().terms().promise().maxAge();
   }
 
   /** Returns what the other is told. */

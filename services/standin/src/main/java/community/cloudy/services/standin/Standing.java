@@ -170,7 +170,7 @@ record Standing(
   private static State waiting(Seat seat) {
     if (seat.isHome() && seat.theirs().isEmpty()) {
       // No copies are made meanwhile, so the neighbour's is as old as the last here at least.
-      boolean isStale = seat.pact().terms().promise().standsIn() && seat.isStale();
+      boolean isStale = seat.pact().terms().promise().standsIn() && seat.standBy().isStale();
       return !seat.pact().held().isThere() ? State.ASKED : isStale ? State.STALE : State.UNHEARD;
     }
     Pact neighbours = seat.isHome() ? seat.last().orElseThrow().pact() : seat.pact();
@@ -181,7 +181,7 @@ record Standing(
     boolean isStale =
         seat.isHome()
             ? seat.last().orElseThrow().now() - neighbours.held().made() > promise.maxAge()
-            : seat.isStale();
+            : seat.standBy().isStale();
     return !promise.standsIn() ? State.MOVABLE : isStale ? State.STALE : State.READY;
   }
 

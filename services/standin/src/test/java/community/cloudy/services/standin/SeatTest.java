@@ -76,7 +76,7 @@ final class SeatTest {
     attic.clockOff = Duration.ofDays(-9000);
     pair.minutes(16);
     assertThat(Standing.of(cellar.seat).asOf().orElseThrow())
-        .isBetween(pair.now.minus(Seat.BETWEEN_COPIES), pair.now);
+        .isBetween(pair.now.minus(Supply.BETWEEN_COPIES), pair.now);
     assertThat(state(attic)).isEqualTo(State.READY);
   }
 
