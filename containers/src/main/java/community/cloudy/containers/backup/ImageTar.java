@@ -7,8 +7,10 @@ import community.cloudy.containers.engine.ImageReference;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Path;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
@@ -35,10 +37,10 @@ final class ImageTar {
     TarArchiveInputStream tar = new TarArchiveInputStream(new Open(in));
     try {
       for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
-        switch (entry.getName()) {
+        switch (name(entry)) {
           case "manifest.json" -> {
             isImage = true;
-            json(tar).findValues("RepoTags").forEach(tags -> tags.forEach(it -> add(names, it)));
+            json(tar).forEach(image -> tags(image).forEach(it -> add(names, it)));
           }
           case "repositories" ->
               json(tar)
@@ -61,6 +63,25 @@ final class ImageTar {
     if (!isImage || !names.isEmpty()) {
       throw new IOException(isImage ? "it brings other images: " + names : "it is no image");
     }
+  }
+
+  /** Returns the name as the engine finds it. What says names must not lead to another file. */
+  private static String name(TarArchiveEntry entry) throws IOException {
+    String name =
+        String.valueOf(Path.of("/", entry.getName().replaceAll("[^ -~]", "_")).normalize())
+            .substring(1);
+    if ((entry.isSymbolicLink() || entry.isLink()) && !name.contains("/")) {
+      throw new IOException("it has a link " + name);
+    }
+    return name;
+  }
+
+  /** The engine reads keys in any case. */
+  private static Stream<JsonNode> tags(JsonNode image) {
+    return image
+        .propertyStream()
+        .filter(it -> it.getKey().equalsIgnoreCase("RepoTags"))
+        .flatMap(it -> it.getValue().valueStream());
   }
 
   private static void add(Set<String> names, JsonNode name) {

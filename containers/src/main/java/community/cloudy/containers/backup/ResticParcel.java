@@ -228,6 +228,12 @@ final class ResticParcel implements Parcel {
         backups.discard(stack);
       }
       opened.verify(backups.room(), progress);
+      for (Manifest.Image image : opened.manifest().savedImages()) {
+        // It comes from another node, like an archive.
+        try (InputStream tar = opened.image(image)) {
+          ImageTar.check(tar, image.name());
+        }
+      }
       new ImagePins(engine, stacks).get(copy.images(), progress);
       Restoring restoring =
           new Restoring(engine, stacks, opened, stack, !stacks.keeps(stack), progress);
