@@ -1,7 +1,5 @@
 package community.cloudy.services.standin;
 
-import static org.awaitility.Awaitility.await;
-
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.backup.Parcel;
 import community.cloudy.containers.data.Changes;
