@@ -49,14 +49,19 @@ final class Talk {
 
   /** Hears the other node, if it is time. */
   void hear() {
-    Optional<Service> at = Wire.announced(context, seat.party());
-    if (at.isEmpty()) {
+    boolean isThere = context.catalogue().address(seat.other()).isPresent();
+    if (isThere && !hasNews.getAndSet(false) && !seat.isAsking()) {
+      return;
+    }
+    // Only now, for it goes through all services of the community.
+    Optional<Service> at = isThere ? Wire.announced(context, seat.party()) : Optional.empty();
+    if (at.isPresent()) {
+      unasked.set(0);
+      ask(at.get());
+    } else {
       seat.hear(Optional.empty());
       note("");
       stir();
-    } else if (hasNews.getAndSet(false) || seat.isAsking()) {
-      unasked.set(0);
-      ask(at.get());
     }
   }
 
