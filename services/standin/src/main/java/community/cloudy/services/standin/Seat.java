@@ -346,7 +346,8 @@ final class Seat {
   private void tidy() {
     if (pact().held().isThere()) {
       end();
-      ledger.change(it -> it.with(Held.NONE).with(Proof.NONE).with(Phase.FOLLOWS));
+      Phase next = phase().follows() ? Phase.FOLLOWS : Phase.WRITES;
+      ledger.change(it -> it.with(Held.NONE).with(Proof.NONE).with(next));
     }
   }
 

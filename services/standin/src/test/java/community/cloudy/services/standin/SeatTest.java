@@ -2,6 +2,7 @@ package community.cloudy.services.standin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import community.cloudy.services.spi.TestTally;
 import community.cloudy.services.spi.carry.Doorway.Entry;
 import community.cloudy.services.standin.Standing.State;
 import java.time.Duration;
@@ -41,6 +42,13 @@ final class SeatTest {
     assertThat(Standing.of(attic.seat).restoreSeconds()).isPresent();
     assertThat(cellar.parcel.values()).containsExactly(Set.of(1));
     assertThat(cellar.runs).isFalse();
+  }
+
+  @Test
+  void bothNoteTheAppInTheTally() {
+    TestTally tally = new TestTally();
+    Figures.note(List.of(Standing.of(attic.seat), Standing.of(cellar.seat)), tally);
+    assertThat(tally.notes()).containsExactly("got APPS cellar 1", "gave APPS attic 1");
   }
 
   @Test
@@ -200,6 +208,9 @@ final class SeatTest {
 
     assertThat(List.of(state(attic), state(cellar))).containsOnly(State.KEPT);
     assertThat(cellar.takesChanges()).isTrue();
+    assertThat(cellar.seat.phase().follows())
+        .as("so that an end at attic would be one here")
+        .isFalse();
     assertThat(Pair.within(attic)).containsExactly(1);
     assertThat(attic.parcel.values()).allMatch(copy -> !copy.contains(2));
   }
