@@ -5,12 +5,12 @@ import type { Line } from 'cloudy/rooms';
 import { useMay } from 'cloudy/session';
 import type { Module } from 'cloudy/types';
 import { Way } from 'cloudy/ui/way';
-import { copies } from './copies.lang';
+import { copiesAtHome } from './home.lang';
 import { useDisks } from './disks';
 import type { Room } from './room';
 
 export default function useWaiting(module: Module | undefined): Line[] {
-  const t = copies();
+  const t = copiesAtHome();
   const runs = module?.enabled ?? false;
   const live = useLive<Room>(
     useMay('operator') && runs ? '/v1/modules/copies/guests' : undefined,

@@ -1,6 +1,7 @@
 import { plural, texts } from 'cloudy/i18n';
+import { copiesAtHome } from './home.lang';
 
-export const copies = texts(
+const rest = texts(
   {
     own: 'Copies of this node',
     none: 'No copies yet',
@@ -28,11 +29,6 @@ export const copies = texts(
     diskName: 'Name, such as usb',
     folder: 'Folder on it, such as /media/usb',
     addDisk: 'Add the disk',
-    plugged: (name: string) => `The disk ${name} is plugged in`,
-    pluggedHow: (free: string) =>
-      `${free} are free. It can keep copies of your backups, in case this box breaks.`,
-    keep: 'Keep copies there',
-    kept: (name: string) => `Copies go to ${name} from now on.`,
     trials: 'Do the copies work?',
     trialsHow:
       'Each month every app is started from its copy, cut off from all networks, and removed again.',
@@ -62,12 +58,9 @@ export const copies = texts(
     guests: 'Room for neighbours',
     noGuests: 'Nobody has room here',
     noGuestsHow: 'Set how much you offer in the settings below; neighbours then ask for it.',
-    asks: (node: string) => `${node} asks for room`,
-    asksHow: 'It wants to keep encrypted copies of its backups on this node.',
     unsure: 'The community does not know this node by its key. Ask its owner first.',
     allow: 'Allow',
     reject: 'Decline',
-    answer: 'Answer',
     last: 'last copy',
     noCopy: 'no copy yet',
     bringBack: 'Bring back',
@@ -105,11 +98,6 @@ export const copies = texts(
     diskName: 'Nom, com ara usb',
     folder: 'Carpeta del disc, com ara /media/usb',
     addDisk: 'Afegeix el disc',
-    plugged: (name) => `Hi ha connectat el disc ${name}`,
-    pluggedHow: (free) =>
-      `Hi queden ${free} lliures. Pot desar còpies de les vostres còpies de seguretat, per si aquest equip s’espatlla.`,
-    keep: 'Desa-hi còpies',
-    kept: (name) => `A partir d’ara es desen còpies a ${name}.`,
     trials: 'Funcionen les còpies?',
     trialsHow:
       'Cada mes s’arrenca cada aplicació des de la còpia, aïllada de tota xarxa, i es torna a treure.',
@@ -140,13 +128,10 @@ export const copies = texts(
     guests: 'Espai per als veïns',
     noGuests: 'Ningú no té espai aquí',
     noGuestsHow: 'Indiqueu quant n’oferiu a la configuració, a sota; després els veïns el demanen.',
-    asks: (node) => `${node} demana espai`,
-    asksHow: 'Vol desar còpies xifrades en aquest node.',
     unsure:
       'La comunitat no coneix aquest node per la seva clau. Pregunteu-ho abans al propietari.',
     allow: 'Permet',
     reject: 'Rebutja',
-    answer: 'Respon',
     last: 'última còpia',
     noCopy: 'encara cap còpia',
     bringBack: 'Recupera',
@@ -184,11 +169,6 @@ export const copies = texts(
     diskName: 'Nombre, como usb',
     folder: 'Carpeta del disco, como /media/usb',
     addDisk: 'Añadir el disco',
-    plugged: (name) => `Se ha conectado el disco ${name}`,
-    pluggedHow: (free) =>
-      `Quedan ${free} libres. Puede guardar copias de sus copias de seguridad, por si este equipo se avería.`,
-    keep: 'Guardar copias ahí',
-    kept: (name) => `A partir de ahora se guardan copias en ${name}.`,
     trials: '¿Funcionan las copias?',
     trialsHow:
       'Cada mes se arranca cada aplicación desde su copia, aislada de toda red, y se vuelve a quitar.',
@@ -219,12 +199,9 @@ export const copies = texts(
     guests: 'Espacio para vecinos',
     noGuests: 'Nadie tiene espacio aquí',
     noGuestsHow: 'Indique cuánto ofrece en la configuración de abajo; luego los vecinos lo piden.',
-    asks: (node) => `${node} pide espacio`,
-    asksHow: 'Quiere guardar copias cifradas en este nodo.',
     unsure: 'La comunidad no conoce este nodo por su clave. Pregunte antes a su dueño.',
     allow: 'Permitir',
     reject: 'Rechazar',
-    answer: 'Responder',
     last: 'última copia',
     noCopy: 'ninguna copia todavía',
     bringBack: 'Recuperar',
@@ -235,3 +212,5 @@ export const copies = texts(
     removeLoses: (node) => `Todas las copias de ${node} se borran para siempre.`,
   },
 );
+
+export const copies = () => ({ ...copiesAtHome(), ...rest() });

@@ -6,7 +6,7 @@ import { plain } from 'cloudy/plain';
 import { useMay } from 'cloudy/session';
 import type { UsbDisk } from 'cloudy/types';
 import { Button, toast } from 'cloudy/ui';
-import { copies } from './copies.lang';
+import { copiesAtHome } from './home.lang';
 
 const MODULE = '/v1/modules/copies';
 
@@ -19,7 +19,7 @@ const called = (disk: UsbDisk) =>
 
 /** Returns those disks, each with the button; `runs` tells whether this node has copies at all. */
 export function useDisks(runs: boolean) {
-  const t = copies();
+  const t = copiesAtHome();
   const admin = useMay('admin');
   const disks = useLive<{ disks: UsbDisk[] }>(admin ? '/v1/disks' : undefined, ofModule('copies'));
   const places = useLive<{ neighbours: { address: string }[] }>(
