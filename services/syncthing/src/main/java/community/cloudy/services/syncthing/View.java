@@ -1,6 +1,7 @@
 package community.cloudy.services.syncthing;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import community.cloudy.services.spi.ServiceException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -86,6 +87,18 @@ record View(
 
   /** Asks for everything. */
   static View of(SyncthingApi api) {
+    try {
+      return read(api);
+    } catch (ServiceException e) {
+      if (e.code() != ServiceException.Code.NOT_FOUND) {
+        throw e;
+      }
+      // A folder was removed between its being listed and its being asked about.
+      return read(api);
+    }
+  }
+
+  private static View read(SyncthingApi api) {
     JsonNode status = api.get("/rest/system/status");
     String id = status.path("myID").asText();
     SortedMap<String, Folder> folders = new TreeMap<>();
