@@ -116,7 +116,10 @@ const TASKS = {
     4,
     async (hand, page, id) => {
       await hand.press(page.getByRole('link', { name: t.overview.add }));
-      await hand.press(page.getByRole('link', { name: 'Pinboard' }));
+      // Those that were installed before have that name on the page that is just being left.
+      await hand.press(
+        page.getByRole('link', { name: 'Pinboard' }).and(page.locator(':not([target])')),
+      );
       const form = card(page, t.apps.install);
       await hand.write(field(form, t.apps.stackName), `board-${id}`);
       await hand.write(field(form, 'Port'), `${18_081 + id.length}`);
