@@ -8,7 +8,6 @@ import community.cloudy.containers.data.Carrier;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.data.Sizes;
 import community.cloudy.containers.data.StackData;
-import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.engine.EngineException;
 import community.cloudy.containers.policy.Exceptions;
@@ -357,7 +356,7 @@ public final class Backups {
   }
 
   /** Returns what stops the saving when the disk is full. */
-  private Progress watched(Progress progress) {
+  Progress watched(Progress progress) {
     return (step, done, total) -> {
       progress.report(step, done, total);
       floor.check(step, folder, 0);
@@ -377,8 +376,13 @@ public final class Backups {
   }
 
   /** Returns the places of a stack that are saved; of an app's volumes, those that it names. */
-  List<Place> places(String stack, Optional<App> app) {
-    return stacks.data(stack).own().stream()
+  private List<Place> places(String stack, Optional<App> app) {
+    return saved(stacks.data(stack).own(), app);
+  }
+
+  /** Returns those of a stack's own places that are saved. */
+  static List<Place> saved(List<Place> own, Optional<App> app) {
+    return own.stream()
         .filter(
             place ->
                 place.kind() == Place.Kind.FOLDER
@@ -532,12 +536,7 @@ public final class Backups {
 
   /** Returns the volumes of a Compose project, whether or not it is still there. */
   public List<Place> volumes(String stack) {
-    return engine.volumes().list().stream()
-        .filter(it -> stack.equals(it.labels().get(ComposeLabels.PROJECT)))
-        .map(
-            it ->
-                Place.volume(it.labels().getOrDefault(ComposeLabels.VOLUME, it.name()), it.name()))
-        .toList();
+    return StackData.volumes(engine, stack);
   }
 
   Path program() {

@@ -95,13 +95,9 @@ final class ResticParcel implements Parcel {
     // A command that dumps what backups leave out does not keep that still.
     Optional<App> app =
         App.among(files.content())
-            .filter(it -> backups.places(stack, Optional.of(it)).equals(places));
+            .filter(it -> Backups.saved(places, Optional.of(it)).equals(places));
     Content what = new Content(stack, REASON, stacks.composeFile(stack), files, places, false);
-    Progress watched =
-        (step, done, total) -> {
-          progress.report(step, done, total);
-          floor.check("copy " + stack, folder, 0);
-        };
+    Progress watched = backups.watched(progress);
     watched.report("copy " + stack, 0, Progress.UNKNOWN);
     AtomicReference<Changes> then = new AtomicReference<>(Changes.NONE);
     try (var data = new Changes.Reader(engine, places, stacks.work())) {
@@ -204,10 +200,10 @@ final class ResticParcel implements Parcel {
 
   @Override
   public void show(Copy copy, String stack, Progress progress) {
-    List<Place> left = backups.volumes(stack);
     boolean isThere =
         stacks.keeps(stack) || stacks.list().stream().anyMatch(it -> it.name().equals(stack));
-    if (!isThere && !left.isEmpty()) {
+    List<Place> left = isThere ? List.of() : backups.volumes(stack);
+    if (!left.isEmpty()) {
       // A removed stack of that name left them, and they would go with what is shown.
       backups.saveLeft(stack, left, progress);
     }

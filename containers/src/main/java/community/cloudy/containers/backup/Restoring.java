@@ -106,23 +106,18 @@ final class Restoring {
     }
   }
 
-  /** Brings it up as a trial, cut off from every network. Whatever comes of it is to be removed. */
-  void tryOut(String by) {
-    tryOut(by, false);
-  }
-
-  /** Does the same; one that is {@code shown} is reached by the node itself. */
+  /**
+   * Brings it up as a trial, cut off from every network. Whatever comes of it is to be removed.
+   *
+   * @param shown whether the node itself reaches it
+   */
   void tryOut(String by, boolean shown) {
     String composeFile = archive.manifest().composeFile();
     if (composeFile.isEmpty()) {
       throw conflict("it holds only data that a stack left");
     }
     try {
-      if (shown) {
-        stacks.relief().show(stack, composeFile, files(), by, saving(() -> {}), progress);
-      } else {
-        stacks.tryOut(stack, composeFile, files(), by, saving(() -> {}), progress);
-      }
+      stacks.tryOut(stack, composeFile, files(), shown, by, saving(() -> {}), progress);
     } catch (RuntimeException e) {
       letGo();
       if (!stacks.isTrial(stack)) {

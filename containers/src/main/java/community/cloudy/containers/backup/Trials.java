@@ -79,7 +79,7 @@ public final class Trials {
           () -> {
             archive.verify(floor.room(Path.of(engine.info().root())), progress);
             List<Grant> allowed = allowed(archive.manifest().stack());
-            stacks.allowing(NAME, allowed, BY, () -> restoring.tryOut(BY));
+            stacks.allowing(NAME, allowed, BY, () -> restoring.tryOut(BY, false));
             return NAME;
           });
       return Duration.ofNanos(System.nanoTime() - begin);

@@ -5,7 +5,6 @@ import community.cloudy.containers.engine.Container;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.engine.EngineException;
 import community.cloudy.containers.engine.Mount;
-import community.cloudy.containers.engine.Volume;
 import community.cloudy.containers.policy.Yaml;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -44,12 +43,7 @@ public record StackData(List<Place> own, List<Place> others) {
       Engine engine, String stack, Path home, Optional<Path> folder, Yaml.Fields run) {
     Map<String, Place> own = new TreeMap<>();
     Map<String, Place> others = new TreeMap<>();
-    for (Volume volume : engine.volumes().list()) {
-      if (stack.equals(volume.labels().get(ComposeLabels.PROJECT))) {
-        String key = volume.labels().getOrDefault(ComposeLabels.VOLUME, volume.name());
-        own.put(volume.name(), Place.volume(key, volume.name()));
-      }
-    }
+    volumes(engine, stack).forEach(place -> own.put(place.source(), place));
     UnnamedVolumes.kept(run).forEach((key, name) -> own.put(name, Place.volume(key, name)));
     for (Container container : engine.containers().list(Map.of(ComposeLabels.PROJECT, stack))) {
       String service = container.labels().getOrDefault(ComposeLabels.SERVICE, "");
@@ -68,6 +62,16 @@ public record StackData(List<Place> own, List<Place> others) {
     List<Place> all = new ArrayList<>(own.values());
     folder.ifPresent(path -> all.add(Place.folder(Place.STACK_FOLDER, path.toString())));
     return new StackData(all, List.copyOf(others.values()));
+  }
+
+  /** Returns the volumes of a Compose project, whether or not it is still there. */
+  public static List<Place> volumes(Engine engine, String stack) {
+    return engine.volumes().list().stream()
+        .filter(it -> stack.equals(it.labels().get(ComposeLabels.PROJECT)))
+        .map(
+            it ->
+                Place.volume(it.labels().getOrDefault(ComposeLabels.VOLUME, it.name()), it.name()))
+        .toList();
   }
 
   /**

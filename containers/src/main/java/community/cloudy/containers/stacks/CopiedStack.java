@@ -29,10 +29,7 @@ final class CopiedStack {
    */
   static Yaml.Fields adapted(Yaml.Fields model, Journal journal, Path folder) {
     Yaml.Fields copied = journal.copy() ? of(model, journal.ports()) : model;
-    if (journal.shown()) {
-      return TriedStack.shown(copied, folder);
-    }
-    return journal.trial() ? TriedStack.of(copied, folder) : copied;
+    return journal.trial() ? TriedStack.of(copied, folder, journal.shown()) : copied;
   }
 
   /** Returns the resolved model with names and ports of its own. */

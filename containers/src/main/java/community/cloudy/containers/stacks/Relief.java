@@ -131,18 +131,6 @@ public final class Relief {
     }
   }
 
-  /** Makes a stack like {@link Stacks#tryOut} that the node itself reaches, at its containers. */
-  public void show(
-      String name, String file, StackFiles files, String by, Saving saving, Progress progress) {
-    StackNames.check(name);
-    locks.run(
-        name,
-        () -> {
-          stacks.refuseExisting(name);
-          updates.tryOut(name, file, files, true, by, saving, progress);
-        });
-  }
-
   /** Throws what the policy has against files that would be a stack like any other. */
   public void judge(String name, String file, StackFiles files) {
     StackNames.check(name);

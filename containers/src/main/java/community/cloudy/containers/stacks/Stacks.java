@@ -142,7 +142,7 @@ public final class Stacks {
         });
   }
 
-  void refuseExisting(String name) {
+  private void refuseExisting(String name) {
     if (overview.get(name).isPresent()) {
       throw new StackException(
           Code.EXISTS, "There is a stack " + name + " already. Choose another name.");
@@ -183,12 +183,24 @@ public final class Stacks {
    */
   public void tryOut(
       String name, String file, StackFiles files, String by, Saving saving, Progress progress) {
+    tryOut(name, file, files, false, by, saving, progress);
+  }
+
+  /** Does the same; one that is {@code shown} is reached by the node itself, at its containers. */
+  public void tryOut(
+      String name,
+      String file,
+      StackFiles files,
+      boolean shown,
+      String by,
+      Saving saving,
+      Progress progress) {
     StackNames.check(name);
     locks.run(
         name,
         () -> {
           refuseExisting(name);
-          updates.tryOut(name, file, files, false, by, saving, progress);
+          updates.tryOut(name, file, files, shown, by, saving, progress);
         });
   }
 

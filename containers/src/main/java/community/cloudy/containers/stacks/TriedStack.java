@@ -51,40 +51,25 @@ final class TriedStack {
    * Returns a model of which nothing reaches beyond the stack.
    *
    * @param folder where the stack's own files are, by the model
+   * @param shown whether the node has an address in each network, by which a proxy there reaches
+   *     it; nothing is led on from it, and no name of the stack's own leads to the node
    */
-  static Yaml.Fields of(Yaml.Fields model, Path folder) {
+  static Yaml.Fields of(Yaml.Fields model, Path folder, boolean shown) {
     Yaml.Fields services = model.object("services");
     Map<String, Yaml.Field> tried = new LinkedHashMap<>();
     for (String name : services.fields().keySet()) {
-      tried.put(name, field(service(services.object(name), folder, others(model))));
+      Map<String, Yaml.Field> service = service(services.object(name), folder, others(model));
+      if (shown) {
+        service.remove("extra_hosts");
+      }
+      tried.put(name, field(service));
     }
     Map<String, Yaml.Field> networks = new TreeMap<>();
     Set<String> names = new TreeSet<>(model.object("networks").fields().keySet());
     names.add(DEFAULT);
-    names.forEach(name -> networks.put(name, field(CUT_OFF)));
+    names.forEach(name -> networks.put(name, field(shown ? Map.of("internal", YES) : CUT_OFF)));
     Map<String, Yaml.Field> whole = new LinkedHashMap<>(model.fields());
     whole.put("services", field(tried));
-    whole.put("networks", field(networks));
-    return new Yaml.Fields(0, whole);
-  }
-
-  /**
-   * Returns the same with an address of the node's in each network, by which a proxy there reaches
-   * it. Nothing is led on from it, and no name of its own leads to the node.
-   */
-  static Yaml.Fields shown(Yaml.Fields model, Path folder) {
-    Yaml.Fields tried = of(model, folder);
-    Map<String, Yaml.Field> networks = new TreeMap<>(tried.object("networks").fields());
-    networks.replaceAll((name, before) -> field(Map.of("internal", YES)));
-    Yaml.Fields all = tried.object("services");
-    Map<String, Yaml.Field> services = new LinkedHashMap<>();
-    for (String name : all.fields().keySet()) {
-      Map<String, Yaml.Field> fields = new LinkedHashMap<>(all.object(name).fields());
-      fields.remove("extra_hosts");
-      services.put(name, field(fields));
-    }
-    Map<String, Yaml.Field> whole = new LinkedHashMap<>(tried.fields());
-    whole.put("services", field(services));
     whole.put("networks", field(networks));
     return new Yaml.Fields(0, whole);
   }
