@@ -1,5 +1,6 @@
 package community.cloudy.services.standin;
 
+import community.cloudy.base.http.FormFields;
 import community.cloudy.services.spi.Labels;
 import community.cloudy.services.spi.carry.Doorway;
 import community.cloudy.services.spi.carry.Doorway.Entry;
@@ -26,7 +27,7 @@ record CopyPage(Seats seats) {
       exchange.answer(404, "There is nothing here.");
       return;
     }
-    Map<String, String> form = Wire.fields(exchange.text());
+    Map<String, String> form = FormFields.read(exchange.text());
     Optional<String> who =
         Optional.ofNullable(form.get("password"))
             .flatMap(typed -> Deputies.who(seat.get().pact().terms(), typed));

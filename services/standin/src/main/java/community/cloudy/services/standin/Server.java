@@ -1,5 +1,6 @@
 package community.cloudy.services.standin;
 
+import community.cloudy.base.http.FormFields;
 import community.cloudy.containers.backup.Parcel;
 import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.Seal;
@@ -19,7 +20,7 @@ import java.util.stream.Collectors;
 record Server(ModuleContext context, Seats seats) implements Listener.Handler {
   @Override
   public void answer(Exchange exchange) throws IOException {
-    Map<String, String> asked = Wire.fields(exchange.query());
+    Map<String, String> asked = FormFields.read(exchange.query());
     String id = asked.getOrDefault("id", "");
     switch (exchange.path()) {
       case Wire.NEWS -> {

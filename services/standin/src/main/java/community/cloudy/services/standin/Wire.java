@@ -9,13 +9,10 @@ import community.cloudy.gossip.discovery.Service;
 import community.cloudy.services.spi.ModuleContext;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
-import java.util.HashMap;
 import java.util.HexFormat;
-import java.util.Map;
 import java.util.Optional;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -103,22 +100,6 @@ final class Wire {
       throw new IllegalArgumentException("a piece has a path, a size and a hash");
     }
     return new Parcel.Piece(parts[0], Long.parseLong(parts[1]), parts[2]);
-  }
-
-  /** Returns the fields of a query or a form; none of one that cannot be read. */
-  static Map<String, String> fields(String text) {
-    Map<String, String> fields = new HashMap<>();
-    try {
-      for (String pair : text.split("&", -1)) {
-        String[] parts = pair.split("=", 2);
-        if (parts.length == 2) {
-          fields.put(parts[0], URLDecoder.decode(parts[1], StandardCharsets.UTF_8));
-        }
-      }
-      return fields;
-    } catch (IllegalArgumentException e) {
-      return Map.of();
-    }
   }
 
   /** Returns the announcement of this module by a node that is there. */

@@ -1,10 +1,8 @@
 package community.cloudy.services.web.login;
 
+import community.cloudy.base.http.FormFields;
 import community.cloudy.services.spi.web.Exchange;
 import java.io.IOException;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -18,35 +16,14 @@ import java.util.Optional;
  */
 public record Asked(Exchange exchange, Map<String, String> fields) {
   static Asked of(Exchange exchange) throws IOException {
-    Map<String, String> fields = new HashMap<>();
-    read(exchange.query(), fields);
     String type = exchange.field("Content-Type").orElse("").toLowerCase(Locale.ROOT);
-    if (type.startsWith("application/x-www-form-urlencoded")) {
-      read(exchange.text(), fields);
-    }
-    return new Asked(exchange, fields);
+    String form = type.startsWith("application/x-www-form-urlencoded") ? exchange.text() : "";
+    return new Asked(exchange, FormFields.read(exchange.query() + "&" + form));
   }
 
   /** Returns the method, such as {@code GET}. */
   public String method() {
     return exchange.method();
-  }
-
-  private static void read(String text, Map<String, String> fields) {
-    for (String part : text.split("&", 100)) {
-      String[] field = part.split("=", 2);
-      if (!part.isEmpty()) {
-        fields.merge(decoded(field[0]), field.length == 2 ? decoded(field[1]) : "", (a, b) -> "");
-      }
-    }
-  }
-
-  private static String decoded(String text) {
-    try {
-      return URLDecoder.decode(text, StandardCharsets.UTF_8);
-    } catch (IllegalArgumentException e) {
-      return "";
-    }
   }
 
   /** Returns the path, such as {@code /.cloudy/login}. */
