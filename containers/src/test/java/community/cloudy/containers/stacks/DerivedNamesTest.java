@@ -73,7 +73,7 @@ final class DerivedNamesTest {
             volumes: {shared: {external: true}, own: {}}
             """);
 
-    Yaml.Fields tried = TriedStack.of(run, Path.of("/staging"));
+    Yaml.Fields tried = TriedStack.of(run, Path.of("/staging"), false);
 
     assertThat(YamlWriter.write(tried))
         .contains("/staging/site:/site:rw", "/srv/films:/films:ro", "store", "service:web")
