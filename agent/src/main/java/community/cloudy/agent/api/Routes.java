@@ -21,7 +21,9 @@ import community.cloudy.agent.api.stacks.AppRoutes;
 import community.cloudy.agent.api.stacks.StackRoutes;
 import community.cloudy.agent.api.stream.Lists;
 import community.cloudy.agent.api.stream.Waiting;
+import community.cloudy.agent.config.ConfigValue;
 import community.cloudy.agent.modules.ModuleHost;
+import community.cloudy.services.spi.ServiceModule;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,15 +31,40 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** The table of everything the API does; where two paths fit, the earlier one is meant. */
+/**
+ * The table of everything the API does; where two paths fit, the earlier one is meant. Each part of
+ * it is made when the first request goes there: the classes of all of them weigh 5 MiB.
+ */
 final class Routes {
-  private final List<Route> routes;
+  private final List<Part> parts = new ArrayList<>();
+
+  private Routes() {}
 
   Routes(List<Route> routes) {
-    this.routes = routes;
+    parts.add(new Part("/", () -> routes));
+  }
+
+  /** The routes whose paths begin alike. */
+  private static final class Part {
+    private final String prefix;
+    private final Supplier<List<Route>> maker;
+    private @Nullable List<Route> made;
+
+    Part(String prefix, Supplier<List<Route>> maker) {
+      this.prefix = prefix;
+      this.maker = maker;
+    }
+
+    synchronized List<Route> routes() {
+      if (made == null) {
+        made = maker.get();
+      }
+      return made;
+    }
   }
 
   /**
@@ -57,36 +84,47 @@ final class Routes {
    */
   static Routes of(
       Node node, Waiting waiting, Blocking blocking, Blocking engine, Blocking modules, Jobs jobs) {
+    Routes table = new Routes();
+    List<ConfigValue> atStart = node.dropIns().values();
+    table.parts.add(new Part("/healthz", () -> List.of(NodeRoutes.health(node))));
+    table.parts.add(new Part("/", () -> own(node, waiting, blocking, engine, jobs)));
+    table.parts.add(new Part("/v1/", () -> ModuleRoutes.of(node, atStart, modules, jobs)));
+    for (ServiceModule<?, ?> module : node.modules().all()) {
+      String prefix = ModuleRoutes.prefix(module.descriptor().id());
+      table.parts.add(new Part(prefix, () -> ModuleRoutes.of(module, node, modules, jobs)));
+    }
+    table.parts.add(new Part("/", () -> List.of(table.document(node.modules(), waiting.lists()))));
+    return table;
+  }
+
+  private static List<Route> own(
+      Node node, Waiting waiting, Blocking blocking, Blocking engine, Jobs jobs) {
     EngineCalls calls = new EngineCalls(node.containers(), engine);
     ContainerStreams streams = new ContainerStreams(calls, waiting);
     AddressCheck address = new AddressCheck(node.community(), node.config().gossip());
-    List<Route> routes =
-        Stream.of(
-                CommunityRoutes.of(node, waiting, address::text),
-                NodeRoutes.of(node, waiting, blocking, jobs),
-                ContainerRoutes.of(calls, jobs, streams),
-                StackRoutes.of(calls, jobs, streams, node.modules()),
-                ModuleRoutes.of(node, modules, jobs),
-                AppRoutes.of(node, calls, jobs),
-                PeopleRoutes.of(node, blocking))
-            .flatMap(List::stream)
-            .collect(Collectors.toCollection(ArrayList::new));
-    routes.add(document(routes, node.modules(), waiting.lists()));
-    return new Routes(routes);
+    return Stream.of(
+            CommunityRoutes.of(node, waiting, address::text),
+            NodeRoutes.of(node, waiting, blocking, jobs),
+            ContainerRoutes.of(calls, jobs, streams),
+            StackRoutes.of(calls, jobs, streams, node.modules()),
+            AppRoutes.of(node, calls, jobs),
+            PeopleRoutes.of(node, blocking))
+        .flatMap(List::stream)
+        .toList();
   }
 
-  private static Route document(List<Route> routes, ModuleHost modules, Lists lists) {
+  private Route document(ModuleHost modules, Lists lists) {
     return Route.open(
         "openApi",
         "GET",
         "/openapi.json",
         call ->
             lists.answer(
-                "openapi", () -> OpenApi.answer(routes, modules), Optional.empty(), Duration.ZERO));
+                "openapi", () -> OpenApi.answer(all(), modules), Optional.empty(), Duration.ZERO));
   }
 
   List<Route> all() {
-    return routes;
+    return parts.stream().flatMap(part -> part.routes().stream()).toList();
   }
 
   /**
@@ -99,15 +137,17 @@ final class Routes {
     String wanted = method.equals("HEAD") ? "GET" : method;
     List<String> segments = PathTemplate.split(path);
     Set<String> allowed = new TreeSet<>();
-    for (Route route : routes) {
-      Optional<Map<String, String>> values = route.path().match(segments);
-      if (values.isPresent()) {
-        if (route.method().equals(wanted)) {
-          return new Found(route, values.get());
-        }
-        allowed.add(route.method());
-        if (!route.changes()) {
-          allowed.add("HEAD");
+    for (Part part : parts) {
+      for (Route route : path.startsWith(part.prefix) ? part.routes() : List.<Route>of()) {
+        Optional<Map<String, String>> values = route.path().match(segments);
+        if (values.isPresent()) {
+          if (route.method().equals(wanted)) {
+            return new Found(route, values.get());
+          }
+          allowed.add(route.method());
+          if (!route.changes()) {
+            allowed.add("HEAD");
+          }
         }
       }
     }

@@ -20,10 +20,10 @@ final class ConfigEndpoint {
   private final Blocking blocking;
   private final List<ConfigValue> atStart;
 
-  ConfigEndpoint(Node node, Blocking blocking) {
+  ConfigEndpoint(Node node, List<ConfigValue> atStart, Blocking blocking) {
     this.node = node;
     this.blocking = blocking;
-    atStart = node.dropIns().values();
+    this.atStart = atStart;
   }
 
   record Configuration(@Doc("Every key, also those that are not written.") List<Value> values) {}

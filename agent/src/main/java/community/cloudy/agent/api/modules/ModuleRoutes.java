@@ -11,11 +11,11 @@ import community.cloudy.agent.api.call.Reply;
 import community.cloudy.agent.api.call.Route;
 import community.cloudy.agent.api.call.Route.Deed;
 import community.cloudy.agent.api.jobs.Jobs;
+import community.cloudy.agent.config.ConfigValue;
 import community.cloudy.auth.Role;
 import community.cloudy.services.spi.Resource;
 import community.cloudy.services.spi.ServiceModule;
 import community.cloudy.services.spi.json.Doc;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -24,66 +24,48 @@ import java.util.Optional;
 public final class ModuleRoutes {
   private ModuleRoutes() {}
 
-  public static List<Route> of(Node node, Blocking blocking, Jobs jobs) {
+  /**
+   * Returns those that all modules have.
+   *
+   * @param atStart the configuration with which the agent was started
+   */
+  public static List<Route> of(Node node, List<ConfigValue> atStart, Blocking blocking, Jobs jobs) {
     ModulesEndpoint endpoint = new ModulesEndpoint(node, blocking, jobs);
     ModuleConfigEndpoint config = new ModuleConfigEndpoint(node, blocking);
     String one = "/v1/modules/{module}";
-    List<Route> routes =
-        new ArrayList<>(
-            List.of(
-                Route.get("modules", VIEWER, "/v1/modules", endpoint::list),
-                Route.get("module", VIEWER, one, endpoint::one),
-                Route.get("moduleSchema", VIEWER, one + "/schema", endpoint::schema),
-                Route.get(
-                    "moduleLogs",
-                    OPERATOR,
-                    one + "/logs",
-                    ModulesEndpoint.LOG_PARAMETERS,
-                    endpoint::logs),
-                Route.get("moduleVersions", ADMIN, one + "/versions", endpoint::versions),
-                Route.get(
-                    "moduleDiff",
-                    ADMIN,
-                    one + "/diff",
-                    ModulesEndpoint.DIFF_PARAMETERS,
-                    endpoint::diff),
-                Route.post(
-                    "startModule",
-                    OPERATOR,
-                    one + "/start",
-                    Deed.of("module.start"),
-                    endpoint::start),
-                Route.post(
-                    "stopModule", OPERATOR, one + "/stop", Deed.of("module.stop"), endpoint::stop),
-                Route.post(
-                    "restartModule",
-                    OPERATOR,
-                    one + "/restart",
-                    Deed.of("module.restart"),
-                    endpoint::restart),
-                Route.post(
-                    "reloadModule",
-                    OPERATOR,
-                    one + "/reload",
-                    Deed.of("module.reload"),
-                    config::reload),
-                Route.get("config", ADMIN, "/v1/config", new ConfigEndpoint(node, blocking)::get),
-                Route.post(
-                    "reload", ADMIN, "/v1/reload", Deed.of("config.reload"), config::reloadAll),
-                Route.get("moduleConfig", OPERATOR, one + "/config", config::get),
-                Route.put(
-                    "configureModule",
-                    ADMIN,
-                    one + "/config",
-                    Deed.of("module.configure"),
-                    config::put)));
-    for (ServiceModule<?, ?> module : node.modules().all()) {
-      String id = module.descriptor().id();
-      for (Resource<?> resource : module.resources()) {
-        routes.add(route(id, resource, endpoint));
-      }
-    }
-    return routes;
+    return List.of(
+        Route.get("modules", VIEWER, "/v1/modules", endpoint::list),
+        Route.get("module", VIEWER, one, endpoint::one),
+        Route.get("moduleSchema", VIEWER, one + "/schema", endpoint::schema),
+        Route.get(
+            "moduleLogs", OPERATOR, one + "/logs", ModulesEndpoint.LOG_PARAMETERS, endpoint::logs),
+        Route.get("moduleVersions", ADMIN, one + "/versions", endpoint::versions),
+        Route.get(
+            "moduleDiff", ADMIN, one + "/diff", ModulesEndpoint.DIFF_PARAMETERS, endpoint::diff),
+        Route.post(
+            "startModule", OPERATOR, one + "/start", Deed.of("module.start"), endpoint::start),
+        Route.post("stopModule", OPERATOR, one + "/stop", Deed.of("module.stop"), endpoint::stop),
+        Route.post(
+            "restartModule",
+            OPERATOR,
+            one + "/restart",
+            Deed.of("module.restart"),
+            endpoint::restart),
+        Route.post(
+            "reloadModule", OPERATOR, one + "/reload", Deed.of("module.reload"), config::reload),
+        Route.get("config", ADMIN, "/v1/config", new ConfigEndpoint(node, atStart, blocking)::get),
+        Route.post("reload", ADMIN, "/v1/reload", Deed.of("config.reload"), config::reloadAll),
+        Route.get("moduleConfig", OPERATOR, one + "/config", config::get),
+        Route.put(
+            "configureModule", ADMIN, one + "/config", Deed.of("module.configure"), config::put));
+  }
+
+  /** Returns those of one module's resources. */
+  public static List<Route> of(
+      ServiceModule<?, ?> module, Node node, Blocking blocking, Jobs jobs) {
+    ModulesEndpoint endpoint = new ModulesEndpoint(node, blocking, jobs);
+    String id = module.descriptor().id();
+    return module.resources().stream().map(resource -> route(id, resource, endpoint)).toList();
   }
 
   private static Route route(String id, Resource<?> resource, ModulesEndpoint endpoint) {
@@ -112,7 +94,12 @@ public final class ModuleRoutes {
   }
 
   public static String path(String id, Resource<?> resource) {
-    return "/v1/modules/" + id + resource.path();
+    return prefix(id) + resource.path();
+  }
+
+  /** Returns how the paths of a module's resources begin. */
+  public static String prefix(String id) {
+    return "/v1/modules/" + id;
   }
 
   public static Role role(Resource<?> resource) {

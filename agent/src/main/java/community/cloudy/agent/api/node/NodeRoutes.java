@@ -19,6 +19,15 @@ import java.util.concurrent.CompletableFuture;
 public final class NodeRoutes {
   private NodeRoutes() {}
 
+  /** Returns what a supervisor asks, also of a node that nobody else does. */
+  public static Route health(Node node) {
+    return Route.open(
+        "health",
+        "GET",
+        "/healthz",
+        call -> CompletableFuture.completedFuture(AgentEndpoint.health(node)));
+  }
+
   public static List<Route> of(Node node, Waiting waiting, Blocking blocking, Jobs jobs) {
     Metrics metrics = new Metrics(node);
     DoctorEndpoint doctor = new DoctorEndpoint(node, blocking);
@@ -28,11 +37,6 @@ public final class NodeRoutes {
     return List.of(
         Route.get("agent", VIEWER, "/v1/agent", call -> Reply.now(AgentEndpoint.answer(node))),
         Route.get("metrics", VIEWER, Metrics.PATH, call -> blocking.run(metrics::answer)),
-        Route.open(
-            "health",
-            "GET",
-            "/healthz",
-            call -> CompletableFuture.completedFuture(AgentEndpoint.health(node))),
         Route.get("jobs", VIEWER, "/v1/jobs", JobsEndpoint.LIST_PARAMETERS, work::list),
         Route.get("job", VIEWER, "/v1/jobs/{id}", JobsEndpoint.PARAMETERS, work::one),
         Route.delete("cancelJob", OPERATOR, "/v1/jobs/{id}", Deed.of("job.cancel"), work::cancel),
