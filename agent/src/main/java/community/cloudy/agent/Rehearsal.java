@@ -15,73 +15,105 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
  * Two short lives of a node, the first and a later one, alone on loopback in a temporary folder,
- * for the JVM to see which classes a node needs.
+ * for the JVM to see which classes a node needs. An idle node's later life is a process of its own,
+ * whose classes alone are noted: neither a first start's nor those of this are among them.
  */
 final class Rehearsal {
+  private static final Duration PATIENCE = Duration.ofMinutes(5);
+
   private final String version;
   private final Path folder;
-  private final boolean idle;
   private final Function<AgentConfig, Agent.CommunityStarter> gossip;
 
   private Rehearsal(
-      String version,
-      Path folder,
-      boolean idle,
-      Function<AgentConfig, Agent.CommunityStarter> gossip) {
+      String version, Path folder, Function<AgentConfig, Agent.CommunityStarter> gossip) {
     this.version = version;
     this.folder = folder;
-    this.idle = idle;
     this.gossip = gossip;
   }
 
   /**
    * Returns 0 if the node started, answered and stopped.
    *
-   * @param idle whether nobody uses it but to look at the dashboard
+   * @param idle whether nobody uses it but to look at the dashboard; then the property {@code
+   *     cloudy.launcher} names what starts an agent
    */
   static int run(
       String version, boolean idle, Function<AgentConfig, Agent.CommunityStarter> gossip) {
     try {
       Path folder = Files.createTempDirectory("cloudy");
       try {
-        Rehearsal rehearsal = new Rehearsal(version, folder, idle, gossip);
-        return rehearsal.live() + rehearsal.live();
+        Rehearsal rehearsal = new Rehearsal(version, folder, gossip);
+        return idle ? rehearsal.idle() : rehearsal.live() + rehearsal.live();
       } finally {
         delete(folder);
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return 1;
     }
   }
 
   private int live() throws IOException {
-    Path file = folder.resolve("cloudy.yaml");
-    Files.writeString(file, yaml());
+    try (Agent agent = start(configuration(0, ""))) {
+      return use(agent.api());
+    }
+  }
+
+  private Agent start(Path file) {
     ConfigFiles files = new ConfigFiles(Optional.of(file), List.of());
     AgentConfig config = files.load();
     Logging.start(config.log());
     // Nobody needs the password of an admin who is gone at once.
-    try (Agent agent = quietly(() -> Agent.start(version, files, config, gossip.apply(config)))) {
-      return idle ? look(agent.api()) : use(agent.api());
+    return quietly(() -> Agent.start(version, files, config, gossip.apply(config)));
+  }
+
+  private int idle() throws IOException, InterruptedException {
+    int port = freePort();
+    Path file = configuration(port, "containers: {engine: ''}");
+    start(file).close();
+    String launcher = System.getProperty("cloudy.launcher", "cloudy");
+    Process agent =
+        new ProcessBuilder(launcher, "agent", "--config", file.toString()).inheritIO().start();
+    try {
+      long last = System.nanoTime() + PATIENCE.toNanos();
+      while (!answers(port, "/healthz")) {
+        if (agent.waitFor(200, TimeUnit.MILLISECONDS) || System.nanoTime() > last) {
+          return 1;
+        }
+      }
+      return answers(port, "/") ? 0 : 1;
+    } finally {
+      // What only an end needs is not worth keeping either.
+      agent.destroyForcibly().waitFor();
     }
   }
 
-  /** Asks as a browser and a supervisor would, but with nothing that would itself need classes. */
-  private static int look(ApiServer api) throws IOException {
-    try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), api.port().orElseThrow())) {
-      String get = "GET / HTTP/1.1\r\nHost: 127.0.0.1\r\nConnection: close\r\n\r\n";
+  /** Asks as a browser or a supervisor would. */
+  private static boolean answers(int port, String path) {
+    try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+      socket.setSoTimeout((int) PATIENCE.toMillis());
+      String get =
+          "GET "
+              + path
+              + " HTTP/1.1\r\nHost: 127.0.0.1\r\nAccept-Encoding: gzip\r\nConnection: close\r\n\r\n";
       socket.getOutputStream().write(get.getBytes(StandardCharsets.US_ASCII));
-      byte[] answer = socket.getInputStream().readAllBytes();
-      return api.answers() && answer.length > 0 ? 0 : 1;
+      return socket.getInputStream().readAllBytes().length > 0;
+    } catch (IOException e) {
+      return false;
     }
   }
 
@@ -124,16 +156,22 @@ final class Rehearsal {
     }
   }
 
-  private String yaml() throws IOException {
+  private Path configuration(int port, String more) throws IOException {
+    String yaml =
+        """
+        node: {name: rehearsal, data: '%1$s/data'}
+        gossip: {bind: '127.0.0.1:%2$d', profile: local, tags: {rehearsal: yes}}
+        api: {listen: '127.0.0.1:%3$d', socket: '%1$s/sock'}
+        log: {level: warn}
+        %4$s
+        """
+            .formatted(folder, freePort(), port, more);
+    return Files.writeString(folder.resolve("cloudy.yaml"), yaml);
+  }
+
+  private static int freePort() throws IOException {
     try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return """
-          node: {name: rehearsal, data: '%1$s/data'}
-          gossip: {bind: '127.0.0.1:%2$d', profile: local, tags: {rehearsal: yes}}
-          api: {listen: '127.0.0.1:0', socket: '%1$s/sock'}
-          log: {level: warn}
-          %3$s
-          """
-          .formatted(folder, free.getLocalPort(), idle ? "containers: {engine: ''}" : "");
+      return free.getLocalPort();
     }
   }
 

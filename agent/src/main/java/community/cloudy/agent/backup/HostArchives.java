@@ -38,7 +38,6 @@ public final class HostArchives implements Archives {
   private final String version;
   private final Optional<ContainerHost> containers;
   private final DiskFloor floor;
-  private final PlainBackups backups;
   private final Path tried;
 
   /** Lends the backups of a node with this configuration. */
@@ -49,8 +48,11 @@ public final class HostArchives implements Archives {
     this.version = version;
     this.containers = containers;
     floor = new DiskFloor(config.containers().apps().keepFree());
-    backups = new PlainBackups(folder(config), floor);
     tried = config.node().data().toAbsolutePath().resolve(TRIAL);
+  }
+
+  private PlainBackups plain() {
+    return new PlainBackups(folder(config), floor);
   }
 
   /** Returns where a node with this configuration has the backups of its stacks. */
@@ -94,7 +96,7 @@ public final class HostArchives implements Archives {
       if (containers.isPresent()) {
         containers.get().apps().backups().writePlain(id, out);
       } else {
-        backups.write(id, out);
+        plain().write(id, out);
       }
     } catch (BackupException e) {
       throw new IOException(e.getMessage(), e);
@@ -111,7 +113,7 @@ public final class HostArchives implements Archives {
   public SavedStack read(InputStream in) throws IOException {
     try {
       containers.ifPresent(host -> host.apps().backups().disk().check("take in a backup"));
-      return backups.read(in);
+      return plain().read(in);
     } catch (BackupException e) {
       throw new IOException(e.getMessage(), e);
     }
