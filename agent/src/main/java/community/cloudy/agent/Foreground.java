@@ -25,7 +25,6 @@ import org.slf4j.LoggerFactory;
  * change while it runs.
  */
 final class Foreground implements AgentRunner {
-  private static final Logger log = LoggerFactory.getLogger(Foreground.class);
 
   /** By this code systemd is asked for another start; see the unit. */
   private static final int AGAIN = 75;
@@ -34,6 +33,11 @@ final class Foreground implements AgentRunner {
 
   Foreground(String version) {
     this.version = version;
+  }
+
+  /** Not a field: each short command would look through all jars for the logger's provider. */
+  private static Logger log() {
+    return LoggerFactory.getLogger(Foreground.class);
   }
 
   /** Returns how a node gossips for real. */
@@ -98,7 +102,7 @@ final class Foreground implements AgentRunner {
         | AuthException
         | SerfException
         | DiscoveryException e) {
-      log.error("{}", e.getMessage());
+      log().error("{}", e.getMessage());
       return new NodeDropIn(files).takeBack() ? AGAIN : 1;
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -117,10 +121,11 @@ final class Foreground implements AgentRunner {
       files.sync();
       Logging.apply(config.log());
       agent.modules().applyAll(config.modules());
-      log.info(
-          "Reloaded level={}; what is not about modules needs a restart", config.log().level());
+      log()
+          .info(
+              "Reloaded level={}; what is not about modules needs a restart", config.log().level());
     } catch (ConfigException e) {
-      log.error("Could not reload, going on as before: {}", e.getMessage());
+      log().error("Could not reload, going on as before: {}", e.getMessage());
     }
   }
 }
