@@ -43,7 +43,6 @@
     <commons-lang3.version>3.19.0</commons-lang3.version>
     <dnsjava.version>3.7.1</dnsjava.version>
     <docker-java.version>3.7.1</docker-java.version>
-    <errorprone.version>2.42.0</errorprone.version>
     <google-java-format.version>1.28.0</google-java-format.version>
     <immutables.version>2.10.1</immutables.version>
     <jackson.version>2.22.4</jackson.version>
@@ -54,7 +53,6 @@
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>5.14.4</junit.version>
-    <nullaway.version>0.14.3</nullaway.version>
     <picocli.version>4.7.7</picocli.version>
     <qrcodegen.version>1.8.0</qrcodegen.version>
     <re2j.version>1.8</re2j.version>
@@ -372,38 +370,10 @@
             <failOnWarning>true</failOnWarning>
             <compilerArgs>
               <arg>-Xlint:all,-processing,-serial,-options</arg>
-              <arg>-XDcompilePolicy=simple</arg>
               <!-- Joined by StringBuilder: otherwise every text made of parts links and keeps classes of its own. -->
               <arg>-XDstringConcat=inline</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:EnumOrdinal:OFF -XepExcludedPaths:.*/generated-.*/.* -Xep:DoNotCallSuggester:OFF -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=community.cloudy</arg>
             </compilerArgs>
-            <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${errorprone.version}</version>
-              </path>
-              <path>
-                <groupId>com.uber.nullaway</groupId>
-                <artifactId>nullaway</artifactId>
-                <version>${nullaway.version}</version>
-              </path>
-            </annotationProcessorPaths>
           </configuration>
-          <executions>
-            <execution>
-              <id>default-testCompile</id>
-              <configuration>
-                <compilerArgs>
-                  <arg>-Xlint:all,-processing,-serial,-options</arg>
-                  <arg>-XDcompilePolicy=simple</arg>
-                  <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:EnumOrdinal:OFF -XepExcludedPaths:.*/generated-.*/.* -Xep:NullAway:OFF -XepOpt:NullAway:AnnotatedPackages=community.cloudy</arg>
-                </compilerArgs>
-              </configuration>
-            </execution>
-          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -447,14 +417,6 @@
               <removeUnusedImports />
             </java>
           </configuration>
-          <executions>
-            <execution>
-              <phase>process-sources</phase>
-              <goals>
-                <goal>check</goal>
-              </goals>
-            </execution>
-          </executions>
         </plugin>
       </plugins>
     </pluginManagement>
@@ -503,6 +465,9 @@
     <profile>
       <!-- What packaging/test-pool needs to run the tests of a module without Maven. -->
       <id>pool</id>
+      <modules>
+        <module>packaging/java-linters</module>
+      </modules>
       <dependencies>
         <dependency>
           <groupId>org.junit.platform</groupId>

@@ -38,7 +38,6 @@ const installed = 'node_modules/.package-lock.json';
 if (!existsSync(installed) || statSync(installed).mtimeMs < statSync('package-lock.json').mtimeMs) {
   execFileSync('npm', ['ci', '--silent'], { stdio: 'inherit' });
 }
-execFileSync('npm', ['run', '--silent', 'check'], { stdio: 'inherit' });
 
 const services = join(here, '../../services');
 const ofModules = (file) =>
