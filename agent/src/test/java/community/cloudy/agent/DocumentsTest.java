@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -47,8 +48,9 @@ final class DocumentsTest {
           Map.entry("squid.md", DocumentedModulesIT.class),
           Map.entry("syncthing.md", DocumentedModulesIT.class));
 
-  private final CommandLine cloudy = Cloudy.commands(new IdleAgent());
+  private static final CommandLine CLOUDY = Cloudy.commands(new IdleAgent());
   private final List<String> wrong = new ArrayList<>();
+  private final Map<Path, Set<String>> anchors = new HashMap<>();
 
   @Test
   void everyLinkLeadsToAFileAndAHeadingThatAreThere() throws IOException {
@@ -91,7 +93,14 @@ final class DocumentsTest {
   }
 
   /** Returns what headings are called in links, where Markdown is shown as a page. */
-  private static Set<String> anchors(Path file) throws IOException {
+  private Set<String> anchors(Path file) throws IOException {
+    if (!anchors.containsKey(file)) {
+      anchors.put(file, headings(file));
+    }
+    return anchors.get(file);
+  }
+
+  private static Set<String> headings(Path file) throws IOException {
     Set<String> anchors = new HashSet<>();
     for (String line : Markdown.of(file).prose()) {
       if (line.matches("#+ .*")) {
@@ -124,7 +133,7 @@ final class DocumentsTest {
 
   private void take(Path page, List<String> words) {
     try {
-      cloudy.parseArgs(words.subList(1, words.size()).toArray(String[]::new));
+      CLOUDY.parseArgs(words.subList(1, words.size()).toArray(String[]::new));
     } catch (ParameterException e) {
       wrong.add(page + ": " + String.join(" ", words) + ": " + e.getMessage());
     }
@@ -171,7 +180,7 @@ final class DocumentsTest {
   }
 
   private void mentioned(Path page, String words) {
-    CommandLine command = cloudy;
+    CommandLine command = CLOUDY;
     for (String word : words.split("\\s+", -1)) {
       CommandLine below = command.getSubcommands().get(word.replaceAll("[^a-z-].*", ""));
       if (below == null) {

@@ -24,6 +24,7 @@ final class OpenApiTest {
   @TempDir private Path folder;
   private ApiRig rig;
   private Routes routes;
+  private JsonNode document;
 
   @BeforeEach
   void makeRoutes() throws IOException {
@@ -37,7 +38,10 @@ final class OpenApiTest {
   }
 
   private JsonNode document() throws Exception {
-    return Json.read(OpenApi.answer(routes.all(), rig.node().modules()).body().array());
+    if (document == null) {
+      document = Json.read(OpenApi.answer(routes.all(), rig.node().modules()).body().array());
+    }
+    return document;
   }
 
   @Test

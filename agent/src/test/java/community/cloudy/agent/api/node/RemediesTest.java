@@ -12,9 +12,12 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import picocli.CommandLine;
 
 /** What the doctor advises is there: each command, and each key of the configuration. */
 final class RemediesTest {
+  private static final CommandLine CLOUDY = Cloudy.commands(new IdleAgent());
+
   @ParameterizedTest
   @EnumSource(Diagnosis.class)
   void namesWhatThereIs(Diagnosis diagnosis) throws IOException {
@@ -25,10 +28,7 @@ final class RemediesTest {
         .results()
         .forEach(
             found ->
-                assertThatCode(
-                        () ->
-                            Cloudy.commands(new IdleAgent())
-                                .parseArgs(found.group(1).split(" ", -1)))
+                assertThatCode(() -> CLOUDY.parseArgs(found.group(1).split(" ", -1)))
                     .as(found.group())
                     .doesNotThrowAnyException());
     String reference = Files.readString(Path.of("../docs/reference/configuration.md"));
