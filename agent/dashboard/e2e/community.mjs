@@ -30,18 +30,18 @@ export async function freePorts(count) {
   return ports;
 }
 
-/** Asks again until it is so; fails with what was seen last. */
+/** Asks again, ever more seldom, until it is so; fails with what was seen last. */
 export async function until(what, probe, millis = Number(process.env.CLOUDY_PATIENCE ?? 120_000)) {
   const end = Date.now() + millis;
   let last;
-  while (Date.now() < end) {
+  for (let pause = 100; Date.now() < end; pause = Math.min(pause + 20, 1000)) {
     try {
       const found = await probe();
       if (found) return found;
     } catch (error) {
       last = error;
     }
-    await new Promise((later) => setTimeout(later, 100));
+    await new Promise((later) => setTimeout(later, pause));
   }
   throw new Error(`${what}: not within ${millis} ms; ${last ?? ''}`);
 }

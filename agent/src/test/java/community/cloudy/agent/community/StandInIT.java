@@ -113,7 +113,6 @@ final class StandInIT {
   private static void is(Site.Cloudy node, String state) {
     await(node.name() + " says " + state)
         .atMost(Duration.ofMinutes(Valley.PACE == 1 ? 45 : 5))
-        .pollInterval(Duration.ofMillis(500))
         .ignoreExceptions()
         .untilAsserted(
             () -> assertThat(standing(node).toString()).contains("\"state\":\"" + state));
@@ -128,7 +127,6 @@ final class StandInIT {
   private void sees(Site.Cloudy visitor, String notes, Site.Cloudy from) {
     await()
         .atMost(Duration.ofMinutes(Valley.PACE == 1 ? 45 : 5))
-        .pollInterval(Duration.ofMillis(500))
         .ignoreExceptions()
         .untilAsserted(
             () ->
