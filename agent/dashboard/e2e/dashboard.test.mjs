@@ -13,6 +13,7 @@ const SUITES = {
   tasks: ['tasks'],
   strangers: ['hostile'],
   pages: ['walk', 'large'],
+  seldom: ['seldom'],
 };
 
 const { CLOUDY_SUITE: suite = '', CLOUDY_FLOWS: single } = process.env;

@@ -34,6 +34,13 @@ export async function fill() {
     (await attic.get('/v1/services?node=shed')).services.some((one) => one.type === 'Docker'),
   );
   if (!IMAGE) return;
+  await savedApp();
+  await docker('run', '-d', '--name', 'single', '--network', 'none', IMAGE, 'sleep', '10000');
+}
+
+/** Gives attic a catalogue, the app `recipes` from it, and a backup of that. */
+export async function savedApp() {
+  const { attic, web } = stage;
   await attic.cloudy('catalogue', 'add', `http://127.0.0.1:${web.port}/`);
   const values = { OWNER: 'Maria', PASSWORD: 'long enough for it' };
   await attic.call('POST', '/v1/apps/notes/install', {
@@ -43,6 +50,5 @@ export async function fill() {
   });
   await workOver();
   await attic.call('POST', '/v1/backups', { stack: 'recipes' });
-  await docker('run', '-d', '--name', 'single', '--network', 'none', IMAGE, 'sleep', '10000');
   await workOver();
 }

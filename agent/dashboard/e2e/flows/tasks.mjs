@@ -1,86 +1,13 @@
 // The tasks of every day, each from the first page to its aim, in few presses: with a mouse, on a phone, by keyboard.
-import assert from 'node:assert/strict';
-import { before, describe, it } from 'node:test';
-import { button, card, field, goTo, row } from '../browser.mjs';
+import { before, describe } from 'node:test';
+import { button, card, field, row } from '../browser.mjs';
 import { until } from '../community.mjs';
-import { closed, IMAGE, open, stage, workOver } from '../stage.mjs';
-import { SECOND, prepare } from '../seldom.mjs';
+import { savedApp } from '../filled.mjs';
+import { count } from '../hands.mjs';
+import { IMAGE, stage, workOver } from '../stage.mjs';
 import { words } from '../words.mjs';
 
-const PHONE = { width: 390, height: 844 };
-const MOST_TABS = 400;
 const t = words('en');
-
-/** A mouse, or a finger, with a keyboard to write; it counts what it presses. */
-class Pointer {
-  presses = 0;
-
-  constructor(page, kind) {
-    Object.assign(this, { page, kind });
-  }
-
-  async press(target) {
-    this.presses++;
-    await target.click();
-  }
-
-  async write(target, text) {
-    await target.fill(text);
-  }
-
-  /** Presses an entry of the menu, of which a phone shows the first. */
-  async go(entry) {
-    const link = this.page.locator('#menu').getByRole('link', { name: entry, exact: true });
-    if (!(await link.isVisible())) await this.press(this.page.locator('#menu summary'));
-    await this.press(link);
-  }
-
-  async tick(target) {
-    await this.press(target);
-  }
-
-  async choose(target, value) {
-    this.presses++;
-    await target.selectOption(value);
-  }
-}
-
-/** The same by keyboard alone. */
-class Keyboard extends Pointer {
-  async press(target) {
-    this.presses++;
-    await this.reach(target);
-    await this.page.keyboard.press('Enter');
-  }
-
-  async write(target, text) {
-    await this.reach(target);
-    await this.page.keyboard.press('Control+a');
-    await this.page.keyboard.type(text);
-  }
-
-  async tick(target) {
-    this.presses++;
-    await this.reach(target);
-    await this.page.keyboard.press('Space');
-  }
-
-  async choose(target, value) {
-    this.presses++;
-    await this.reach(target);
-    while ((await target.inputValue()) !== value) await this.page.keyboard.press('ArrowDown');
-  }
-
-  async reach(target) {
-    await target.waitFor();
-    await this.page.evaluate(() => document.activeElement.blur());
-    for (let i = 0; i < MOST_TABS; i++) {
-      await this.page.keyboard.press('Tab');
-      if (await target.evaluate((one) => one === document.activeElement)) return;
-    }
-    assert.fail(`${target} is not reached`);
-  }
-}
 
 const heading = (page, name) => page.getByRole('heading', { level: 1, name }).waitFor();
 
@@ -214,50 +141,16 @@ async function restored() {
   return jobs.filter((one) => one.action === 'backup.restore' && one.state === 'done').length;
 }
 
-function count(tasks) {
-  for (const kind of ['mouse', 'phone', 'keyboard']) {
-    for (const [name, [most, work, undo, ready]] of Object.entries(tasks)) {
-      it(`${name}, by ${kind}`, async (test) => {
-        await ready?.(kind);
-        const page = await open({ locale: 'en' });
-        if (kind === 'phone') await page.setViewportSize(PHONE);
-        await goTo(page, '');
-        const hand = new (kind === 'keyboard' ? Keyboard : Pointer)(page, kind);
-        await work(hand, page, kind);
-        test.diagnostic(`${hand.presses} presses`);
-        const menu = kind === 'phone' ? 1 : 0;
-        assert.ok(hand.presses <= most + menu, `${hand.presses} presses`);
-        await undo?.();
-        await closed(page, /40[49]|503/);
-      });
-    }
-  }
-}
-
 const ENGINE = { skip: IMAGE ? false : 'needs a container engine' };
 
 describe('everyday tasks', ENGINE, () => {
   before(async () => {
-    const { attic, cellar, web } = stage;
+    const { attic, cellar } = stage;
     const check = { kind: 'tcp', interval: '1s', timeout: '1s', down: 1 };
     await cellar.announce('Weather of the valley', 9, { check });
     await attic.announce('Broken radio', 9, { check });
-    await attic.cloudy('catalogue', 'add', `http://127.0.0.1:${web.port}/`);
-    const values = { OWNER: 'Maria', PASSWORD: 'long enough for it' };
-    await attic.call('POST', '/v1/apps/notes/install', {
-      catalogue: 'near',
-      name: 'recipes',
-      values,
-    });
-    await workOver();
-    await attic.call('POST', '/v1/backups', { stack: 'recipes' });
-    await workOver();
+    await savedApp();
   });
 
   count(TASKS);
-});
-
-describe('tasks of now and then', ENGINE, () => {
-  before(prepare);
-  count(SECOND);
 });

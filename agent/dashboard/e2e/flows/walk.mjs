@@ -27,12 +27,11 @@ async function places() {
 
 /** Keys beyond the number of controls: the page's end, the browser's own, scrolling boxes. */
 const SPARE = 20;
+/** Each size in each of the colours, and each language. */
 const WAYS = [
   ['phone', 'ca', 'dark'],
   ['desk', 'ca', 'light'],
   ['phone', 'es', 'light'],
-  ['desk', 'es', 'dark'],
-  ['phone', 'en', 'light'],
   ['desk', 'en', 'dark'],
 ];
 

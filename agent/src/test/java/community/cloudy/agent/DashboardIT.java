@@ -80,6 +80,11 @@ final class DashboardIT {
   }
 
   @Test
+  void rarerTasksTakeFewPresses() throws Exception {
+    run("seldom");
+  }
+
+  @Test
   void whatStrangersWriteIsShownAsText() throws Exception {
     run("strangers");
   }

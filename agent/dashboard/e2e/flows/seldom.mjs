@@ -1,13 +1,15 @@
-// The second ten tasks, which `flows/tasks.mjs` counts: [presses, work, what is done after it, and before].
-
+// Ten tasks of now and then, each in few presses.
 import assert from 'node:assert/strict';
 import { existsSync, mkdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { button, card, field, row } from './browser.mjs';
-import { run, until } from './community.mjs';
-import { docker, pushed } from './parts.mjs';
-import { IMAGE, looked, plugIn, publish, stage, workOver } from './stage.mjs';
-import { words } from './words.mjs';
+import { before, describe } from 'node:test';
+import { button, card, field, row } from '../browser.mjs';
+import { run, until } from '../community.mjs';
+import { savedApp } from '../filled.mjs';
+import { count } from '../hands.mjs';
+import { docker, pushed } from '../parts.mjs';
+import { IMAGE, looked, plugIn, publish, stage, workOver } from '../stage.mjs';
+import { words } from '../words.mjs';
 
 const t = words('en');
 const SYNC = '/v1/modules/syncthing';
@@ -112,8 +114,9 @@ async function pairPhone() {
   await attic.call('POST', `${SYNC}/pending/accept`, { device });
 }
 
-export async function prepare() {
+async function prepare() {
   const { attic, folder } = stage;
+  await savedApp();
   for (const id of ['web', 'graphs', 'syncthing']) await attic.cloudy('module', 'enable', id);
   writeFileSync(`${folder}/words`, 'bread and honey\n');
   const root = [`${folder}/root.p12`, `--password-file=${folder}/words`];
@@ -139,7 +142,7 @@ async function toApp(hand, page, name) {
   await hand.press(page.getByRole('link', { name, exact: true }));
 }
 
-export const SECOND = {
+const TASKS = {
   'free disk space': [
     4,
     async (hand, page, id) => {
@@ -316,3 +319,8 @@ export const SECOND = {
     },
   ],
 };
+
+describe('tasks of now and then', { skip: IMAGE ? false : 'needs a container engine' }, () => {
+  before(prepare);
+  count(TASKS);
+});
