@@ -41,6 +41,12 @@ public final class FileTrouble {
     return reason.endsWith(".") ? reason : reason + ".";
   }
 
+  /** Returns the same for a sentence that has its own full stop. */
+  public static String clause(Exception failure) {
+    String told = of(failure);
+    return told.substring(0, told.length() - 1);
+  }
+
   private static String reason(Exception failure) {
     Optional<String> reason =
         failure instanceof FileSystemException file

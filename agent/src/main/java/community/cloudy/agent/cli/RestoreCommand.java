@@ -120,7 +120,7 @@ final class RestoreCommand implements Runnable {
       throw new CliException(
           Cloudy.FAILED,
           "This box is the node of the backup, but backups that it had made before are in the way: %s. Move them elsewhere."
-              .formatted(FileTrouble.of(e)));
+              .formatted(FileTrouble.clause(e)));
     }
   }
 

@@ -172,7 +172,7 @@ public record StickApps(Engine engine, Supplier<List<Path>> disks) implements Ot
         }
       }
     } catch (IOException e) {
-      throw notCopied(id, FileTrouble.of(e));
+      throw notCopied(id, FileTrouble.clause(e));
     }
   }
 

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -68,7 +69,7 @@ final class Moves {
             name, "it takes %d MiB, and %d are free there".formatted(size >> 20, free >> 20));
       }
     } catch (IOException e) {
-      throw refusal(name, FileTrouble.of(e));
+      throw refusal(name, FileTrouble.clause(e));
     }
     return volumes;
   }
@@ -77,17 +78,28 @@ final class Moves {
     return new StackException(Code.CONFLICT, "Could not move " + name + ": " + reason + ".");
   }
 
-  /** Copies them, and notes that they are to be exchanged. Nothing of the stack may run. */
-  void copy(String name, List<Place> volumes, Path disk, Path folder, Progress progress) {
+  /**
+   * Copies them, and notes that they are to be exchanged. Nothing of the stack may run.
+   *
+   * @param allow lets the stack have the folder, once all is in it
+   */
+  void copy(
+      String name,
+      List<Place> volumes,
+      Path disk,
+      Path folder,
+      Consumer<Path> allow,
+      Progress progress) {
     try {
       Moved.copy(engine, volumes, disk, disk.relativize(folder).toString(), progress);
+      allow.accept(folder);
       String note =
           volumes.stream()
               .map(it -> it.key() + "\t" + it.source() + "\t" + folder.resolve(it.source()) + "\n")
               .collect(Collectors.joining());
       SafeFile.write(store.moving(name), note.getBytes(StandardCharsets.UTF_8), "rw-------");
     } catch (IOException e) {
-      throw refusal(name, FileTrouble.of(e));
+      throw refusal(name, FileTrouble.clause(e));
     }
   }
 
@@ -111,7 +123,7 @@ final class Moves {
       Files.delete(note);
       SafeFile.sync(note.resolveSibling(""));
     } catch (IOException e) {
-      throw refusal(name, FileTrouble.of(e));
+      throw refusal(name, FileTrouble.clause(e));
     }
   }
 

@@ -404,14 +404,13 @@ final class Updates {
     StackData data = stacks.data(name, journal);
     List<Place> volumes = stacks.moves().volumes(name, data, disk);
     Path folder = Moves.folder(disk, name, clock.instant());
-    allow.accept(folder);
     boolean unused =
         orGoOn(
             name,
             progress,
             () -> {
               stacks.halt(name, progress);
-              stacks.moves().copy(name, volumes, disk, folder, progress);
+              stacks.moves().copy(name, volumes, disk, folder, allow, progress);
               return true;
             });
     stacks.finishMove(name);

@@ -74,6 +74,11 @@ final class MovesIT {
           .hasMessageContaining("are free there");
       assertThat(in(dockerd, look)).isEqualTo("33 640 2 300000");
 
+      Path broken = disk("broken", "8m,ro");
+      assertThatThrownBy(() -> rig.stacks.move("album", broken, "ana", Progress.NONE))
+          .hasMessageEndingWith("can only be read. It may be failing: the kernel's log says why.");
+      assertThat(rig.stacks.granted("album").granted()).as("what failed allows nothing").isEmpty();
+
       rig.stacks.move("album", big, "ana", Progress.NONE);
       assertThat(in(dockerd, look)).isEqualTo("33 640 2 300000");
       rig.stacks.update("album", files("two"), Optional.empty(), "ana", Progress.NONE);
@@ -88,9 +93,14 @@ final class MovesIT {
       // The power fails once the copy is sure, and before it has taken the volume's place.
       Moves moves = new Moves(new StackStore(temp.resolve("stacks")), rig.engine);
       Path folder = Moves.folder(bigger, "album", Instant.EPOCH);
-      rig.stacks.grant("album", new Grant(Grant.Kind.BIND, folder.toString()), "ana");
       rig.stacks.halt("album", Progress.NONE);
-      moves.copy("album", rig.stacks.data("album").own(), bigger, folder, Progress.NONE);
+      moves.copy(
+          "album",
+          rig.stacks.data("album").own(),
+          bigger,
+          folder,
+          it -> rig.stacks.grant("album", new Grant(Grant.Kind.BIND, it.toString()), "ana"),
+          Progress.NONE);
       rig.stacks.restore();
       assertThat(in(dockerd, look)).isEqualTo("33 640 2 300000");
       assertThat(files(big)).isEmpty();

@@ -168,7 +168,7 @@ public final class OwnCopies implements AutoCloseable {
       throw new ServiceException(
           Code.FAILED,
           "Could not write to %s: %s. Mount the disk, and let the agent write there."
-              .formatted(folder, FileTrouble.of(e)),
+              .formatted(folder, FileTrouble.clause(e)),
           e);
     }
   }
