@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import community.cloudy.agent.RunningAgent;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -100,8 +101,12 @@ final class Box implements AutoCloseable {
     return builder.redirectOutput(folder.resolve(log).toFile()).start();
   }
 
+  /** Ends it, with what the modules of its nodes run: that outlives their agents. */
   @Override
-  public void close() {
+  public void close() throws IOException {
+    for (String node : List.of("attic", "roof")) {
+      RunningAgent.endAll(folder.resolve("lib").resolve(node).resolve("services"));
+    }
     place.destroy();
   }
 }
