@@ -70,11 +70,11 @@ public record NodeDropIn(ConfigFiles files) {
       flatten("", files.read(file()), wanted);
     }
     wanted.putAll(values);
+    ObjectMapper mapper = new ObjectMapper();
     wanted.forEach(
         (key, value) -> {
           JsonPointer at = JsonPointer.compile("/" + key.replace('.', '/'));
-          all.withObject(at.head())
-              .set(at.last().getMatchingProperty(), new ObjectMapper().valueToTree(value));
+          all.withObject(at.head()).set(at.last().getMatchingProperty(), mapper.valueToTree(value));
         });
     return all;
   }
