@@ -93,9 +93,13 @@ record Hls(Path folder) {
     }
   }
 
-  /** Returns all segments that lie there, whole or not, listed or not. */
-  List<Path> segments() throws IOException {
-    return files(name -> isOurs(name) && !name.startsWith(Ffmpeg.PLAYLIST));
+  /** Deletes the segments with a lower number, whole or not. */
+  void deleteBefore(long number) throws IOException {
+    Predicate<String> segment = name -> isOurs(name) && !name.startsWith(Ffmpeg.PLAYLIST);
+    for (Path file :
+        files(segment.and(name -> Long.parseLong(name.substring(0, name.indexOf('.'))) < number))) {
+      Files.deleteIfExists(file);
+    }
   }
 
   private List<Path> files(Predicate<String> wanted) throws IOException {

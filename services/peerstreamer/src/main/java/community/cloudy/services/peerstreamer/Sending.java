@@ -45,7 +45,7 @@ final class Sending implements Carried.Work {
   /** What the run before has left, for players that wait: the playlist, and its segments. */
   private String formerList = "";
 
-  private List<Path> formerSegments = List.of();
+  private boolean hasFormerSegments;
 
   /**
    * Prepares it.
@@ -111,7 +111,7 @@ final class Sending implements Carried.Work {
     shelf.forgetBefore(Long.MAX_VALUE);
     // They stay until there are new ones: a player that finds no playlist ends.
     formerList = playlist();
-    formerSegments = new Hls(folder).segments();
+    hasFormerSegments = true;
   }
 
   private Workload workload(List<String> command, Tools current) {
@@ -195,18 +195,16 @@ final class Sending implements Carried.Work {
     }
     if (!listed.isEmpty()) {
       shelf.forgetBefore(listed.get(0).number());
-      forgetFormer(listed);
+      forgetFormer(listed.get(0).number());
     }
   }
 
-  private void forgetFormer(List<Playlist.Entry> listed) throws IOException {
-    List<Path> still = listed.stream().map(entry -> shelf.file(entry.number())).toList();
-    for (Path segment : formerSegments) {
-      if (!still.contains(segment)) {
-        Files.deleteIfExists(segment);
-      }
+  /** A run that was ahead of the clock left higher numbers, too: those files become this one's. */
+  private void forgetFormer(long first) throws IOException {
+    if (hasFormerSegments) {
+      hls().deleteBefore(first);
+      hasFormerSegments = false;
     }
-    formerSegments = List.of();
   }
 
   private byte[] read(Playlist.Entry entry) throws IOException {
