@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The table of everything the API does; where two paths fit, the earlier one is meant. Each part of
- * it is made when the first request goes there: the classes of all of them weigh 5 MiB.
+ * it is made when the first request goes there: the classes of all of them weigh 3 MiB.
  */
 final class Routes {
   private final List<Part> parts = new ArrayList<>();
