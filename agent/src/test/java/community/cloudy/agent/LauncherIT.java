@@ -39,6 +39,13 @@ final class LauncherIT {
   }
 
   @Test
+  void rehearsesAnIdleLife() {
+    System.setProperty("cloudy.launcher", LAUNCHER.toString());
+
+    assertThat(new IdleAgent().rehearse(true)).isZero();
+  }
+
+  @Test
   void tellsItsVersion() throws Exception {
     Result result = run(LAUNCHER, "version");
 
