@@ -16,6 +16,7 @@ import community.cloudy.auth.Role;
 import community.cloudy.services.spi.Resource;
 import community.cloudy.services.spi.ServiceModule;
 import community.cloudy.services.spi.json.Doc;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -23,6 +24,13 @@ import java.util.Optional;
 /** The part of the table that is about modules, and what each of them answers itself. */
 public final class ModuleRoutes {
   private ModuleRoutes() {}
+
+  /** Returns all of them at once. */
+  public static List<Route> of(Node node, Blocking blocking, Jobs jobs) {
+    List<Route> routes = new ArrayList<>(of(node, node.dropIns().values(), blocking, jobs));
+    node.modules().all().forEach(module -> routes.addAll(of(module, node, blocking, jobs)));
+    return routes;
+  }
 
   /**
    * Returns those that all modules have.
