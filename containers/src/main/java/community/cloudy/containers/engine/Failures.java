@@ -40,7 +40,7 @@ final class Failures {
     Code code =
         switch (status) {
           case 400 -> Code.INVALID;
-          case 401, 403 -> Code.REGISTRY;
+          case 401, 403 -> isInTheWay(reason) ? Code.CONFLICT : Code.REGISTRY;
           case 404 -> Code.NOT_FOUND;
           case 409 -> Code.CONFLICT;
           default -> isInTheWay(reason) ? Code.CONFLICT : Code.FAILED;
