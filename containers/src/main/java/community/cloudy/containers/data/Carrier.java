@@ -113,7 +113,7 @@ public final class Carrier implements AutoCloseable {
     engine.images().load(new ByteArrayInputStream(BareImage.archive(image, architecture)));
     Optional<String> made = Optional.empty();
     try {
-      String container = engine.containers().create(request(image, sight));
+      String container = engine.containers().createOffline(request(image, sight));
       made = Optional.of(container);
       engine.containers().start(container);
       return new Carrier(engine, image, container, sight);

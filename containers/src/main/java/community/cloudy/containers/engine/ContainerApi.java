@@ -70,6 +70,16 @@ public final class ContainerApi {
         client -> ContainerMaker.command(client, request).exec().getId());
   }
 
+  /**
+   * Makes one for which the engine sets up no network at all, not even the names of {@code none}:
+   * that takes it as long as the rest of a start.
+   */
+  public String createOffline(ContainerRequest request) {
+    return connection.change(
+        "create a container of " + request.image(),
+        client -> ContainerMaker.command(client, request).withNetworkDisabled(true).exec().getId());
+  }
+
   /** Starts one; does nothing if it runs. */
   public void start(String container) {
     act("start", container, client -> client.startContainerCmd(container).exec());
