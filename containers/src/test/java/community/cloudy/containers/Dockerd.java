@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import community.cloudy.containers.stacks.Compose;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -48,6 +50,7 @@ public final class Dockerd implements AutoCloseable {
   private final Optional<OtherDebian> other;
   private Process registry;
   private Process engine;
+  private Supplier<Optional<Compose>> compose;
 
   private Dockerd(
       Path folder, String namespace, List<String> options, Optional<OtherDebian> other) {
@@ -264,6 +267,14 @@ public final class Dockerd implements AutoCloseable {
     List<String> inside = new ArrayList<>(List.of("nsenter", "--net=/run/netns/" + namespace));
     inside.addAll(List.of(command));
     return Exec.run(inside);
+  }
+
+  /** Returns what finds its Compose; always the same, since each has to ask Compose who it is. */
+  public synchronized Supplier<Optional<Compose>> compose() {
+    if (compose == null) {
+      compose = Compose.finder(socket(), composeHome(folder));
+    }
+    return compose;
   }
 
   /** Returns the engine's socket. */

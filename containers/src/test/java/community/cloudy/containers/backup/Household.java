@@ -14,7 +14,6 @@ import community.cloudy.containers.policy.Settings;
 import community.cloudy.containers.policy.Yaml;
 import community.cloudy.containers.policy.YamlReader;
 import community.cloudy.containers.policy.YamlWriter;
-import community.cloudy.containers.stacks.Compose;
 import community.cloudy.containers.stacks.StackException;
 import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.Stacks;
@@ -160,8 +159,7 @@ final class Household implements AutoCloseable {
             folder.resolve("stacks"),
             engine,
             new Policy(Settings.of(Settings.LIMITS, "127.0.0.1", dockerd.socket())),
-            Compose.finder(
-                dockerd.socket(), Path.of(System.getProperty("compose.home", folder.toString()))),
+            dockerd.compose(),
             InstantSource.system(),
             new Times(Duration.ofSeconds(30), Duration.ofMillis(300)));
     // Both forms in turn: what one of them saved is restored beside the other.

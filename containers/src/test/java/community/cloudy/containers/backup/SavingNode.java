@@ -8,7 +8,6 @@ import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.engine.EngineConfig;
 import community.cloudy.containers.policy.Policy;
 import community.cloudy.containers.policy.Settings;
-import community.cloudy.containers.stacks.Compose;
 import community.cloudy.containers.stacks.Stacks;
 import community.cloudy.containers.stacks.Times;
 import java.io.IOException;
@@ -84,7 +83,7 @@ record SavingNode(Dockerd dockerd, Engine engine, Stacks stacks, Backups backups
         folder.resolve("stacks"),
         engine,
         policy,
-        Compose.finder(dockerd.socket(), Dockerd.composeHome(folder)),
+        dockerd.compose(),
         InstantSource.system(),
         new Times(Duration.ofMinutes(1), Duration.ofMillis(500)));
   }

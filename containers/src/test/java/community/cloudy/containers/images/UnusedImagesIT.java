@@ -11,7 +11,6 @@ import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.engine.EngineConfig;
 import community.cloudy.containers.policy.Policy;
 import community.cloudy.containers.policy.Settings;
-import community.cloudy.containers.stacks.Compose;
 import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.Stacks;
 import community.cloudy.containers.stacks.Times;
@@ -118,7 +117,7 @@ final class UnusedImagesIT {
         folder.resolve("stacks"),
         engine,
         new Policy(Settings.of(Settings.LIMITS, "127.0.0.1", dockerd.socket())),
-        Compose.finder(dockerd.socket(), Dockerd.composeHome(folder)),
+        dockerd.compose(),
         InstantSource.system(),
         new Times(Duration.ofMinutes(1), Duration.ofMillis(500)));
   }

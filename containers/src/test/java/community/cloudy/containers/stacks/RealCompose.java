@@ -15,12 +15,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** The real Compose with the policy of a node at 10.1.2.3; no engine is needed to resolve. */
 final class RealCompose {
   static final String ADDRESS = "10.1.2.3";
   static final Policy POLICY =
       new Policy(Settings.of(Settings.LIMITS, ADDRESS, Path.of("/var/run/docker.sock")));
+  private static final Map<Path, Compose> FOUND = new ConcurrentHashMap<>();
 
   private final Path root;
   private final Compose compose;
@@ -31,7 +33,12 @@ final class RealCompose {
   }
 
   static RealCompose in(Path root) {
-    return new RealCompose(root, find(root.resolve("no.sock"), root));
+    return new RealCompose(root, of(Path.of(System.getProperty("java.io.tmpdir"), "no.sock")));
+  }
+
+  /** Returns the same for all who have that engine: it takes half a second to find. */
+  static Compose of(Path socket) {
+    return FOUND.computeIfAbsent(socket, it -> find(it, it.getParent()));
   }
 
   /**

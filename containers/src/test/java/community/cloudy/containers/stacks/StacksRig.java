@@ -26,7 +26,7 @@ final class StacksRig implements AutoCloseable {
             InstantSource.system(),
             RandomGenerator.getDefault());
     Policy policy = new Policy(Settings.of(Settings.LIMITS, "127.0.0.1", socket));
-    Compose compose = RealCompose.find(socket, root);
+    Compose compose = RealCompose.of(socket);
     stacks =
         new Stacks(root, engine, policy, () -> Optional.of(compose), InstantSource.system(), TIMES);
   }
