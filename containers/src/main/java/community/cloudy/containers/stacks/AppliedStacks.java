@@ -274,7 +274,7 @@ final class AppliedStacks {
     if (journal.swarm()) {
       swarm.remove(name);
     } else if (isMade(name, journal)) {
-      deployment().down(running(name, journal));
+      deployment().down(running(name, journal), run(name, journal));
     } else {
       deployment().down(name);
     }
@@ -347,7 +347,7 @@ final class AppliedStacks {
     if (journal.swarm()) {
       swarm.remove(name);
     } else if (isMade(name, journal)) {
-      deployment().stop(running(name, journal));
+      deployment().stop(running(name, journal), run(name, journal));
     } else {
       deployment().stop(name);
     }

@@ -384,12 +384,20 @@ final class Deployment {
     return whole;
   }
 
-  void stop(Compose.Project project) {
-    compose.stop(project);
+  void stop(Compose.Project project, Yaml.Fields run) {
+    if (Starter.suits(run)) {
+      new Stopper(engine, project.name(), run).stop();
+    } else {
+      compose.stop(project);
+    }
   }
 
-  void down(Compose.Project project) {
-    compose.down(project, false);
+  void down(Compose.Project project, Yaml.Fields run) {
+    if (Starter.suits(run)) {
+      new Stopper(engine, project.name(), run).down();
+    } else {
+      compose.down(project, false);
+    }
   }
 
   /** Stops the containers of a project whose file we do not have. */

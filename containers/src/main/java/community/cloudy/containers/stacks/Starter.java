@@ -147,7 +147,7 @@ final class Starter {
 
   /** What a needed service did before it is started now does not count. */
   private boolean isReady(String service, Map<String, ServiceState> now, Set<String> waiting) {
-    return needs(service).entrySet().stream()
+    return needs(run, service).entrySet().stream()
         .allMatch(
             need -> {
               ServiceState needed = now.get(need.getKey());
@@ -158,7 +158,7 @@ final class Starter {
   }
 
   /** Returns what a service waits for, with the condition. */
-  private Map<String, String> needs(String service) {
+  static Map<String, String> needs(Yaml.Fields run, String service) {
     Map<String, String> needs = new LinkedHashMap<>();
     Yaml.Fields wanted = run.object("services").object(service);
     if (wanted.get("depends_on").orElse(null) instanceof Yaml.Items items) {

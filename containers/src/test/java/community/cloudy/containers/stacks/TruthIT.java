@@ -17,7 +17,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -72,7 +74,7 @@ final class TruthIT {
             root,
             engine,
             new Policy(Settings.of(Settings.LIMITS, address, dockerd.socket())),
-            Compose.finder(dockerd.socket(), root),
+            dockerd.compose(),
             clock,
             new Times(Duration.ofSeconds(2), steady));
   }
@@ -116,6 +118,44 @@ final class TruthIT {
         .singleElement(STRING)
         .as("killed, for it did not end in its second")
         .startsWith("Exited (137)");
+  }
+
+  @Test
+  void whatIsNeededIsStoppedAfterWhatNeedsIt() throws Exception {
+    String slow = SERVER.replace("'exit 0'", "'sleep 1; exit 0'");
+    create(
+        "s",
+        service("a-db", SERVER),
+        service("b-app", slow + "\n    depends_on: [a-db]"),
+        service("c-proxy", slow + "\n    network_mode: service:b-app"));
+    List<String> ids = List.of(id("s", "c-proxy"), id("s", "b-app"), id("s", "a-db"));
+
+    stacks.halt("s", Progress.NONE);
+
+    List<Instant> ends = new ArrayList<>();
+    for (String id : ids) {
+      assertThat(dockerd.docker("inspect", "-f", "{{.State.Status}}", id)).isEqualTo("exited");
+      ends.add(Instant.parse(dockerd.docker("inspect", "-f", "{{.State.FinishedAt}}", id)));
+    }
+    assertThat(ends).isSorted();
+  }
+
+  @Test
+  void downLeavesOnlyTheNetworkThatAnotherUses() throws Exception {
+    create(
+        "s", service("web", SERVER + "\n    networks: [in, out]"), "networks: {in: {}, out: {}}\n");
+    String guest = dockerd.docker("run", "-d", "--network=s_out", Dockerd.BUSYBOX, "sleep", "999");
+    String once = "--label=com.docker.compose.oneoff=True";
+    dockerd.docker("create", "--label=com.docker.compose.project=s", once, Dockerd.BUSYBOX);
+
+    stacks.down("s", Progress.NONE);
+
+    assertThat(dockerd.docker("ps", "-aq", "--filter=label=com.docker.compose.project=s"))
+        .isEmpty();
+    assertThat(dockerd.docker("network", "ls")).contains("s_out").doesNotContain("s_in");
+    dockerd.docker("rm", "-f", guest);
+    stacks.down("s", Progress.NONE);
+    assertThat(dockerd.docker("network", "ls")).doesNotContain("s_out");
   }
 
   @Test
