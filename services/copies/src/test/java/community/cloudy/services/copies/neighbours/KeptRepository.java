@@ -1,9 +1,11 @@
 package community.cloudy.services.copies.neighbours;
 
+import community.cloudy.base.SafeFile;
 import community.cloudy.containers.backup.Form;
 import community.cloudy.containers.backup.ResticBackups.Coming;
 import community.cloudy.containers.backup.ResticBackups.Lent;
 import community.cloudy.containers.backup.ResticBackups.Place;
+import community.cloudy.containers.backup.ResticKey;
 import community.cloudy.containers.backup.SavedStack;
 import java.io.IOException;
 import java.io.InputStream;
@@ -28,14 +30,25 @@ final class KeptRepository {
       DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
   private static final Pattern SNAPSHOT = Pattern.compile("\"id\":\"([0-9a-f]{64})\"");
 
+  private static final String PASSWORD = "a password";
+
   private final Path folder;
   private final Path key;
   private final Map<String, Lent> saved = new ConcurrentHashMap<>();
 
   KeptRepository(Path folder) throws IOException {
     this.folder = Files.createDirectories(folder);
-    key = Files.writeString(folder.resolve("key"), "a password\n");
-    restic(kept(), "init");
+    key = Files.writeString(folder.resolve("key"), PASSWORD + "\n");
+    init(kept());
+  }
+
+  /** Makes a repository that opens at once, as the node's own does. */
+  private void init(Path repository) throws IOException {
+    restic(repository, "init");
+    ResticKey quick = ResticKey.of(output(repository, "cat", "masterkey", "--no-lock"), PASSWORD);
+    Path keys = repository.resolve("keys");
+    SafeFile.deleteTree(keys);
+    Files.write(Files.createDirectory(keys).resolve(quick.name()), quick.bytes());
   }
 
   /** Returns where the node's own are. */
@@ -93,7 +106,7 @@ final class KeptRepository {
   /** Has a backup copied into a new repository, and returns its content. */
   byte[] take(String id, Coming coming) throws IOException {
     Path back = Files.createTempDirectory(folder, "back");
-    restic(back, "init");
+    init(back);
     coming.copy(new Place(back, key), () -> {});
     String snapshot = snapshot(back, id);
     Path to = Files.createTempDirectory(folder, "restored");
