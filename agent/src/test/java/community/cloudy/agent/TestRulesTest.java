@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -15,12 +17,22 @@ import org.junit.jupiter.api.Test;
 
 /** What the tests of every module must not do. */
 final class TestRulesTest {
-  private static JavaClasses testsOfEveryModule() throws IOException {
+  /** Returns those in which a word occurs: to read all takes half a minute. */
+  private static JavaClasses testsWith(String word) throws IOException {
+    List<Path> found = new ArrayList<>();
     try (Stream<Path> folders = Files.find(Path.of("..").toRealPath(), 5, (p, a) -> isTests(p))) {
-      List<Path> found = folders.toList();
-      assertThat(found).isNotEmpty();
-      return new ClassFileImporter().importPaths(found);
+      for (Path folder : folders.toList()) {
+        try (Stream<Path> files = Files.walk(folder)) {
+          for (Path file : files.filter(it -> it.toString().endsWith(".class")).toList()) {
+            if (Files.readString(file, StandardCharsets.ISO_8859_1).contains(word)) {
+              found.add(file);
+            }
+          }
+        }
+      }
     }
+    assertThat(found).as("this class has the word").isNotEmpty();
+    return new ClassFileImporter().importPaths(found);
   }
 
   private static boolean isTests(Path path) {
@@ -41,6 +53,6 @@ final class TestRulesTest {
         .callMethod(Thread.class, "sleep", long.class, int.class)
         .orShould()
         .callMethod(TimeUnit.class, "sleep", long.class)
-        .check(testsOfEveryModule());
+        .check(testsWith("sleep"));
   }
 }
