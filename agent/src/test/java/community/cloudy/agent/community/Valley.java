@@ -128,11 +128,7 @@ final class Valley implements AutoCloseable {
   }
 
   static void until(Callable<Boolean> condition) {
-    await()
-        .atMost(Duration.ofMinutes(PACE == 1 ? 45 : 5))
-        .pollInterval(Duration.ofMillis(500))
-        .ignoreExceptions()
-        .until(condition);
+    await().atMost(Duration.ofMinutes(PACE == 1 ? 45 : 5)).ignoreExceptions().until(condition);
   }
 
   String sh(String script) throws IOException, InterruptedException {
