@@ -17,7 +17,7 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /**
- * A thousand nodes in one thread on virtual time, as {@link Scenario} says.
+ * Hundreds of nodes in one thread on virtual time, as {@link Scenario} says.
  *
  * <p>Growing a community costs most, so one community goes through all scenarios, in order.
  */

@@ -14,8 +14,8 @@ import java.util.logging.Logger;
  */
 final class Scenario {
   static final long SEED = Long.getLong("simulation.seed", 20_261_123);
-  static final int NODES = Integer.getInteger("simulation.nodes", 1000);
-  // A thousand take minutes each: the suite's time is spent on them once.
+  static final int NODES = Integer.getInteger("simulation.nodes", 500);
+  // The time that they take grows with the square of their number: it is spent on the most once.
   static final int FEWER = Integer.getInteger("simulation.nodes", 300);
   static final SwimConfig LAN = SwimConfig.of(Profile.LAN);
   private static final int LOSSY_MINUTES = Integer.getInteger("simulation.minutes", 1);
