@@ -1,10 +1,16 @@
-"""What differs from when all its tests last passed; where they never did, from the branch it came from."""
+"""What differs from when all its tests last passed; where they never did, from the branch it came from.
+
+A folder differs by its own files, and by those classes of other modules that its Java names.
+"""
 from __future__ import annotations
 
 import hashlib
 import json
+import re
 import subprocess
 from pathlib import Path
+
+CLASS = re.compile(rb"community\.cloudy(?:\.[a-z0-9]+)+\.[A-Z]\w*")
 
 
 def git(root: Path, *arguments: str) -> str:
@@ -21,18 +27,31 @@ class Changes:
         self.base = git(root, "merge-base", "HEAD", "origin/HEAD").strip()
         changed = git(root, "diff", "--name-only", self.base) if self.base else ""
         self.changed = (changed + git(root, "ls-files", "--others", "--exclude-standard")).splitlines()
+        listed = git(root, "ls-files", "-z", "--cached", "--others", "--exclude-standard").split("\0")
+        self.files = {name for name in listed if (root / name).is_file()}
+        self.classes = {
+            name.partition("/java/")[2].removesuffix(".java").replace("/", ".").encode(): name
+            for name in self.files
+            if name.endswith(".java")
+        }
+
+    def needs(self, folder: str) -> set[str]:
+        """Returns the files that make a folder what it is."""
+        own = {name for name in self.files if name.startswith(folder + "/")}
+        sources = ((self.root / name).read_bytes() for name in own if name.endswith(".java"))
+        named = {name for source in sources for name in CLASS.findall(source)}
+        return own | {self.classes[name] for name in named if name in self.classes}
 
     def differs(self, folder: str) -> bool:
         if folder in self.passed:
             return self.passed[folder] != self.hash(folder)
-        return not self.base or any(name.startswith(folder + "/") for name in self.changed)
+        needed = self.needs(folder)
+        return not self.base or any(name.startswith(folder + "/") or name in needed for name in self.changed)
 
     def hash(self, folder: str) -> str:
         found = hashlib.sha256()
-        listed = git(self.root, "ls-files", "-z", "--cached", "--others", "--exclude-standard", "--", folder)
-        for name in sorted(set(listed.split("\0"))):
-            if name and (self.root / name).is_file():
-                found.update(name.encode() + b"\0" + hashlib.sha256((self.root / name).read_bytes()).digest())
+        for name in sorted(self.needs(folder)):
+            found.update(name.encode() + b"\0" + hashlib.sha256((self.root / name).read_bytes()).digest())
         return found.hexdigest()
 
     def keep(self, hashes: dict[str, str]) -> None:
