@@ -4,15 +4,12 @@ import { begin, end, leave } from './stage.mjs';
 
 /** What is in one suite shares its community, in this order; no suite needs another. */
 const SUITES = {
-  community: ['services', 'network', 'away'],
-  people: ['signing', 'people', 'node'],
+  community: ['services', 'network', 'away', 'signing', 'people', 'node'],
   modules: ['modules', 'dns', 'graphs', 'padlock', 'door'],
   sharing: ['sync', 'video', 'copies', 'standin'],
-  stacks: ['stacks', 'engine'],
-  apps: ['apps', 'backups', 'keyboard'],
+  apps: ['stacks', 'engine', 'apps', 'backups', 'keyboard'],
+  pages: ['walk', 'large', 'hostile'],
   tasks: ['tasks'],
-  strangers: ['hostile'],
-  pages: ['walk', 'large'],
   seldom: ['seldom'],
 };
 

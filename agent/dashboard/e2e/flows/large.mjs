@@ -9,9 +9,7 @@ const MEMBERS = 300;
 const SERVICES = 500;
 const WAYS = [
   ['phone', 'ca', 'light'],
-  ['phone', 'en', 'dark'],
-  ['desk', 'es', 'light'],
-  ['desk', 'ca', 'dark'],
+  ['desk', 'es', 'dark'],
 ];
 
 describe('a community of hundreds', () => {

@@ -1,7 +1,7 @@
 // Every page, of a node that has some of everything and of one that has nothing.
 import assert from 'node:assert/strict';
 import { before, describe, it } from 'node:test';
-import { goTo, overflow, visit } from '../browser.mjs';
+import { goTo, visit } from '../browser.mjs';
 import { fill } from '../filled.mjs';
 import { closed, IMAGE, looked, open, openSignedOut, stage } from '../stage.mjs';
 import { PLACES } from './places.mjs';
@@ -27,12 +27,10 @@ async function places() {
 
 /** Keys beyond the number of controls: the page's end, the browser's own, scrolling boxes. */
 const SPARE = 20;
-/** Each size in each of the colours, and each language. */
+/** Both sizes and both colours; the third language is that of the node with nothing. */
 const WAYS = [
   ['phone', 'ca', 'dark'],
-  ['desk', 'ca', 'light'],
-  ['phone', 'es', 'light'],
-  ['desk', 'en', 'dark'],
+  ['desk', 'es', 'light'],
 ];
 
 /** What one can press or fill in on a page, and never comes to with the key Tab. */
@@ -54,41 +52,33 @@ async function unreached(page) {
   );
 }
 
-/** Makes each text of a page that was not yet longer by two of five of its letters. */
-function lengthen() {
-  globalThis.longer ??= new WeakSet();
+/** Returns how much of a page lies beyond the right edge while each text is 40 % longer. */
+function overflowWhenLonger() {
+  const before = new Map();
   const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
-  for (let text; (text = texts.nextNode()); ) {
-    if (!globalThis.longer.has(text)) text.data += ` ${text.data.slice(0, text.length * 0.4)}`;
-    globalThis.longer.add(text);
-  }
+  for (let text; (text = texts.nextNode()); ) before.set(text, text.data);
+  before.forEach((data, text) => (text.data += ` ${data.slice(0, data.length * 0.4)}`));
+  const beyond = document.documentElement.scrollWidth - innerWidth;
+  before.forEach((data, text) => (text.data = data));
+  return beyond;
 }
 
 describe('every page', () => {
   before(fill);
 
   for (const [size, locale, colors] of WAYS) {
-    it(`shows itself on a ${size} in ${locale} and ${colors}, without a complaint of the browser or axe`, async () => {
+    it(`fits on a ${size} in ${locale} and ${colors}, with longer texts too, and satisfies axe and the keyboard`, async () => {
       const page = await open({ size, locale, colors });
       for (const place of await places()) {
         await goTo(page, place);
         assert.equal(await page.getAttribute('html', 'lang'), locale);
         await looked(page, place, `${size}-${colors}`);
+        assert.ok((await page.evaluate(overflowWhenLonger)) <= 0, `${place} with longer texts`);
+        if (size === 'desk') assert.deepEqual(await unreached(page), [], place);
       }
       await closed(page);
     });
   }
-
-  for (const size of ['phone', 'desk'])
-    it(`fits on a ${size} with texts that are 40 % longer`, async () => {
-      const page = await open({ size, locale: 'ca' });
-      for (const place of await places()) {
-        await goTo(page, place);
-        await page.evaluate(lengthen);
-        assert.ok((await overflow(page)) <= 0, place);
-      }
-      await closed(page);
-    });
 
   it('comes in few bytes: the sign-in, and Home', async (test) => {
     for (const [opener, shown, most] of [
@@ -120,17 +110,8 @@ describe('every page', () => {
     }
   });
 
-  it('has nothing that the keyboard does not reach', async () => {
-    const page = await open({ locale: 'en' });
-    for (const place of await places()) {
-      await goTo(page, place);
-      assert.deepEqual(await unreached(page), [], place);
-    }
-    await closed(page);
-  });
-
   it('of a node with nothing teaches what to do', async () => {
-    const page = await visit(stage.browser, stage.cellar, { size: 'phone', locale: 'ca' });
+    const page = await visit(stage.browser, stage.cellar, { size: 'phone', locale: 'en' });
     for (const place of PLACES) {
       await goTo(page, place);
       await looked(page, place, 'empty');

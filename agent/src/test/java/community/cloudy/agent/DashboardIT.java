@@ -45,13 +45,8 @@ final class DashboardIT {
   }
 
   @Test
-  void servicesAndNodesOfACommunityAreFoundAndUsed() throws Exception {
+  void peopleComeInAndFindServicesAndNodes() throws Exception {
     run("community");
-  }
-
-  @Test
-  void peopleComeInAndSeeWhatTheyMay() throws Exception {
-    run("people");
   }
 
   @Test
@@ -65,12 +60,7 @@ final class DashboardIT {
   }
 
   @Test
-  void stacksAndContainersAreMadeChangedAndRemoved() throws Exception {
-    run("stacks");
-  }
-
-  @Test
-  void appsAreInstalledUpdatedAndBroughtBack() throws Exception {
+  void stacksAndAppsAreMadeUpdatedAndBroughtBack() throws Exception {
     run("apps");
   }
 
@@ -85,12 +75,7 @@ final class DashboardIT {
   }
 
   @Test
-  void whatStrangersWriteIsShownAsText() throws Exception {
-    run("strangers");
-  }
-
-  @Test
-  void everyPageFitsAndIsAccessible() throws Exception {
+  void everyPageFitsIsAccessibleAndShowsStrangersWordsAsText() throws Exception {
     run("pages");
   }
 
