@@ -68,7 +68,9 @@ final class Rehearsal {
   }
 
   private int live() throws IOException {
-    try (Agent agent = start(configuration(0, ""))) {
+    // Never the box's engine: it would take what the agent that runs is doing there for left over.
+    String engine = "containers: {engine: 'unix://" + folder.resolve("none") + "'}";
+    try (Agent agent = start(configuration(0, engine))) {
       return use(agent.api());
     }
   }
