@@ -156,7 +156,8 @@ describe('video', { skip }, () => {
     );
     await button(air, t.end).click();
     await live.waitFor();
-    const film = row(card(page, t.films), 'la-fiesta-');
+    // For a moment it is listed as the transport stream of which that is made.
+    const film = row(card(page, t.films), /la-fiesta-.*\.mp4/);
     await button(film, t.publish).click();
     const again = row(card(page, t.channels), 'la-fiesta-');
     await sure(page, button(again, t.stop), t.stop, /la-fiesta-/);
