@@ -68,7 +68,7 @@ final class MonitorTest {
             Json.object().put("id", "7-1").put("name", "load").put("source", "cellar"));
     rig.events().publish(EventType.NAME_LOST, Json.object().put("name", "attic"));
 
-    shell.awaitOut("name-lost");
+    shell.awaitOut("\"attic\"}\n");
     assertThat(shell.out())
         .isEqualTo(
             """
