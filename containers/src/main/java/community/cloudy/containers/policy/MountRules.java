@@ -149,8 +149,9 @@ final class MountRules {
 
   private void owner(Key key, String name, Yaml.Fields volume) {
     String stack = judging.scope().stack();
-    String real = NetworkRules.externalName(volume).orElse(volume.text("name").orElse(name));
-    boolean external = NetworkRules.external(volume);
+    Declared declared = new Declared(name, volume);
+    String real = declared.name();
+    boolean external = declared.isExternal();
     boolean named = volume.text("name").isPresent();
     if (external || (named && !real.startsWith(stack + "_"))) {
       judging

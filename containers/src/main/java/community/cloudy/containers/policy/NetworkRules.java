@@ -61,8 +61,9 @@ final class NetworkRules {
   }
 
   private void owner(Key key, String name, Yaml.Fields network) {
-    String real = externalName(network).orElse(network.text("name").orElse(name));
-    boolean external = external(network);
+    Declared declared = new Declared(name, network);
+    String real = declared.name();
+    boolean external = declared.isExternal();
     boolean named = network.text("name").isPresent();
     if (external || (named && !real.startsWith(judging.scope().stack() + "_"))) {
       judging
@@ -73,17 +74,6 @@ final class NetworkRules {
               Kind.NETWORK,
               NAME.matcher(real).matches() ? real : "");
     }
-  }
-
-  /** Returns whether {@code declared} is someone else's. */
-  static boolean external(Yaml.Fields declared) {
-    return declared.get("external").isPresent()
-        && !declared.text("external").orElse("true").equals("false");
-  }
-
-  /** Returns the name of someone else's in the old form {@code external: {name: ...}}. */
-  static Optional<String> externalName(Yaml.Fields declared) {
-    return declared.object("external").text("name");
   }
 
   private void ipam(Key key, Yaml.Fields ipam) {

@@ -8,6 +8,7 @@ import community.cloudy.containers.engine.Container;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.engine.EngineException;
 import community.cloudy.containers.engine.Network;
+import community.cloudy.containers.policy.Declared;
 import community.cloudy.containers.policy.Yaml;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,7 +19,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -39,26 +39,20 @@ record Stopper(Engine engine, String project, Yaml.Fields run) {
 
   /** Stops its services, and removes nothing. */
   void stop() {
-    orFail(() -> stop(containers(container -> !ComposeLabels.isOneOff(container))));
+    orFail(() -> stop(new Projects(engine).containers(project)));
   }
 
   /** Stops and removes all its containers, and the networks that were made for it alone. */
   void down() {
     orFail(
         () -> {
-          List<Container> all = containers(container -> true);
+          List<Container> all = engine.containers().list(Map.of(ComposeLabels.PROJECT, project));
           stop(all);
           for (Container container : all) {
             unlessGone(() -> engine.containers().remove(container.id(), true, false));
           }
           engine.networks().list().stream().filter(this::isOwn).forEach(this::remove);
         });
-  }
-
-  private List<Container> containers(Predicate<Container> wanted) {
-    return engine.containers().list(Map.of(ComposeLabels.PROJECT, project)).stream()
-        .filter(wanted)
-        .toList();
   }
 
   private void stop(List<Container> containers) {
@@ -128,18 +122,8 @@ record Stopper(Engine engine, String project, Yaml.Fields run) {
     Yaml.Fields declared = run.object("networks");
     return project.equals(network.labels().get(ComposeLabels.PROJECT))
         && declared.fields().keySet().stream()
-            .noneMatch(key -> isExternal(key, declared.object(key), network.name()));
-  }
-
-  private static boolean isExternal(String key, Yaml.Fields declared, String name) {
-    return declared.get("external").isPresent()
-        && !declared.text("external").orElse("true").equals("false")
-        && declared
-            .object("external")
-            .text("name")
-            .or(() -> declared.text("name"))
-            .orElse(key)
-            .equals(name);
+            .map(key -> new Declared(key, declared.object(key)))
+            .noneMatch(it -> it.isExternal() && it.name().equals(network.name()));
   }
 
   private void remove(Network network) {
