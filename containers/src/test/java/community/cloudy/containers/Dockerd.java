@@ -48,9 +48,9 @@ public final class Dockerd implements AutoCloseable {
   private final String namespace;
   private final List<String> options;
   private final Optional<OtherDebian> other;
+  private final Supplier<Optional<Compose>> compose;
   private Process registry;
   private Process engine;
-  private Supplier<Optional<Compose>> compose;
 
   private Dockerd(
       Path folder, String namespace, List<String> options, Optional<OtherDebian> other) {
@@ -58,11 +58,7 @@ public final class Dockerd implements AutoCloseable {
     this.namespace = namespace;
     this.options = options;
     this.other = other;
-  }
-
-  /** Returns the home whose Compose plugin is used: {@code usual}, unless another is wanted. */
-  public static Path composeHome(Path usual) {
-    return Path.of(System.getProperty("compose.home", usual.toString()));
+    compose = Compose.finder(socket(), Path.of(System.getProperty("compose.home", "" + folder)));
   }
 
   /** Skips the test where no engine can be started. */
@@ -270,10 +266,7 @@ public final class Dockerd implements AutoCloseable {
   }
 
   /** Returns what finds its Compose; always the same, since each has to ask Compose who it is. */
-  public synchronized Supplier<Optional<Compose>> compose() {
-    if (compose == null) {
-      compose = Compose.finder(socket(), composeHome(folder));
-    }
+  public Supplier<Optional<Compose>> compose() {
     return compose;
   }
 
