@@ -2,19 +2,24 @@ package community.cloudy.containers.data;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import community.cloudy.containers.engine.Engine;
 import community.cloudy.gossip.discovery.store.Sha256;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
+import java.util.WeakHashMap;
+import java.util.concurrent.ThreadLocalRandom;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
 
 /**
  * An image of empty folders and some links, in which the node's own programs run when its {@code
- * /usr} is mounted: so nothing depends on which images there are, or on what is in them.
+ * /usr} is mounted: so nothing depends on which images there are, or on what is in them. It stays
+ * at the engine, since loading it takes longer than the start of a container.
  */
 final class BareImage {
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -33,21 +38,41 @@ final class BareImage {
           "lib64",
           "usr/lib64");
 
+  /** Its name, and the value of its label: another for each process. */
+  static final String TAG =
+      "cloudy/carrier:" + Long.toHexString(ThreadLocalRandom.current().nextLong());
+
+  private static final Map<Engine, String> IDS = new WeakHashMap<>();
+
   private BareImage() {}
+
+  /**
+   * Returns its id at an engine, which is given it if it lacks it. Not its name: whoever builds an
+   * image can take that.
+   */
+  static synchronized String at(Engine engine) {
+    String id = IDS.get(engine);
+    if (id == null || !engine.images().isHere(id)) {
+      String architecture = engine.info().version().system().replaceFirst(".*/", "");
+      engine.images().load(new ByteArrayInputStream(archive(architecture)));
+      id = engine.images().inspect(TAG).id();
+      IDS.put(engine, id);
+    }
+    return id;
+  }
 
   /**
    * Returns it as {@code docker save} writes images.
    *
-   * @param tag its name; with another one it is another image, so that removing one leaves the rest
    * @param architecture as the engine calls it
    */
-  static byte[] archive(String tag, String architecture) {
+  private static byte[] archive(String architecture) {
     try {
       byte[] layer = layer();
       ObjectNode config = JSON.createObjectNode();
       config.put("architecture", architecture).put("os", "linux");
       config.put("created", "1970-01-01T00:00:00Z");
-      config.putObject("config").putObject("Labels").put(Carrier.LABEL, tag);
+      config.putObject("config").putObject("Labels").put(Carrier.LABEL, TAG);
       config
           .putObject("rootfs")
           .put("type", "layers")
@@ -57,7 +82,7 @@ final class BareImage {
       String name = Sha256.of(about) + ".json";
       var manifest = JSON.createArrayNode();
       ObjectNode image = manifest.addObject().put("Config", name);
-      image.putArray("RepoTags").add(tag);
+      image.putArray("RepoTags").add(TAG);
       image.putArray("Layers").add("layer.tar");
       ByteArrayOutputStream bytes = new ByteArrayOutputStream();
       try (TarArchiveOutputStream tar = new TarArchiveOutputStream(bytes)) {

@@ -7,7 +7,6 @@ import community.cloudy.containers.engine.ExecResult;
 import community.cloudy.containers.engine.Mount;
 import community.cloudy.containers.engine.Privileges;
 import community.cloudy.containers.engine.Program;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -29,7 +28,7 @@ import org.slf4j.LoggerFactory;
 /**
  * A container in which the node's own tar, find, mv and rm work on a stack's data as root: the
  * agent itself has no rights to them. It is made of an empty image, sees those data and the node's
- * programs, and has no network; image and container go when it is closed.
+ * programs, and has no network; it goes when it is closed.
  */
 public final class Carrier implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Carrier.class);
@@ -48,7 +47,7 @@ public final class Carrier implements AutoCloseable {
   private static final Set<String> OPEN = ConcurrentHashMap.newKeySet();
 
   private final Engine engine;
-  private final String image;
+  private final String name;
   private final String container;
   private final Sight sight;
 
@@ -60,9 +59,9 @@ public final class Carrier implements AutoCloseable {
   private record Sight(
       List<Place> places, List<String> targets, Optional<Path> pipes, Tools tools) {}
 
-  private Carrier(Engine engine, String image, String container, Sight sight) {
+  private Carrier(Engine engine, String name, String container, Sight sight) {
     this.engine = engine;
-    this.image = image;
+    this.name = name;
     this.container = container;
     this.sight = sight;
   }
@@ -107,24 +106,23 @@ public final class Carrier implements AutoCloseable {
   }
 
   private static Carrier at(Engine engine, Sight sight) {
-    String image = "cloudy/carrier:" + Long.toHexString(ThreadLocalRandom.current().nextLong());
-    String architecture = engine.info().version().system().replaceFirst(".*/", "");
-    OPEN.add(image);
-    engine.images().load(new ByteArrayInputStream(BareImage.archive(image, architecture)));
+    String name = "cloudy-carrier-" + Long.toHexString(ThreadLocalRandom.current().nextLong());
+    ContainerRequest request = request(BareImage.at(engine), name, sight);
+    OPEN.add(name);
     Optional<String> made = Optional.empty();
     try {
-      String container = engine.containers().createOffline(request(image, sight));
+      String container = engine.containers().createOffline(request);
       made = Optional.of(container);
       engine.containers().start(container);
-      return new Carrier(engine, image, container, sight);
+      return new Carrier(engine, name, container, sight);
     } catch (EngineException e) {
       made.ifPresent(id -> remove(engine, id));
-      forget(engine, image);
+      OPEN.remove(name);
       throw e;
     }
   }
 
-  private static ContainerRequest request(String image, Sight sight) {
+  private static ContainerRequest request(String image, String name, Sight sight) {
     List<Mount> mounts = new ArrayList<>();
     mounts.add(new Mount(Mount.Kind.BIND, "/usr", "/usr", true, Map.of()));
     sight.pipes().ifPresent(folder -> mounts.add(bind(folder, PIPES)));
@@ -146,11 +144,12 @@ public final class Carrier implements AutoCloseable {
             false);
     return ContainerRequest.of(image)
         .with()
+        .name(name)
         .program(sleep)
         .network("none")
         .readOnly(true)
         .mounts(mounts)
-        .labels(Map.of(LABEL, image))
+        .labels(Map.of(LABEL, name))
         .privileges(PRIVILEGES)
         .build();
   }
@@ -335,7 +334,7 @@ public final class Carrier implements AutoCloseable {
   @Override
   public void close() {
     remove(engine, container);
-    forget(engine, image);
+    OPEN.remove(name);
   }
 
   private static void remove(Engine engine, String container) {
@@ -353,22 +352,16 @@ public final class Carrier implements AutoCloseable {
     } catch (EngineException e) {
       // It has no bytes, and the next start sweeps it away.
       LOG.warn("image left behind name={} reason={}", image, e.getMessage());
-    } finally {
-      OPEN.remove(image);
     }
   }
 
-  /** Removes what a crash left of such containers and images; those of this process stay. */
+  /** Removes such containers and images of earlier processes; those of this one stay. */
   public static void sweep(Engine engine) {
     engine.containers().list(Map.of(LABEL, "")).stream()
-        .filter(left -> !isOpen(left.labels()))
+        .filter(left -> !OPEN.contains(left.labels().getOrDefault(LABEL, "")))
         .forEach(left -> remove(engine, left.id()));
     engine.images().list().stream()
-        .filter(image -> image.labels().containsKey(LABEL) && !isOpen(image.labels()))
+        .filter(image -> !image.labels().getOrDefault(LABEL, BareImage.TAG).equals(BareImage.TAG))
         .forEach(image -> forget(engine, image.id()));
-  }
-
-  private static boolean isOpen(Map<String, String> labels) {
-    return OPEN.contains(labels.getOrDefault(LABEL, ""));
   }
 }

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import community.cloudy.containers.Dockerd;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.engine.EngineConfig;
+import community.cloudy.containers.engine.Image;
 import java.io.ByteArrayInputStream;
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -49,6 +50,31 @@ final class CarrierIT {
       carrier.copyIn(carrier.within(1, "."), new Pieces(tar, pipes));
 
       assertThat(Files.readAllBytes(to.resolve("volume0/known"))).isEqualTo(known);
+    }
+  }
+
+  @Test
+  void allHaveOneImageWhichComesBackWhenItIsPrunedAndWhoseNameCountsForNothing() throws Exception {
+    Dockerd.needed();
+    try (Dockerd dockerd = Dockerd.start(Files.createDirectory(folder.resolve("engine")));
+        Engine engine =
+            Engine.at(EngineConfig.of(dockerd.host()), InstantSource.system(), new Random(1))) {
+      assertThat(etc(engine)).doesNotContain("passwd");
+      Carrier.sweep(engine);
+      String id = engine.images().inspect(BareImage.TAG).id();
+
+      dockerd.docker("tag", Dockerd.BUSYBOX, BareImage.TAG);
+      assertThat(etc(engine)).as("what only busybox has").doesNotContain("passwd");
+
+      dockerd.docker("image", "prune", "--all", "--force");
+      assertThat(etc(engine)).doesNotContain("passwd");
+      assertThat(engine.images().list()).extracting(Image::id).containsExactly(id);
+    }
+  }
+
+  private static String etc(Engine engine) throws IOException {
+    try (Carrier carrier = Carrier.at(engine, List.of())) {
+      return carrier.run("ls", "/etc");
     }
   }
 

@@ -5,6 +5,7 @@ import community.cloudy.agent.api.call.Reply;
 import community.cloudy.agent.api.jobs.Jobs;
 import community.cloudy.agent.containers.ContainerHost;
 import community.cloudy.containers.Progress;
+import community.cloudy.containers.data.Carrier;
 import community.cloudy.containers.engine.Image;
 import community.cloudy.containers.engine.ImageReference;
 import community.cloudy.containers.engine.Pruned;
@@ -47,7 +48,12 @@ final class ImagesEndpoint {
 
   CompletableFuture<Reply> list(Call call) {
     return engine.answer(
-        host -> new Images(host.engine().images().list().stream().map(ImageJson::of).toList()));
+        host ->
+            new Images(
+                host.engine().images().list().stream()
+                    .filter(image -> !image.labels().containsKey(Carrier.LABEL))
+                    .map(ImageJson::of)
+                    .toList()));
   }
 
   CompletableFuture<Reply> pull(Call call) {
