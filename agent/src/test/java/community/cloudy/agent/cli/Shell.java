@@ -1,5 +1,7 @@
 package community.cloudy.agent.cli;
 
+import static org.awaitility.Awaitility.await;
+
 import community.cloudy.agent.config.ConfigFiles;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
@@ -7,6 +9,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.function.Supplier;
 
@@ -82,14 +85,10 @@ public final class Shell {
   }
 
   void awaitOut(String text) {
-    while (!out().contains(text)) {
-      Thread.onSpinWait();
-    }
+    await().atMost(Duration.ofMinutes(1)).until(this::out, said -> said.contains(text));
   }
 
   void awaitErr(String text) {
-    while (!err().contains(text)) {
-      Thread.onSpinWait();
-    }
+    await().atMost(Duration.ofMinutes(1)).until(this::err, said -> said.contains(text));
   }
 }
