@@ -25,8 +25,8 @@ class Changes:
         self.root, self.notes = root, notes
         self.passed: dict[str, str] = json.loads(notes.read_text()) if notes.exists() else {}
         self.base = git(root, "merge-base", "HEAD", "origin/HEAD").strip()
-        changed = git(root, "diff", "--name-only", self.base) if self.base else ""
-        self.changed = (changed + git(root, "ls-files", "--others", "--exclude-standard")).splitlines()
+        changed = git(root, "diff", "-z", "--name-only", "--no-renames", self.base) if self.base else ""
+        self.changed = (changed + git(root, "ls-files", "-z", "--others", "--exclude-standard")).split("\0")
         listed = git(root, "ls-files", "-z", "--cached", "--others", "--exclude-standard").split("\0")
         self.files = {name for name in listed if (root / name).is_file()}
         self.classes = {

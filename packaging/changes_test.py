@@ -1,0 +1,91 @@
+#!/usr/bin/env python3
+"""What `./test` takes for changed, in a clone of a small repository."""
+from __future__ import annotations
+
+import subprocess
+import tempfile
+import unittest
+from pathlib import Path
+
+from changes import Changes
+
+WELL = "base/src/main/java/community/cloudy/base/Well.java"
+PUMP = "base/src/main/java/community/cloudy/base/Pump.java"
+GARDEN = "garden/src/main/java/community/cloudy/garden/Garden.java"
+FOLDERS = ("base/src", "garden/src", "shed/src")
+
+
+class ChangesTest(unittest.TestCase):
+    def setUp(self) -> None:
+        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.root = self.folder / "origin"
+        self.write(WELL, "class Well {}")
+        self.write(PUMP, "class Pump {}")
+        self.write(GARDEN, "import static community.cloudy.base.Well.draw;")
+        self.write("shed/src/notes.txt", "community.cloudy.base.Well")
+        self.write(".gitignore", "*.class")
+        self.git("init")
+        self.commit()
+        self.git("clone", ".", "../clone")
+        self.root = self.folder / "clone"
+
+    def git(self, *arguments: str) -> None:
+        who = ["-c", "user.name=test", "-c", "user.email=test@example.org", "-c", "commit.gpgsign=false"]
+        subprocess.run(["git", *who, *arguments], cwd=self.root, check=True, capture_output=True)
+
+    def commit(self) -> None:
+        self.git("add", "--all")
+        self.git("commit", "--message=All")
+
+    def write(self, name: str, text: str) -> None:
+        (self.root / name).parent.mkdir(parents=True, exist_ok=True)
+        (self.root / name).write_text(text)
+
+    def changes(self) -> Changes:
+        return Changes(self.root, self.folder / "passed.json")
+
+    def differing(self) -> list[str]:
+        return list(filter(self.changes().differs, FOLDERS))
+
+    def all_pass(self) -> None:
+        changes = self.changes()
+        changes.keep({folder: changes.hash(folder) for folder in FOLDERS})
+
+    def test_nothing_differs_in_a_clone_that_was_built(self) -> None:
+        self.write("base/src/Well.class", "built")
+        self.assertEqual(self.differing(), [])
+
+    def test_a_class_brings_those_that_name_it(self) -> None:
+        self.write(PUMP, "final class Pump {}")
+        self.assertEqual(self.differing(), ["base/src"])
+        self.write(WELL, "final class Well {}")
+        self.assertEqual(self.differing(), ["base/src", "garden/src"])
+
+    def test_what_is_new_or_committed_differs_from_origin(self) -> None:
+        self.write("shed/src/more.txt", "")
+        self.assertEqual(self.differing(), ["shed/src"])
+        self.commit()
+        self.assertEqual(self.differing(), ["shed/src"])
+
+    def test_a_file_that_moves_changes_both_folders(self) -> None:
+        self.git("mv", "shed/src/notes.txt", "garden/src")
+        self.assertEqual(self.differing(), ["garden/src", "shed/src"])
+
+    def test_a_name_with_an_accent_counts(self) -> None:
+        self.write("shed/src/plaça.txt", "")
+        self.assertEqual(self.differing(), ["shed/src"])
+
+    def test_what_has_passed_differs_only_when_it_changes_again(self) -> None:
+        self.write(WELL, "final class Well {}")
+        self.all_pass()
+        self.assertEqual(self.differing(), [])
+        self.git("restore", WELL)
+        self.assertEqual(self.differing(), ["base/src", "garden/src"])
+
+    def test_all_differs_without_an_origin(self) -> None:
+        self.git("remote", "remove", "origin")
+        self.assertEqual(self.differing(), list(FOLDERS))
+
+
+if __name__ == "__main__":
+    unittest.main()
