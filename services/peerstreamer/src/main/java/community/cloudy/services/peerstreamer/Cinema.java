@@ -9,7 +9,9 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,6 +22,7 @@ final class Cinema {
   private final Peerstreamer video;
   private final FilmLinks links;
   private final Mesh mesh;
+  private final Set<String> finishing = ConcurrentHashMap.newKeySet();
 
   Cinema(Peerstreamer video, FilmLinks links, Mesh mesh) {
     this.video = video;
@@ -50,6 +53,7 @@ final class Cinema {
 
   /** The same, for which nobody waits. */
   void finishSoon(String film) {
+    finishing.add(film);
     DaemonThreads.start(
         "film",
         () -> {
@@ -57,7 +61,28 @@ final class Cinema {
         });
   }
 
-  private synchronized String mp4(String name) {
+  /** Refuses a recording that is about to give way to its MP4: a channel would lose its source. */
+  void demandFinished(Source source) {
+    if (finishing.stream().anyMatch(film -> isOf(source, film))) {
+      throw new ServiceException(
+          Code.CONFLICT, "That recording is becoming an MP4. Publish it when that is done.");
+    }
+  }
+
+  private static boolean isOf(Source source, String film) {
+    return source.text().endsWith("/" + film);
+  }
+
+  private String mp4(String name) {
+    finishing.add(name);
+    try {
+      return convert(name);
+    } finally {
+      finishing.remove(name);
+    }
+  }
+
+  private synchronized String convert(String name) {
     Path film = video.films().own(name).path();
     if (name.toLowerCase(Locale.ROOT).endsWith(".mp4")) {
       return name;
@@ -66,7 +91,7 @@ final class Cinema {
           Code.INVALID, "Only recordings and films that are MP4 get a link.");
     } else if (video.channels().stream()
         .flatMap(one -> one.channel().source().stream())
-        .anyMatch(source -> source.text().endsWith("/" + name))) {
+        .anyMatch(source -> isOf(source, name))) {
       throw new ServiceException(Code.CONFLICT, "That film is being sent. Stop its channel first.");
     }
     Path made = video.tools().mp4(film);

@@ -206,6 +206,7 @@ final class Peerstreamer implements ServiceInstance<PeerstreamerSettings> {
     }
     Tools now = tools();
     Source wanted = made("The source ", () -> new Source(source));
+    cinema.demandFinished(wanted);
     boolean streamer = now.hasStreamer() && wanted.scheme() != Source.Scheme.BROWSER;
     now.demand(streamer);
     Optional<Origin> origin =

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -52,10 +53,14 @@ final class SegmentsIT {
   }
 
   private Node node(String name, String idle) throws IOException {
+    return node(name, idle, FFMPEG);
+  }
+
+  private Node node(String name, String idle, Path ffmpeg) throws IOException {
     int ports = PORTS + 100 * nodes.size();
     String settings =
-        ", 'program': '/nowhere', 'port': %d, 'copies': 1, 'idle_timeout': '%s'"
-            .formatted(ports + 99, idle);
+        ", 'program': '/nowhere', 'port': %d, 'copies': 1, 'idle_timeout': '%s', 'ffmpeg': '%s'"
+            .formatted(ports + 99, idle, ffmpeg);
     Node node = new Node(name, ports, temp.resolve(name), RunMode.PROCESS, catalogue, settings);
     nodes.add(node);
     return node;
@@ -280,6 +285,39 @@ final class SegmentsIT {
                     .allMatch(name -> name.endsWith(".mp4")));
     publish("again", attic.media().resolve(film));
     attic.awaitState("again", "flowing");
+  }
+
+  @Test
+  void aRecordingIsNotPublishedWhileItBecomesAnMp4() throws Exception {
+    Path slow =
+        Files.writeString(
+            temp.resolve("ffmpeg"),
+            """
+            #!/bin/sh
+            case "$*" in *.part) timeout 120 sh -c 'until [ -e "$0" ]; do sleep 0.1; done' "$0.go" ;; esac
+            exec %s "$@"
+            """
+                .formatted(FFMPEG));
+    for (Path each : List.of(temp, slow)) {
+      Files.setPosixFilePermissions(each, PosixFilePermissions.fromString("rwxr-xr-x"));
+    }
+    Files.createSymbolicLink(temp.resolve("ffprobe"), FFMPEG.resolveSibling("ffprobe"));
+    attic = node("roof", "20s", slow);
+    publish("garden", film());
+    attic.awaitState("garden", "flowing");
+    attic.record("garden");
+    awaitRecording(1);
+
+    attic.delete("garden");
+    String recording = attic.films().findValuesAsText("film").get(0);
+    assertThatThrownBy(() -> publish("again", attic.media().resolve(recording)))
+        .hasMessageContaining("is becoming an MP4");
+
+    Files.createFile(temp.resolve("ffmpeg.go"));
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> !Files.exists(attic.media().resolve(recording)));
+    publish("again", attic.media().resolve(recording.replace(".ts", ".mp4")));
   }
 
   private void awaitRecording(long bytes) {
