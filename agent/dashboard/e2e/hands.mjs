@@ -70,17 +70,27 @@ class Keyboard extends Pointer {
   async reach(target) {
     await target.waitFor();
     await this.page.evaluate(() => document.activeElement.blur());
+    // Finding it by its role takes longer than many keys: so only when it was drawn anew.
+    let found = await target.elementHandle();
     for (let i = 0; i < MOST_TABS; i++) {
       await this.page.keyboard.press('Tab');
-      if (await target.evaluate((one) => one === document.activeElement)) return;
+      const [reached, there] = await found.evaluate((one) => [
+        one === document.activeElement,
+        one.isConnected,
+      ]);
+      if (reached) return;
+      if (!there) found = await target.elementHandle();
     }
     assert.fail(`${target} is not reached`);
   }
 }
 
-/** Makes a test of each task with each hand: [presses, work, what is done after it, and before]. */
+/**
+ * Makes a test of each task with each hand: [presses, work, what is done after it, and before].
+ * A mouse has the keyboard's pages and the phone's presses: CLOUDY_HANDS=mouse counts with it, too.
+ */
 export function count(tasks) {
-  for (const kind of ['mouse', 'phone', 'keyboard']) {
+  for (const kind of process.env.CLOUDY_HANDS?.split(',') ?? ['phone', 'keyboard']) {
     for (const [name, [most, work, undo, ready]] of Object.entries(tasks)) {
       it(`${name}, by ${kind}`, async (test) => {
         await ready?.(kind);
