@@ -258,6 +258,12 @@ public final class Dockerd implements AutoCloseable {
     return Exec.run(command);
   }
 
+  /** Returns the id of a service's container: each Compose has another name for it. */
+  public String container(String stack, String service) throws IOException, InterruptedException {
+    String label = "--filter=label=com.docker.compose.";
+    return docker("ps", "-aq", label + "project=" + stack, label + "service=" + service);
+  }
+
   /** Runs a program where the containers' addresses and the registry can be reached. */
   public String inside(String... command) throws IOException, InterruptedException {
     List<String> inside = new ArrayList<>(List.of("nsenter", "--net=/run/netns/" + namespace));

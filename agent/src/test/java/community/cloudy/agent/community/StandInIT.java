@@ -175,10 +175,16 @@ final class StandInIT {
 
   private void dieAndBeShown() throws Exception {
     String started =
-        valley.atticEngine.docker("inspect", "-f", "{{.State.StartedAt}}", "pad_web_1");
+        valley.atticEngine.docker(
+            "inspect", "-f", "{{.State.StartedAt}}", valley.atticEngine.container("pad", "web"));
     write(valley.mill, "one");
     copied();
-    assertThat(valley.atticEngine.docker("inspect", "-f", "{{.State.StartedAt}}", "pad_web_1"))
+    assertThat(
+            valley.atticEngine.docker(
+                "inspect",
+                "-f",
+                "{{.State.StartedAt}}",
+                valley.atticEngine.container("pad", "web")))
         .isEqualTo(started);
     write(valley.mill, "last");
     valley.killAttic();
@@ -215,7 +221,15 @@ final class StandInIT {
 
   private void wayOut() throws Exception {
     valley.cellarEngine.docker(
-        "exec", "pad-attic_web_1", "nc", "-w", "2", valley.mill.address(), "53", "-e", "true");
+        "exec",
+        valley.cellarEngine.container("pad-attic", "web"),
+        "nc",
+        "-w",
+        "2",
+        valley.mill.address(),
+        "53",
+        "-e",
+        "true");
   }
 
   private void takeChangesAndComeBack() throws Exception {
@@ -258,7 +272,7 @@ final class StandInIT {
     String notes =
         valley.atticEngine.docker(
             "exec",
-            "aside_web_1",
+            valley.atticEngine.container("aside", "web"),
             "sqlite3",
             "-cmd",
             ".timeout 9000",
@@ -327,7 +341,10 @@ final class StandInIT {
     attic.cloudy("stack", "up", "pad");
     assertThat(
             valley.atticEngine.docker(
-                "inspect", "-f", "{{.HostConfig.RestartPolicy.Name}}", "pad_web_1"))
+                "inspect",
+                "-f",
+                "{{.HostConfig.RestartPolicy.Name}}",
+                valley.atticEngine.container("pad", "web")))
         .isEqualTo("always");
     assertThat(valley.atticEngine.inside("curl", "-s", "http://127.0.0.1:18080/"))
         .contains("left,moved]");

@@ -168,9 +168,8 @@ final class FoundFilesIT {
   }
 
   private String network(String service) throws Exception {
-    String label = "label=com.docker.compose.service=" + service;
     return dockerd.docker(
-        "exec", dockerd.docker("ps", "-q", "--filter", label), "readlink", "/proc/self/ns/net");
+        "exec", dockerd.container("one", service), "readlink", "/proc/self/ns/net");
   }
 
   @Test

@@ -128,7 +128,11 @@ final class TruthIT {
         service("a-db", SERVER),
         service("b-app", slow + "\n    depends_on: [a-db]"),
         service("c-proxy", slow + "\n    network_mode: service:b-app"));
-    List<String> ids = List.of(id("s", "c-proxy"), id("s", "b-app"), id("s", "a-db"));
+    List<String> ids =
+        List.of(
+            dockerd.container("s", "c-proxy"),
+            dockerd.container("s", "b-app"),
+            dockerd.container("s", "a-db"));
 
     stacks.halt("s", Progress.NONE);
 
@@ -189,7 +193,7 @@ final class TruthIT {
   @Test
   void afterARebootAllRunsButTheWorkThatIsDone() throws Exception {
     create("s", service("job", "entrypoint: [\"true\"]"), service("web", SERVER));
-    String job = id("s", "job");
+    String job = dockerd.container("s", "job");
     engine.close();
     dockerd.restart();
     open("127.0.0.1");
@@ -198,7 +202,7 @@ final class TruthIT {
     stacks.restore();
 
     assertThat(states("s")).containsExactly("job DONE", "web OK");
-    assertThat(id("s", "job")).isEqualTo(job);
+    assertThat(dockerd.container("s", "job")).isEqualTo(job);
   }
 
   @Test
@@ -228,16 +232,6 @@ final class TruthIT {
 
     assertThat(states("s")).containsExactly("web OK");
     assertThat(stacks.get("s").problem()).isEmpty();
-  }
-
-  private static String id(String stack, String service) throws Exception {
-    return dockerd.docker(
-        "ps",
-        "-aq",
-        "--filter",
-        "label=com.docker.compose.project=" + stack,
-        "--filter",
-        "label=com.docker.compose.service=" + service);
   }
 
   @Test
@@ -362,13 +356,13 @@ final class TruthIT {
   @Test
   void portsFollowTheNodesAddress() throws Exception {
     create("s", service("web", SERVER + "\n    ports: [\"18081:80\"]"));
-    assertThat(dockerd.docker("port", id("s", "web"))).contains("127.0.0.1:18081");
+    assertThat(dockerd.docker("port", dockerd.container("s", "web"))).contains("127.0.0.1:18081");
     engine.close();
     open("127.0.0.2");
 
     stacks.restore();
 
-    assertThat(dockerd.docker("port", id("s", "web"))).contains("127.0.0.2:18081");
+    assertThat(dockerd.docker("port", dockerd.container("s", "web"))).contains("127.0.0.2:18081");
   }
 
   @Test
@@ -381,7 +375,8 @@ final class TruthIT {
 
     stacks.update("s", files.with("built/page", "two"), Optional.empty(), "ana", Progress.NONE);
 
-    assertThat(dockerd.docker("exec", id("s", "web"), "cat", "/page")).isEqualTo("two");
+    assertThat(dockerd.docker("exec", dockerd.container("s", "web"), "cat", "/page"))
+        .isEqualTo("two");
   }
 
   @Test
@@ -402,13 +397,15 @@ final class TruthIT {
         "old",
         "up",
         "-d");
-    dockerd.docker("exec", id("old", "db"), "sh", "-c", "echo precious > /data/word");
+    dockerd.docker(
+        "exec", dockerd.container("old", "db"), "sh", "-c", "echo precious > /data/word");
 
     stacks.adopt("old", "ana");
     stacks.apply("old", "ana", Progress.NONE);
     stacks.down("old", Progress.NONE);
     stacks.up("old", Progress.NONE);
 
-    assertThat(dockerd.docker("exec", id("old", "db"), "cat", "/data/word")).isEqualTo("precious");
+    assertThat(dockerd.docker("exec", dockerd.container("old", "db"), "cat", "/data/word"))
+        .isEqualTo("precious");
   }
 }
