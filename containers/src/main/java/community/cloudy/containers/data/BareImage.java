@@ -23,8 +23,10 @@ import org.apache.commons.compress.archivers.tar.TarConstants;
  */
 final class BareImage {
   private static final ObjectMapper JSON = new ObjectMapper();
+  private static final String MARK = Long.toHexString(ThreadLocalRandom.current().nextLong());
+  // With the mark the layer is new, too: the engine would take one that a power cut has spoilt.
   private static final List<String> FOLDERS =
-      List.of("usr", "etc", "proc", "sys", "dev", "tmp", "cloudy");
+      List.of("usr", "etc", "proc", "sys", "dev", "tmp", "cloudy", MARK);
   private static final Map<String, String> LINKS =
       Map.of(
           "bin",
@@ -39,8 +41,7 @@ final class BareImage {
           "usr/lib64");
 
   /** Its name, and the value of its label: another for each process. */
-  static final String TAG =
-      "cloudy/carrier:" + Long.toHexString(ThreadLocalRandom.current().nextLong());
+  static final String TAG = "cloudy/carrier:" + MARK;
 
   private static final Map<Engine, String> IDS = new WeakHashMap<>();
 
