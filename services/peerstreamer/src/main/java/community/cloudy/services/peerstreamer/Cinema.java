@@ -63,7 +63,7 @@ final class Cinema {
 
   /** Refuses a recording that is about to give way to its MP4: a channel would lose its source. */
   void demandFinished(Source source) {
-    if (finishing.stream().anyMatch(film -> isOf(source, film))) {
+    if (finishing.stream().anyMatch(film -> film.endsWith(".ts") && isOf(source, film))) {
       throw new ServiceException(
           Code.CONFLICT, "That recording is becoming an MP4. Publish it when that is done.");
     }
