@@ -1,6 +1,7 @@
 package community.cloudy.agent.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import community.cloudy.agent.api.call.ApiException;
@@ -66,6 +67,26 @@ final class JobsTest {
 
   private JsonNode look(String path) throws IOException {
     return rig.unix().get(path).json();
+  }
+
+  @Test
+  void whoStopsWaitsForTheEndOfWhatWasInterrupted() throws InterruptedException {
+    Thread stopping = Thread.currentThread();
+    CountDownLatch begun = new CountDownLatch(1);
+    begin(
+        progress -> {
+          try {
+            begun.countDown();
+            return until(new CountDownLatch(1)).run(progress);
+          } finally {
+            await().until(() -> stopping.getState() == Thread.State.TIMED_WAITING);
+          }
+        });
+    begun.await();
+
+    rig.server().jobs().close();
+
+    assertThat(rig.server().jobs().list()).singleElement().matches(job -> job.state().isOver());
   }
 
   private JsonNode awaited(String path, String state) throws IOException {

@@ -13,6 +13,8 @@ import java.util.function.Supplier;
  * so that none of those that answer the API waits for such work.
  */
 public final class Blocking implements AutoCloseable {
+  private static final long ENDS_WITHIN_SECONDS = 3;
+
   private final ThreadPoolExecutor threads;
   private final String busy;
 
@@ -55,9 +57,17 @@ public final class Blocking implements AutoCloseable {
     }
   }
 
-  /** Lets what has begun end by itself. */
+  /**
+   * Interrupts what has begun, and waits some seconds for its end: that is written to the audit
+   * log.
+   */
   @Override
   public void close() {
     threads.shutdownNow();
+    try {
+      boolean unused = threads.awaitTermination(ENDS_WITHIN_SECONDS, TimeUnit.SECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 }
