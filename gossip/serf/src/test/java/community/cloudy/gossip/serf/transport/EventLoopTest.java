@@ -75,8 +75,10 @@ class EventLoopTest {
   @Test
   void doesNotRunACancelledTimer() {
     List<String> ran = new ArrayList<>();
-    Scheduler.Timer timer = loop.schedule(1_000_000, () -> ran.add("cancelled"));
-    timer.cancel();
+    // On the loop, so that it is not run before it can be cancelled.
+    CompletableFuture.runAsync(
+            () -> loop.schedule(1_000_000, () -> ran.add("cancelled")).cancel(), loop)
+        .join();
     after(3_000_000).join();
     assertThat(ran).isEmpty();
   }
