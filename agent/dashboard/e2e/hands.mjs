@@ -74,12 +74,8 @@ class Keyboard extends Pointer {
     let found = await target.elementHandle();
     for (let i = 0; i < MOST_TABS; i++) {
       await this.page.keyboard.press('Tab');
-      const [reached, there] = await found.evaluate((one) => [
-        one === document.activeElement,
-        one.isConnected,
-      ]);
-      if (reached) return;
-      if (!there) found = await target.elementHandle();
+      if (!(await found.evaluate((one) => one.isConnected))) found = await target.elementHandle();
+      if (await found.evaluate((one) => one === document.activeElement)) return;
     }
     assert.fail(`${target} is not reached`);
   }
@@ -87,7 +83,7 @@ class Keyboard extends Pointer {
 
 /**
  * Makes a test of each task with each hand: [presses, work, what is done after it, and before].
- * A mouse has the keyboard's pages and the phone's presses: CLOUDY_HANDS=mouse counts with it, too.
+ * A mouse has the keyboard's pages and the phone's presses: CLOUDY_HANDS=mouse counts with it.
  */
 export function count(tasks) {
   for (const kind of process.env.CLOUDY_HANDS?.split(',') ?? ['phone', 'keyboard']) {
