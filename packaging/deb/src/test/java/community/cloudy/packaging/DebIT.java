@@ -150,6 +150,38 @@ final class DebIT {
     ok("dash", "-n", "../install-test.d/tutorial");
   }
 
+  private void apparmor(String what) throws Exception {
+    ok("env", "DPKG_ROOT=" + folder, "sh", folder + "/usr/lib/cloudy/apparmor", what);
+  }
+
+  @Test
+  void addsOneLineToTheProfilesOfProgramsThatAreThereAndTakesItAway() throws Exception {
+    ok("dpkg-deb", "-R", built().toString(), folder.toString());
+    Path named = Files.createDirectory(folder.resolve("usr/sbin")).resolve("named");
+    Path local = Files.createDirectories(folder.resolve("etc/apparmor.d/local"));
+    Path additions = Files.writeString(local.resolve("usr.sbin.named"), "/srv/zones/** r,");
+    Files.createFile(named);
+
+    apparmor("add");
+    apparmor("add");
+
+    assertThat(Files.readAllLines(additions))
+        .containsExactly(
+            "/srv/zones/** r,", "include if exists \"/usr/share/cloudy/apparmor/usr.sbin.named\"");
+    assertThat(local.resolve("usr.sbin.chronyd")).doesNotExist();
+    assertThat(folder.resolve("DEBIAN/triggers"))
+        .content()
+        .contains("interest-noawait /usr/sbin/named", "interest-noawait /usr/sbin/chronyd");
+
+    apparmor("remove");
+    assertThat(additions).hasContent("/srv/zones/** r,");
+
+    apparmor("add");
+    Files.delete(named);
+    apparmor("add");
+    assertThat(additions).hasContent("/srv/zones/** r,");
+  }
+
   @Test
   void setsWhatTheKernelKnows() throws Exception {
     List<String> settings =
