@@ -21,16 +21,19 @@ final class Commands {
    * small box.
    */
   static CommandLine of(Cloudy cloudy, AgentRunner agent, String... words) {
-    String name = words.length == 0 ? "" : words[0];
+    int at = Synonyms.command(words);
+    // Help before the command, or a mistake there, is answered with all commands.
+    List<String> asked =
+        Synonyms.areOptions(words, at) ? List.of(words).subList(at, words.length) : List.of();
+    String name = asked.isEmpty() ? "" : asked.get(0);
     List<Object> own = all(cloudy, agent);
     List<Object> named = named(own, name);
     CommandLine line = line(cloudy, named);
-    if (!named.isEmpty() && isWhole(line, words)) {
+    if (!named.isEmpty() && isWhole(line, asked)) {
       return line;
     }
     List<Object> all = new ArrayList<>(own);
     all.addAll(ofModules(Optional.empty(), cloudy));
-    int at = Synonyms.command(words);
     if (at < words.length && all.stream().noneMatch(one -> name(one).equals(words[at]))) {
       all = new ArrayList<>(own);
       all.addAll(ofModules(plugins(cloudy, words), cloudy));
@@ -39,10 +42,10 @@ final class Commands {
   }
 
   /** Tells whether no module could add what was asked for. */
-  private static boolean isWhole(CommandLine line, String... words) {
+  private static boolean isWhole(CommandLine line, List<String> words) {
     Set<String> below =
-        Objects.requireNonNull(line.getSubcommands().get(words[0])).getSubcommands().keySet();
-    return below.isEmpty() || (words.length > 1 && below.contains(words[1]));
+        Objects.requireNonNull(line.getSubcommands().get(words.get(0))).getSubcommands().keySet();
+    return below.isEmpty() || (words.size() > 1 && below.contains(words.get(1)));
   }
 
   private static List<Object> named(List<Object> commands, String name) {

@@ -62,4 +62,13 @@ final class Synonyms {
     }
     return at;
   }
+
+  /** Tells whether the first {@code count} words are options that every command takes. */
+  static boolean areOptions(String[] args, int count) {
+    int at = 0;
+    while (at < count && WITH_VALUE.contains(args[at].split("=", 2)[0])) {
+      at += WITH_VALUE.contains(args[at]) ? 2 : 1;
+    }
+    return at == count && count <= args.length;
+  }
 }

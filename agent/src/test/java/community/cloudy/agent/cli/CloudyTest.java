@@ -51,6 +51,27 @@ final class CloudyTest {
     server.close();
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"--help members", "-o json -h members", "--api=x --help", "-hojson ps"})
+  void helpBeforeACommandNamesAllCommands(String line) {
+    assertThat(cloudy(line.split(" "))).isZero();
+
+    assertThat(out.toString()).contains(" members ", " ps ", " sync ");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"-o json members", "--output=json members", "-ojson members"})
+  void anOptionMayStandBeforeTheCommand(String line) {
+    assertThat(cloudy(line.split(" "))).isZero();
+
+    assertThat(out.toString()).startsWith("{").contains("attic");
+  }
+
+  @Test
+  void anOptionWithoutItsValueIsWrongUse() {
+    assertThat(cloudy("--api")).isEqualTo(2);
+  }
+
   private int cloudy(String... arguments) {
     AgentRunner agent =
         new AgentRunner() {
