@@ -1,9 +1,8 @@
 package community.cloudy.containers.process;
 
+import community.cloudy.base.SafeFile;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -25,9 +24,7 @@ public record Installed(List<String> files) {
       for (String name : names) {
         Path file = folder.resolve(name);
         try {
-          BasicFileAttributes about = Files.readAttributes(file, BasicFileAttributes.class);
-          files.add(
-              file + " " + about.fileKey() + " " + about.size() + " " + about.lastModifiedTime());
+          files.add(file + " " + SafeFile.stamp(file));
         } catch (IOException e) {
           // There is none.
         }

@@ -110,6 +110,12 @@ public final class SafeFile {
     }
   }
 
+  /** Returns a text that is another once the file was written or replaced. Links are followed. */
+  public static String stamp(Path file) throws IOException {
+    BasicFileAttributes about = Files.readAttributes(file, BasicFileAttributes.class);
+    return about.fileKey() + " " + about.size() + " " + about.lastModifiedTime();
+  }
+
   /** Reads a file that must not be longer than {@code most} bytes. */
   public static byte[] read(Path file, int most) throws IOException {
     try (var in = Files.newInputStream(file)) {

@@ -19,7 +19,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -168,8 +167,7 @@ final class Sending implements Carried.Work {
       return "";
     }
     try {
-      BasicFileAttributes film = Files.readAttributes(source.path(), BasicFileAttributes.class);
-      return film.fileKey() + " " + film.size() + " " + film.lastModifiedTime();
+      return SafeFile.stamp(source.path());
     } catch (NoSuchFileException e) {
       return "gone";
     }

@@ -48,6 +48,8 @@ final class Home {
   private final Path folder;
   private final RandomGenerator random;
   private final ReceiveFirst receiveFirst;
+  private String apiKey = "";
+  private String stampOfKey = "";
 
   Home(Path folder, RandomGenerator random, ReceiveFirst receiveFirst) {
     this.folder = folder;
@@ -175,11 +177,16 @@ final class Home {
     return out.toByteArray();
   }
 
-  /** Returns the key that its API takes. */
-  String apiKey() {
+  /** Returns the key that its API takes. Each request needs it, and Syncthing may change it. */
+  synchronized String apiKey() {
     try {
-      Element gui = child(read().getDocumentElement(), "gui");
-      return child(gui, "apikey").getTextContent();
+      String now = SafeFile.stamp(config());
+      if (!now.equals(stampOfKey)) {
+        Element gui = child(read().getDocumentElement(), "gui");
+        apiKey = child(gui, "apikey").getTextContent();
+        stampOfKey = now;
+      }
+      return apiKey;
     } catch (IOException | SAXException | ParserConfigurationException e) {
       throw new ServiceException(
           Code.FAILED, "Could not read " + config() + ": " + e.getMessage(), e);
