@@ -48,6 +48,6 @@ public final class GraphsModule implements ServiceModule<GraphsSettings, Graphs>
 
   @Override
   public List<Object> commands(Terminal cloudy) {
-    return List.of(GraphsCommand.of(cloudy));
+    return List.of(new GraphsCommand(cloudy));
   }
 }

@@ -92,6 +92,6 @@ public final class WebModule implements ServiceModule<WebSettings, WebInstance> 
 
   @Override
   public List<Object> commands(Terminal cloudy) {
-    return List.of(WebCommand.of(cloudy));
+    return List.of(new WebCommand(cloudy));
   }
 }

@@ -15,8 +15,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IModelTransformer;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -24,7 +25,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "graphs",
     description = "Shows and manages the devices that this node measures (module graphs).",
-    synopsisSubcommandLabel = "[COMMAND]")
+    synopsisSubcommandLabel = "[COMMAND]",
+    modelTransformer = GraphsCommand.Below.class)
 public final class GraphsCommand implements Runnable {
   static final String PATH = "/v1/modules/graphs";
   private static final String DEVICES = PATH + "/devices";
@@ -32,17 +34,23 @@ public final class GraphsCommand implements Runnable {
 
   private final Terminal cloudy;
 
-  private GraphsCommand(Terminal cloudy) {
+  /** Makes it. */
+  public GraphsCommand(Terminal cloudy) {
     this.cloudy = cloudy;
   }
 
-  /** Returns it with all commands below it. */
-  public static CommandLine of(Terminal cloudy) {
-    return new CommandLine(new GraphsCommand(cloudy))
-        .addSubcommand(new GraphsAddCommand(cloudy))
-        .addSubcommand(new GraphsNeighboursCommand(cloudy))
-        .addSubcommand(new GraphsUsersCommand(cloudy))
-        .addSubcommand(new GraphsOutagesCommand(cloudy));
+  /** Adds the commands below it when it is asked for: others would wait a tenth of a second. */
+  static final class Below implements IModelTransformer {
+    @Override
+    public CommandSpec transform(CommandSpec spec) {
+      Terminal cloudy = ((GraphsCommand) spec.userObject()).cloudy;
+      spec.commandLine()
+          .addSubcommand(new GraphsAddCommand(cloudy))
+          .addSubcommand(new GraphsNeighboursCommand(cloudy))
+          .addSubcommand(new GraphsUsersCommand(cloudy))
+          .addSubcommand(new GraphsOutagesCommand(cloudy));
+      return spec;
+    }
   }
 
   @Override

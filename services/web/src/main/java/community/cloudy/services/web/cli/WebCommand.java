@@ -23,8 +23,8 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IModelTransformer;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -36,7 +36,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "web",
     description = "Looks after names and HTTPS for apps (the module web).",
-    synopsisSubcommandLabel = "COMMAND")
+    synopsisSubcommandLabel = "COMMAND",
+    modelTransformer = WebCommand.Below.class)
 public final class WebCommand implements Runnable {
   private static final String PATH = "/v1/modules/web";
   private static final int MAX_FILE = 1 << 16;
@@ -45,17 +46,23 @@ public final class WebCommand implements Runnable {
   private final Terminal cloudy;
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  private WebCommand(Terminal cloudy) {
+  /** Makes it. */
+  public WebCommand(Terminal cloudy) {
     this.cloudy = cloudy;
   }
 
-  /** Returns it with all commands below it. */
-  public static CommandLine of(Terminal cloudy) {
-    return new CommandLine(new WebCommand(cloudy))
-        .addSubcommand(new WebAllowCommand(cloudy))
-        .addSubcommand(new WebClientCommand(cloudy))
-        .addSubcommand(new WebOutsideCommand(cloudy))
-        .addSubcommand(new WebRootCommand(cloudy));
+  /** Adds the commands below it when it is asked for: others would wait a tenth of a second. */
+  static final class Below implements IModelTransformer {
+    @Override
+    public CommandSpec transform(CommandSpec spec) {
+      Terminal cloudy = ((WebCommand) spec.userObject()).cloudy;
+      spec.commandLine()
+          .addSubcommand(new WebAllowCommand(cloudy))
+          .addSubcommand(new WebClientCommand(cloudy))
+          .addSubcommand(new WebOutsideCommand(cloudy))
+          .addSubcommand(new WebRootCommand(cloudy));
+      return spec;
+    }
   }
 
   @Override
