@@ -40,6 +40,8 @@ final class GeneratedClientIT {
     Path classes = folder.resolve("classes");
     List<String> compile =
         new ArrayList<>(List.of("-nowarn", "-proc:none", "-d", classes.toString()));
+    // It is over before compiling the compiler well would pay.
+    compile.addAll(List.of("-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC"));
     compile.addAll(List.of("-cp", classPath, "src/test/client/Member.java"));
     try (Stream<Path> sources = Files.walk(SOURCES)) {
       sources
