@@ -173,19 +173,16 @@ final class StandInIT {
     until(() -> Instant.parse(standing(cellar).path("as_of").asText()).isAfter(now));
   }
 
+  private String startedAt() throws Exception {
+    Dockerd engine = valley.atticEngine;
+    return engine.docker("inspect", "-f", "{{.State.StartedAt}}", engine.container("pad", "web"));
+  }
+
   private void dieAndBeShown() throws Exception {
-    String started =
-        valley.atticEngine.docker(
-            "inspect", "-f", "{{.State.StartedAt}}", valley.atticEngine.container("pad", "web"));
+    String started = startedAt();
     write(valley.mill, "one");
     copied();
-    assertThat(
-            valley.atticEngine.docker(
-                "inspect",
-                "-f",
-                "{{.State.StartedAt}}",
-                valley.atticEngine.container("pad", "web")))
-        .isEqualTo(started);
+    assertThat(startedAt()).isEqualTo(started);
     write(valley.mill, "last");
     valley.killAttic();
     Instant killed = Instant.now();
