@@ -75,7 +75,8 @@ final class PiecesIT extends AtticAndCellar {
     archives.save(repository, "album", SECOND, photos);
     assertThat(done(copies.now())).isEqualTo(COPIED);
 
-    assertThat(held("album").sent()).isLessThan(6 * MIB);
+    // Restic cuts by a polynomial of its own choice: two pieces may have changed, of 8 MiB at most.
+    assertThat(held("album").sent()).isLessThan(17 * MIB);
   }
 
   @Test
