@@ -1,6 +1,5 @@
 package community.cloudy.services.copies.neighbours;
 
-import community.cloudy.base.SafeFile;
 import community.cloudy.containers.backup.Form;
 import community.cloudy.containers.backup.ResticBackups.Coming;
 import community.cloudy.containers.backup.ResticBackups.Lent;
@@ -32,6 +31,12 @@ final class KeptRepository {
 
   private static final String PASSWORD = "a password";
 
+  /** Restic takes two seconds to make one, so it makes each kind once. */
+  private static final Map<String, Empty> EMPTY = new ConcurrentHashMap<>();
+
+  @SuppressWarnings("ArrayRecordComponent") // It is never compared.
+  private record Empty(byte[] config, ResticKey key) {}
+
   private final Path folder;
   private final Path key;
   private final Map<String, Lent> saved = new ConcurrentHashMap<>();
@@ -39,16 +44,23 @@ final class KeptRepository {
   KeptRepository(Path folder) throws IOException {
     this.folder = Files.createDirectories(folder);
     key = Files.writeString(folder.resolve("key"), PASSWORD + "\n");
-    init(kept());
+    init(kept(), "own");
   }
 
   /** Makes a repository that opens at once, as the node's own does. */
-  private void init(Path repository) throws IOException {
-    restic(repository, "init");
-    ResticKey quick = ResticKey.of(output(repository, "cat", "masterkey", "--no-lock"), PASSWORD);
-    Path keys = repository.resolve("keys");
-    SafeFile.deleteTree(keys);
-    Files.write(Files.createDirectory(keys).resolve(quick.name()), quick.bytes());
+  private void init(Path repository, String kind) throws IOException {
+    if (!EMPTY.containsKey(kind)) {
+      Path first = folder.resolve("first-" + kind);
+      restic(first, "init");
+      ResticKey quick = ResticKey.of(output(first, "cat", "masterkey", "--no-lock"), PASSWORD);
+      EMPTY.put(kind, new Empty(Files.readAllBytes(first.resolve("config")), quick));
+    }
+    Empty empty = EMPTY.get(kind);
+    for (String name : List.of("data", "index", "keys", "locks", "snapshots")) {
+      Files.createDirectories(repository.resolve(name));
+    }
+    Files.write(repository.resolve("config"), empty.config);
+    Files.write(repository.resolve("keys").resolve(empty.key.name()), empty.key.bytes());
   }
 
   /** Returns where the node's own are. */
@@ -106,7 +118,7 @@ final class KeptRepository {
   /** Has a backup copied into a new repository, and returns its content. */
   byte[] take(String id, Coming coming) throws IOException {
     Path back = Files.createTempDirectory(folder, "back");
-    init(back);
+    init(back, "back");
     coming.copy(new Place(back, key), () -> {});
     String snapshot = snapshot(back, id);
     Path to = Files.createTempDirectory(folder, "restored");
