@@ -14,6 +14,7 @@ import { join } from 'node:path';
 import { audit, launch, overflow, visit } from './browser.mjs';
 import { Agent, cloudy, freePorts, until } from './community.mjs';
 import { ADDRESS, device, webServer } from './parts.mjs';
+import * as tabs from './tabs.mjs';
 
 export const IMAGE = process.env.CLOUDY_IMAGE;
 /** Where a directory answers, with its people of `PEOPLE`. */
@@ -295,9 +296,16 @@ export async function end() {
   for (const one of ends) if (one.reason) throw one.reason;
 }
 
-/** Opens a page of attic as its admin, or as `visit` is told. */
-export async function open(options = {}) {
-  stage.last = await visit(stage.browser, stage.attic, { state: stage.state, ...options });
+/**
+ * Opens a page of attic as its admin, or as `visit` is told. Unless it is to be `fresh`, or has a
+ * `state` of its own, it may be in a tab that another test has left.
+ */
+export async function open({ fresh = false, ...options } = {}) {
+  const plain = !fresh && !options.state;
+  const all = { state: stage.state, ...options };
+  stage.last = plain
+    ? await tabs.visit(stage.browser, stage.attic, all)
+    : await visit(stage.browser, stage.attic, all);
   return stage.last;
 }
 
@@ -345,5 +353,6 @@ export async function closed(page, expected = /^$/) {
     page.complaints.filter((one) => !expected.test(one)),
     [],
   );
-  await page.context().close();
+  if (page === stage.last) stage.last = undefined;
+  await tabs.leave(page);
 }

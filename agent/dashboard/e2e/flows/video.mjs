@@ -81,7 +81,7 @@ describe('video', { skip }, () => {
       title: 'The sky',
     });
     const t = words('en').video;
-    const page = await open({ locale: 'en', size: 'phone' });
+    const page = await open({ locale: 'en', size: 'phone', fresh: true });
     const loaded = [];
     page.on('request', (request) => loaded.push(request.url()));
     await goTo(page, 'services');
@@ -172,7 +172,7 @@ describe('video', { skip }, () => {
 
   it('needs a page that browsers trust, and says how to open one', async () => {
     const t = words('ca').video;
-    const page = await open({ locale: 'ca' });
+    const page = await open({ locale: 'ca', fresh: true });
     await page.addInitScript(() =>
       Object.defineProperty(Navigator.prototype, 'mediaDevices', { value: undefined }),
     );

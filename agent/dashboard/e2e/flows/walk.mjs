@@ -85,7 +85,7 @@ describe('every page', () => {
       [openSignedOut, 'input[name=login]', 38_000],
       [open, '.apps', 100_000],
     ]) {
-      const page = await opener();
+      const page = await opener({ fresh: true });
       await page.waitForSelector(shown);
       const client = await page.context().newCDPSession(page);
       await client.send('Network.enable');
