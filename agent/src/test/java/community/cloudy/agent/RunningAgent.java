@@ -59,8 +59,13 @@ public final class RunningAgent implements AutoCloseable {
   static RunningAgent hasty(
       int pace, String name, int gossipPort, Path folder, String gossip, String sections)
       throws Exception {
-    List<String> paced = List.of("env", "JAVA_OPTS=-Dcloudy.pace=" + pace);
-    return start(paced, "engine: ", name, gossipPort, folder, gossip, sections);
+    return start(
+        List.of("env", paced(pace)), "engine: ", name, gossipPort, folder, gossip, sections);
+  }
+
+  /** Returns the variable that has an agent do everything {@code pace} times as often. */
+  public static String paced(int pace) {
+    return "JAVA_OPTS=" + System.getenv().getOrDefault("JAVA_OPTS", "") + " -Dcloudy.pace=" + pace;
   }
 
   /**

@@ -91,12 +91,11 @@ final class Valley implements AutoCloseable {
   }
 
   private Site.Cloudy node(String name, int number, String space) {
-    String options = System.getenv().getOrDefault("JAVA_OPTS", "") + " -Dcloudy.pace=" + PACE;
     return site
     .new Cloudy(
         name,
         "10.98.0." + number,
-        List.of("nsenter", "--net=/run/netns/" + space, "env", "JAVA_OPTS=" + options),
+        List.of("nsenter", "--net=/run/netns/" + space, "env", RunningAgent.paced(PACE)),
         "join: [10.98.0.3, 10.98.0.4]");
   }
 

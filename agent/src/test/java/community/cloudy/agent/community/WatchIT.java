@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import community.cloudy.agent.RunningAgent;
 import community.cloudy.agent.cli.Cloudy;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -111,7 +112,7 @@ final class WatchIT {
         .new Cloudy(
             name,
             address,
-            List.of("ip", "netns", "exec", SPACE + name, "env", "JAVA_OPTS=-Dcloudy.pace=" + PACE),
+            List.of("ip", "netns", "exec", SPACE + name, "env", RunningAgent.paced(PACE)),
             "join: [10.97.0.1]\n" + (PACE == 1 ? "" : "profile: local"));
     node.start();
     until(() -> !node.cloudy("module", "enable", "watch").isEmpty());

@@ -1,0 +1,57 @@
+"""Has classes of tests share a Java: loading and compiling the same code takes each of them seconds."""
+from __future__ import annotations
+
+import xml.etree.ElementTree as ElementTree
+from collections import defaultdict
+from dataclasses import dataclass, replace
+from math import ceil
+from pathlib import Path
+
+CLASS = "--select-class="
+
+
+@dataclass(frozen=True)
+class Task:
+    """A class of tests, the units of a module, a script, or a batch; sources is the folder that it tests."""
+
+    name: str
+    folder: Path
+    command: list[str]
+    sources: str
+    alone: bool = True
+    members: tuple[Task, ...] = ()
+
+
+def batched(tasks: list[Task], most: int) -> list[Task]:
+    """Joins those that differ in their class alone, at most so many in one.
+
+    They are dealt out in turn, so that the longest, which come first, are in different batches.
+    """
+    alike: dict[tuple[str, ...], list[Task]] = defaultdict(list)
+    for task in tasks:
+        alike[(task.name,) if task.alone else tuple(task.command[:-1])].append(task)
+    hands = []
+    for kind in alike.values():
+        count = ceil(len(kind) / most)
+        hands += [kind[at::count] for at in range(count)]
+    return [batch(hand) for hand in sorted(hands, key=lambda hand: tasks.index(hand[0]))]
+
+
+def batch(members: list[Task]) -> Task:
+    first, *others = members
+    if not others:
+        return first
+    command = first.command + [each.command[-1] for each in others]
+    return replace(first, name=f"{first.name}+{len(others)}", command=command, members=tuple(members))
+
+
+def to_blame(failed: Task, reports: Path) -> list[Task]:
+    """Returns the members of a batch that failed in it: all, if its reports do not say which."""
+    classes = {
+        case.attrib["classname"].partition("$")[0]
+        for report in reports.glob("TEST-*.xml")
+        for case in ElementTree.parse(report).iter("testcase")
+        if case.find("failure") is not None or case.find("error") is not None
+    }
+    named = [each for each in failed.members if each.command[-1].removeprefix(CLASS) in classes]
+    return named if 0 < len(classes) == len(named) else list(failed.members) or [failed]
