@@ -20,6 +20,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -109,6 +110,8 @@ final class BindFailuresIT {
     ProcessHandle named = ProcessHandle.of(pid()).orElseThrow();
     named.destroyForcibly();
     named.onExit().join();
+    // The new serial is the time, and no box is back within the second.
+    await().until(() -> Instant.now().getEpochSecond() >= serial);
     Files.write(journal(), new byte[3000]);
     Files.write(folder.resolve("state/managed-keys.bind"), new byte[0]);
 
