@@ -62,21 +62,22 @@ describe('the graph server', () => {
     await page.mouse.up();
     await until('the part fills the chart', async () => (await chosen()) === 0);
     const part = page.getByRole('group', { name: t.latency }).getByText(' – ');
-    const minutes = async () => {
-      const [from, to] = (await part.innerText()).match(/\d+:\d\d:\d\d/g).map(secondOf);
-      return Math.round(((to - from + 86_400) % 86_400) / 60);
-    };
+    const ends = async () => (await part.innerText()).match(/\d+:\d\d:\d\d/g).map(secondOf);
+    const between = (from, to) => Math.round(((to - from + 86_400) % 86_400) / 60);
+    const minutes = async () => between(...(await ends()));
     assert.equal(await minutes(), 15, 'a quarter of the hour');
     await plot.dblclick();
     await part.waitFor({ state: 'detached' });
     const press = (name) => button(page.getByRole('group', { name: t.latency }), name).click();
     await press(words('ca').common.closer);
     assert.equal(await minutes(), 30);
-    const before = await part.innerText();
+    // In minutes: the hour moves on by ten seconds meanwhile, and its beginning with it.
+    const [middle] = await ends();
     await press(words('ca').common.earlier);
-    assert.notEqual(await part.innerText(), before);
+    const [earlier] = await ends();
+    assert.equal(between(earlier, middle), 15);
     await press(words('ca').common.later);
-    assert.equal(await part.innerText(), before);
+    assert.equal(between(earlier, (await ends())[0]), 15);
     await press(words('ca').common.farther);
     await part.waitFor({ state: 'detached' });
     await page.getByLabel(t.compare, { exact: true }).selectOption({ index: 1 });
