@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import community.cloudy.containers.Progress;
+import community.cloudy.containers.backup.ResticKey;
 import community.cloudy.gossip.discovery.Announcement.Offer;
 import community.cloudy.gossip.discovery.Health;
 import community.cloudy.gossip.discovery.Service;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
+import community.cloudy.services.copies.http.Caller.Answer;
+import community.cloudy.services.copies.http.Caller.Sent;
+import community.cloudy.services.copies.http.Wire;
 import community.cloudy.services.copies.keys.RecoveryKey;
 import community.cloudy.services.copies.keys.Sheet;
 import community.cloudy.services.copies.settings.OfferSettings;
@@ -20,6 +24,7 @@ import community.cloudy.services.spi.TestCatalogue;
 import community.cloudy.services.spi.TestContext;
 import community.cloudy.services.spi.settings.Size;
 import community.cloudy.services.spi.settings.Times;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.RandomAccessFile;
@@ -30,6 +35,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
@@ -160,9 +166,26 @@ abstract class AtticAndCellar {
   }
 
   /** Has the attic ask and the cellar agree. */
-  void agree(String room) {
+  void agreeOnBareRoom(String room) {
     copies.ask("cellar", 0);
     store.allow("attic", new Size(room).bytes());
+  }
+
+  /** The same, with an empty repository in it: that spares the first visit its slowest step. */
+  void agree(String room) throws IOException {
+    agreeOnBareRoom(room);
+    EmptyRepository empty = EmptyRepository.of("cellar", folder);
+    RecoveryKey key = RecoveryKey.read(copies.sheet().key());
+    InetSocketAddress at = new InetSocketAddress("127.0.0.1", port);
+    try (Remote remote = new Remote("cellar", key.access(), () -> at)) {
+      ResticKey quick = empty.key(key.password());
+      new Stock(remote).write("keys", quick.name(), quick.bytes());
+      Sent config = new Sent(new ByteArrayInputStream(empty.config()), empty.config().length);
+      try (Answer answer =
+          remote.call("POST", Wire.COPIES + "/config", Map.of(), Optional.of(config))) {
+        assertThat(answer.status()).isEqualTo(200);
+      }
+    }
   }
 
   Session session() throws IOException {

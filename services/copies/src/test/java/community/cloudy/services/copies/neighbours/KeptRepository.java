@@ -31,12 +31,6 @@ final class KeptRepository {
 
   private static final String PASSWORD = "a password";
 
-  /** Restic takes two seconds to make one, so it makes each kind once. */
-  private static final Map<String, Empty> EMPTY = new ConcurrentHashMap<>();
-
-  @SuppressWarnings("ArrayRecordComponent") // It is never compared.
-  private record Empty(byte[] config, ResticKey key) {}
-
   private final Path folder;
   private final Path key;
   private final Map<String, Lent> saved = new ConcurrentHashMap<>();
@@ -49,18 +43,13 @@ final class KeptRepository {
 
   /** Makes a repository that opens at once, as the node's own does. */
   private void init(Path repository, String kind) throws IOException {
-    if (!EMPTY.containsKey(kind)) {
-      Path first = folder.resolve("first-" + kind);
-      restic(first, "init");
-      ResticKey quick = ResticKey.of(output(first, "cat", "masterkey", "--no-lock"), PASSWORD);
-      EMPTY.put(kind, new Empty(Files.readAllBytes(first.resolve("config")), quick));
-    }
-    Empty empty = EMPTY.get(kind);
+    EmptyRepository empty = EmptyRepository.of(kind, folder);
+    ResticKey quick = empty.key(PASSWORD);
     for (String name : List.of("data", "index", "keys", "locks", "snapshots")) {
       Files.createDirectories(repository.resolve(name));
     }
-    Files.write(repository.resolve("config"), empty.config);
-    Files.write(repository.resolve("keys").resolve(empty.key.name()), empty.key.bytes());
+    Files.write(repository.resolve("config"), empty.config());
+    Files.write(repository.resolve("keys").resolve(quick.name()), quick.bytes());
   }
 
   /** Returns where the node's own are. */
@@ -69,12 +58,17 @@ final class KeptRepository {
   }
 
   private String output(Path repository, String... arguments) throws IOException {
+    return output(repository, key, arguments);
+  }
+
+  /** Runs restic in the folder of that key, and returns what it says. */
+  static String output(Path repository, Path key, String... arguments) throws IOException {
     List<String> argv =
         new ArrayList<>(List.of(AtticAndCellar.RESTIC.toString(), "--no-cache", "--quiet"));
     argv.addAll(List.of(arguments));
     ProcessBuilder builder =
         new ProcessBuilder(argv)
-            .directory(folder.toFile())
+            .directory(key.resolveSibling(".").toFile())
             .redirectError(ProcessBuilder.Redirect.INHERIT);
     builder.environment().put("RESTIC_REPOSITORY", repository.toString());
     builder.environment().put("RESTIC_PASSWORD_FILE", key.toString());

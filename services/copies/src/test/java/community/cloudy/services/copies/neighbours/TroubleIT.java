@@ -125,7 +125,7 @@ final class TroubleIT extends AtticAndCellar {
   @Test
   void whatCutsHaveLeftIsInNobodysWay() throws Exception {
     archives.save("album", FIRST, photos(MIB));
-    agree("100m");
+    agreeOnBareRoom("100m");
     try (Session first = session()) {
       first.call(restic -> restic.run("init", "--repository-version", "2"));
     }
@@ -173,7 +173,7 @@ final class TroubleIT extends AtticAndCellar {
 
   @Test
   void theFileThatOpensAllIsPutBack() throws Exception {
-    agree("100m");
+    agreeOnBareRoom("100m");
     assertThat(done(copies.now())).isEqualTo(COPIED);
     Path key = file("keys/");
     Files.writeString(key, Files.readString(key).replaceFirst("data", "dat?"));
