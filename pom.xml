@@ -414,7 +414,6 @@
               <googleJavaFormat>
                 <version>${google-java-format.version}</version>
               </googleJavaFormat>
-              <removeUnusedImports />
             </java>
           </configuration>
         </plugin>
