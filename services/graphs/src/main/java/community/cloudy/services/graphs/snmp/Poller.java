@@ -38,7 +38,7 @@ public final class Poller implements AutoCloseable {
   private final Polling polling;
   private volatile SnmpSettings settings;
   private volatile Session session;
-  private volatile Manners manners;
+  private volatile AdaptiveAsker adaptive;
 
   /**
    * Reads the credentials' secrets; asks nobody before {@link #start}.
@@ -59,10 +59,10 @@ public final class Poller implements AutoCloseable {
     this.listed = listed;
     this.numbering = numbering;
     session = new Session(settings, credentials, loop);
-    manners = new Manners(session);
+    adaptive = new AdaptiveAsker(session);
     polling =
         new Polling(
-            (device, question) -> manners.ask(device, question),
+            (device, question) -> adaptive.ask(device, question),
             listed,
             numbering,
             sink,
@@ -91,7 +91,7 @@ public final class Poller implements AutoCloseable {
           session.close();
           settings = other;
           session = new Session(other, credentials, loop);
-          manners = new Manners(session);
+          adaptive = new AdaptiveAsker(session);
           polling.set(interval, other.maxRepetitions());
         });
   }
@@ -146,7 +146,7 @@ public final class Poller implements AutoCloseable {
   }
 
   private CompletableFuture<List<Step>> look(Device device) {
-    return new Trial(manners, device, numbering, settings.maxRepetitions()).go();
+    return new Trial(adaptive, device, numbering, settings.maxRepetitions()).go();
   }
 
   @Override

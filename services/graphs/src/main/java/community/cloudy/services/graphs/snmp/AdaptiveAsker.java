@@ -18,7 +18,7 @@ import org.snmp4j.smi.VariableBinding;
  * Asks each device as it understands, and remembers that. Many radios know nothing but version 1,
  * and some devices fail at GETBULK; whoever asks here need not know. Used by the polling thread.
  */
-final class Manners implements Asker {
+final class AdaptiveAsker implements Asker {
   /** How often a device that spoke 2c may answer version 1 alone, and that is a lost packet. */
   private static final int LOSSES = 2;
 
@@ -34,7 +34,7 @@ final class Manners implements Asker {
   /** Objects that devices of version 1 do not have, so that each refuses for them but once. */
   private final Map<String, Set<OID>> absent = new HashMap<>();
 
-  Manners(Asker network) {
+  AdaptiveAsker(Asker network) {
     this.network = network;
   }
 

@@ -19,7 +19,7 @@ import org.snmp4j.smi.Variable;
 import org.snmp4j.smi.VariableBinding;
 
 /** Devices that do not speak as most do. */
-final class MannersTest {
+final class AdaptiveAskerTest {
   private static final Device DEVICE =
       new Device("1", "", "", Optional.empty(), Optional.empty(), List.of(), true, List.of());
 
@@ -62,18 +62,18 @@ final class MannersTest {
 
   @Test
   void asksByVersion1WhoUnderstandsNothingElse() {
-    Manners manners = new Manners(this::old);
+    AdaptiveAsker adaptive = new AdaptiveAsker(this::old);
     Question system =
         Question.get(List.of(Oids.UPTIME, Oids.at(Oids.IF_ALIAS, 9), Oids.SYSTEM_NAME));
     for (int i = 0; i < 2; i++) {
       heard.clear();
-      List<VariableBinding> values = ((Answer.Values) manners.ask(DEVICE, system).join()).all();
+      List<VariableBinding> values = ((Answer.Values) adaptive.ask(DEVICE, system).join()).all();
       assertThat(values).extracting(VariableBinding::getOid).isEqualTo(system.oids());
       assertThat(values.get(1).getVariable()).isEqualTo(Null.noSuchInstance);
       assertThat(values.get(2).getVariable()).hasToString("fake");
     }
     assertThat(heard).as("once that is known").hasSize(1);
-    assertThat(walk(manners))
+    assertThat(walk(adaptive))
         .hasSize(2)
         .allSatisfy((i, row) -> assertThat(row).hasSizeBetween(7, 8));
     assertThat(heard).filteredOn(question -> question.manner() != Manner.OLD).isEmpty();
@@ -81,9 +81,9 @@ final class MannersTest {
 
   @Test
   void doesNotAskVersion1ForCountersThatItCannotSay() {
-    Manners manners = new Manners(this::old);
+    AdaptiveAsker adaptive = new AdaptiveAsker(this::old);
     Question counters = Question.get(List.of(Oids.at(Oids.IF_WIDE_IN, 1), Oids.at(Oids.IF_IN, 1)));
-    List<VariableBinding> values = ((Answer.Values) manners.ask(DEVICE, counters).join()).all();
+    List<VariableBinding> values = ((Answer.Values) adaptive.ask(DEVICE, counters).join()).all();
     assertThat(values.get(0).getVariable()).isEqualTo(Null.noSuchInstance);
     assertThat(Interface.isNumber(values.get(1).getVariable())).isTrue();
     assertThat(heard).hasSize(2);
@@ -91,8 +91,8 @@ final class MannersTest {
 
   @Test
   void asksOneRowAtATimeWhereManyFail() {
-    Manners manners =
-        new Manners(
+    AdaptiveAsker adaptive =
+        new AdaptiveAsker(
             (device, question) -> {
               heard.add(question);
               boolean bulk = question.repetitions() > 0 && question.manner() == Manner.USUAL;
@@ -101,8 +101,8 @@ final class MannersTest {
                   : answer(
                       new Question(question.oids(), Math.min(1, question.repetitions()), true));
             });
-    manners.ask(DEVICE, Question.get(List.of(Oids.UPTIME))).join();
-    assertThat(walk(manners)).hasSize(2);
+    adaptive.ask(DEVICE, Question.get(List.of(Oids.UPTIME))).join();
+    assertThat(walk(adaptive)).hasSize(2);
     assertThat(heard)
         .filteredOn(question -> question.repetitions() > 0 && question.manner() == Manner.USUAL)
         .as("the first alone")
@@ -118,27 +118,27 @@ final class MannersTest {
 
   @Test
   void aDeviceThatIsOffIsNotWaitedForTwice() {
-    Manners manners =
-        new Manners(
+    AdaptiveAsker adaptive =
+        new AdaptiveAsker(
             (device, question) -> {
               heard.add(question);
               return CompletableFuture.completedFuture(new Answer.Silence());
             });
-    assertThat(manners.ask(DEVICE, Question.get(List.of(Oids.UPTIME))).join())
+    assertThat(adaptive.ask(DEVICE, Question.get(List.of(Oids.UPTIME))).join())
         .isEqualTo(new Answer.Silence());
     assertThat(heard).extracting(Question::manner).containsExactly(Manner.OLD, Manner.USUAL);
   }
 
-  private boolean hasWideCounters(Manners manners) {
+  private boolean hasWideCounters(AdaptiveAsker adaptive) {
     List<OID> counters = List.of(Oids.UPTIME, Oids.IF_NUMBER, Oids.at(Oids.IF_WIDE_IN, 1));
-    return manners.ask(DEVICE, Question.get(counters)).join() instanceof Answer.Values values
+    return adaptive.ask(DEVICE, Question.get(counters)).join() instanceof Answer.Values values
         && Interface.isNumber(values.all().get(2).getVariable());
   }
 
   /** Speaks both versions; so many answers of 2c are lost. */
-  private Manners losing(AtomicInteger lost) {
+  private AdaptiveAsker losing(AtomicInteger lost) {
     agent.count(1, 5, 5, true);
-    return new Manners(
+    return new AdaptiveAsker(
         (device, question) ->
             question.manner() == Manner.OLD || lost.getAndDecrement() > 0
                 ? old(device, question)
@@ -147,24 +147,24 @@ final class MannersTest {
 
   @Test
   void aLostFirstAnswerMakesNoDeviceVersion1ForGood() {
-    Manners manners = losing(new AtomicInteger(1));
-    assertThat(hasWideCounters(manners)).isFalse();
-    hasWideCounters(manners);
+    AdaptiveAsker adaptive = losing(new AtomicInteger(1));
+    assertThat(hasWideCounters(adaptive)).isFalse();
+    hasWideCounters(adaptive);
 
-    assertThat(hasWideCounters(manners)).isTrue();
+    assertThat(hasWideCounters(adaptive)).isTrue();
   }
 
   @Test
   void keepsAVersionThatWorkedUntilOnlyTheOtherAnswersAgainAndAgain() {
     AtomicInteger lost = new AtomicInteger();
-    Manners manners = losing(lost);
+    AdaptiveAsker adaptive = losing(lost);
     Question uptime = Question.get(List.of(Oids.UPTIME));
-    assertThat(hasWideCounters(manners)).isTrue();
+    assertThat(hasWideCounters(adaptive)).isTrue();
 
     lost.set(100);
     for (int i = 0; i < 3; i++) {
-      assertThat(manners.ask(DEVICE, uptime).join()).isInstanceOf(Answer.Silence.class);
+      assertThat(adaptive.ask(DEVICE, uptime).join()).isInstanceOf(Answer.Silence.class);
     }
-    assertThat(manners.ask(DEVICE, uptime).join()).isInstanceOf(Answer.Values.class);
+    assertThat(adaptive.ask(DEVICE, uptime).join()).isInstanceOf(Answer.Values.class);
   }
 }
