@@ -28,6 +28,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.RandomAccessFile;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -176,7 +177,7 @@ abstract class AtticAndCellar {
     agreeOnBareRoom(room);
     EmptyRepository empty = EmptyRepository.of("cellar", folder);
     RecoveryKey key = RecoveryKey.read(copies.sheet().key());
-    InetSocketAddress at = new InetSocketAddress("127.0.0.1", port);
+    InetSocketAddress at = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
     try (Remote remote = new Remote("cellar", key.access(), () -> at)) {
       ResticKey quick = empty.key(key.password());
       new Stock(remote).write("keys", quick.name(), quick.bytes());
