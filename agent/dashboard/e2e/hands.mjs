@@ -41,6 +41,11 @@ class Pointer {
   }
 }
 
+function focusOf(one) {
+  if (!one.isConnected) return 'gone';
+  return one === document.activeElement ? 'here' : 'elsewhere';
+}
+
 /** The same by keyboard alone. */
 class Keyboard extends Pointer {
   async press(target) {
@@ -74,8 +79,9 @@ class Keyboard extends Pointer {
     let found = await target.elementHandle();
     for (let i = 0; i < MOST_TABS; i++) {
       await this.page.keyboard.press('Tab');
-      if (!(await found.evaluate((one) => one.isConnected))) found = await target.elementHandle();
-      if (await found.evaluate((one) => one === document.activeElement)) return;
+      let focus = await found.evaluate(focusOf);
+      if (focus === 'gone') focus = await (found = await target.elementHandle()).evaluate(focusOf);
+      if (focus === 'here') return;
     }
     assert.fail(`${target} is not reached`);
   }

@@ -44,12 +44,15 @@ async function unreached(page) {
     document.activeElement.blur();
     return globalThis.controls.length;
   });
-  for (let i = 0; i < count + SPARE; i++) await page.keyboard.press('Tab');
-  return page.evaluate(() =>
-    globalThis.controls
-      .filter((one) => one.isConnected && !globalThis.reached.has(one))
-      .map((one) => one.outerHTML.slice(0, 100)),
-  );
+  const leftAfter = async (presses) => {
+    for (let i = 0; i < presses; i++) await page.keyboard.press('Tab');
+    return page.evaluate(() =>
+      globalThis.controls
+        .filter((one) => one.isConnected && !globalThis.reached.has(one))
+        .map((one) => one.outerHTML.slice(0, 100)),
+    );
+  };
+  return (await leftAfter(count + 1)).length ? leftAfter(SPARE) : [];
 }
 
 /** Returns how much of a page lies beyond the right edge while each text is 40 % longer. */
@@ -96,16 +99,21 @@ describe('every page', () => {
         downloadThroughput: 125_000,
         uploadThroughput: 125_000,
       });
-      let bytes = 0;
-      client.on('Network.loadingFinished', (one) => (bytes += one.encodedDataLength));
+      // Each once: what changes at the node meanwhile is read again, and is no part of coming.
+      const [urls, sizes] = [new Map(), {}];
+      client.on('Network.requestWillBeSent', (one) => urls.set(one.requestId, one.request.url));
+      client.on('Network.loadingFinished', (one) => {
+        sizes[urls.get(one.requestId)] ??= one.encodedDataLength;
+      });
       await page.goto('about:blank');
       const begun = Date.now();
       await page.goto(stage.attic.url);
       await page.waitForSelector(shown);
       const millis = Date.now() - begun;
       await page.waitForFunction(() => !document.querySelector('main .loading'));
+      const bytes = Object.values(sizes).reduce((sum, size) => sum + size);
       test.diagnostic(`${shown}: ${bytes} bytes, ${millis} ms at 1 Mbit/s and 300 ms`);
-      assert.ok(bytes <= most, `${shown}: ${bytes} bytes`);
+      assert.ok(bytes <= most, `${shown}: ${bytes} bytes, ${JSON.stringify(sizes)}`);
       await page.context().close();
     }
   });
