@@ -127,7 +127,11 @@ final class DocumentedContainersIT {
     typist.type((create + " & " + create + " && wait $!").formatted("forgejo", "nextcloud"));
 
     dockerd.docker(
-        "exec", "nextcloud_app_1", "sh", "-c", "mkdir /data/2026; echo roof > /data/2026/roof.jpg");
+        "exec",
+        dockerd.container("nextcloud", "app"),
+        "sh",
+        "-c",
+        "mkdir /data/2026; echo roof > /data/2026/roof.jpg");
 
     for (String line : Documented.typed("backup.md")) {
       if (line.endsWith("from its own backup")) {
@@ -143,7 +147,7 @@ final class DocumentedContainersIT {
 
   /** Leaves of the stack what the backup of a node brings to a new box: its files. */
   private static void loseData() throws Exception {
-    dockerd.docker("rm", "-f", "nextcloud_app_1");
+    dockerd.docker("rm", "-f", dockerd.container("nextcloud", "app"));
     dockerd.docker("volume", "rm", "nextcloud_data");
   }
 

@@ -55,7 +55,7 @@ final class SyncIT {
   }
 
   /** Starts attic and cellar, and returns them once they have found each other. */
-  private List<RunningAgent> start(Path... paths) throws Exception {
+  private List<RunningAgent> start(Path small) throws Exception {
     assumeTrue(Files.isExecutable(Path.of("/usr/bin/syncthing")), "needs syncthing");
     int port = Ports.free();
     String join = ", join: ['127.0.0.1:" + port + "'], profile: local";
@@ -64,7 +64,7 @@ final class SyncIT {
             "attic", port, Files.createDirectories(here()), ", profile: local", sections());
     RunningAgent cellar =
         RunningAgent.start(
-            "cellar", Ports.free(), Files.createDirectories(there()), join, sections(paths));
+            "cellar", Ports.free(), Files.createDirectories(there()), join, sections(small));
     until(() -> run(attic, "services", "--health", "ok").contains("Syncthing of cellar"));
     return List.of(attic, cellar);
   }
@@ -82,31 +82,6 @@ final class SyncIT {
   }
 
   @Test
-  void aFolderIsSharedWithANodeByItsName() throws Exception {
-    List<RunningAgent> agents = start();
-    try (RunningAgent attic = agents.get(0);
-        RunningAgent cellar = agents.get(1)) {
-      assertThat(run(attic, "sync", "with", "cellar", "photos")).contains("cloudy sync accept");
-      until(() -> run(cellar, "sync", "pending").contains("connect"));
-      assertThat(run(cellar, "sync", "pending")).contains("attic");
-      run(cellar, "sync", "accept", "attic");
-      until(() -> run(cellar, "sync", "pending").contains("photos"));
-      run(cellar, "sync", "accept", "--folder", "photos");
-
-      String data = PHOTOS + "/roof.txt";
-      Files.writeString(here().resolve(data), "the roof");
-      until(() -> Files.exists(there().resolve(data)));
-      assertThat(there().resolve(data)).hasContent("the roof");
-      assertThat(run(attic, "sync", "devices")).contains("cellar", "connected");
-
-      MetricsReferenceIT.explains(attic, "syncthing");
-      run(attic, "module", "disable", "syncthing");
-      until(() -> !run(cellar, "services").contains("Syncthing of attic"));
-      run(cellar, "module", "disable", "syncthing");
-    }
-  }
-
-  @Test
   void ofManyFilesNoneIsLostAndAllTroubleIsTold() throws Exception {
     Path small = Files.createDirectory(folder.resolve("small"));
     assumeTrue(mount("mount", "-t", "tmpfs", "-o", "size=40m", "tmpfs", small), "needs root");
@@ -116,17 +91,20 @@ final class SyncIT {
           RunningAgent cellar = agents.get(1)) {
         Path photos = here().resolve(PHOTOS);
         Path copies = there().resolve(PHOTOS);
-        run(attic, "sync", "with", "cellar", "photos");
+        assertThat(run(attic, "sync", "with", "cellar", "photos")).contains("cloudy sync accept");
         fill(photos);
         until(() -> run(cellar, "sync", "pending").contains("attic"));
         run(cellar, "sync", "accept", "attic");
         until(() -> run(cellar, "sync", "pending").contains("photos"));
         run(cellar, "sync", "accept", "--folder", "photos");
         awaitSame(photos, copies);
+        assertThat(run(attic, "sync", "devices")).contains("cellar", "connected");
+        MetricsReferenceIT.explains(attic, "syncthing");
 
         changeWhileAway(attic, cellar, photos, copies);
         fillDisk(attic, cellar, small);
-        run(attic, "module", "stop", "syncthing");
+        run(attic, "module", "disable", "syncthing");
+        until(() -> !run(cellar, "services").contains("Syncthing of attic"));
         run(cellar, "module", "stop", "syncthing");
       }
     } finally {

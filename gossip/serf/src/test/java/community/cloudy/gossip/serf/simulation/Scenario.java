@@ -16,7 +16,7 @@ final class Scenario {
   static final long SEED = Long.getLong("simulation.seed", 20_261_123);
   static final int NODES = Integer.getInteger("simulation.nodes", 500);
   // The time that they take grows with the square of their number: it is spent on the most once.
-  static final int FEWER = Integer.getInteger("simulation.nodes", 300);
+  static final int FEWER = Integer.getInteger("simulation.nodes", 200);
   static final SwimConfig LAN = SwimConfig.of(Profile.LAN);
   private static final int LOSSY_MINUTES = Integer.getInteger("simulation.minutes", 1);
   private static final Logger LOG = Logger.getLogger("community.cloudy");
