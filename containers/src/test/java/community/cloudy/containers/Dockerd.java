@@ -161,8 +161,7 @@ public final class Dockerd implements AutoCloseable {
     if (other.isPresent()) {
       command.add("--feature=containerd-snapshotter=true");
     }
-    // To compile the usual filter takes a tenth of a container's start. The village's engines have
-    // it.
+    // Compiling the usual filter takes a tenth of a container's start. The village has it.
     Path filter =
         Files.writeString(folder.resolve("seccomp.json"), "{\"defaultAction\":\"SCMP_ACT_ALLOW\"}");
     command.add("--seccomp-profile=" + filter);
