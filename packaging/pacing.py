@@ -25,8 +25,9 @@ class Cores:
         return ticks[3] + ticks[4], sum(ticks)
 
     def idle(self) -> float:
-        (idle_before, all_before), self.before = self.before, self.ticks()
-        return (self.before[0] - idle_before) / max(1, self.before[1] - all_before)
+        idle_before, all_before = self.before
+        idle_now, all_now = self.before = self.ticks()
+        return (idle_now - idle_before) / max(1, all_now - all_before)
 
 
 def paced(
@@ -38,7 +39,7 @@ def paced(
     with ThreadPoolExecutor(most) as pool:
         for task in tasks:
             while len(running := [each for each in begun if not each.done()]) >= least:
-                idle()
+                idle()  # What was before this wait does not count.
                 ended, _ = wait(running, watch, FIRST_COMPLETED)
                 if not ended and len(running) < most and idle() > IDLE:
                     break

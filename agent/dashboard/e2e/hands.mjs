@@ -80,7 +80,10 @@ class Keyboard extends Pointer {
     for (let i = 0; i < MOST_TABS; i++) {
       await this.page.keyboard.press('Tab');
       let focus = await found.evaluate(focusOf);
-      if (focus === 'gone') focus = await (found = await target.elementHandle()).evaluate(focusOf);
+      if (focus === 'gone') {
+        found = await target.elementHandle();
+        focus = await found.evaluate(focusOf);
+      }
       if (focus === 'here') return;
     }
     assert.fail(`${target} is not reached`);
