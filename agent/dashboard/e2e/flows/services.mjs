@@ -66,7 +66,7 @@ describe('services', () => {
     const copied = await page.evaluate(() => navigator.clipboard.readText());
     assert.equal(copied, '10.1.2.3:3128');
     await tile('Syncthing of roof').getByRole('link', { name: 'Syncthing', exact: true }).click();
-    await page.getByRole('heading', { level: 1, name: 'Syncthing' }).waitFor();
+    await page.getByRole('heading', { level: 1, name: 'Carpetas' }).waitFor();
     await closed(page);
   });
 

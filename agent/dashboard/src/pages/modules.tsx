@@ -103,7 +103,7 @@ function One({ id, below }: { id: string; below: boolean }) {
   return (
     <>
       {!page && <Back to={['modules']}>{t.back}</Back>}
-      <Await live={live} title={id}>
+      <Await live={live} title={page?.title() ?? id}>
         {(module) => (
           <Page title={page?.title() ?? titleOf(module)} lead={module.summary[language()]}>
             <div class="grid">
