@@ -90,6 +90,8 @@ describe('every page', () => {
     ]) {
       const page = await opener({ fresh: true });
       await page.waitForSelector(shown);
+      // First: what this page still waits for is no part of the next one.
+      await page.goto('about:blank');
       const client = await page.context().newCDPSession(page);
       await client.send('Network.enable');
       await client.send('Network.clearBrowserCache');
@@ -105,7 +107,6 @@ describe('every page', () => {
       client.on('Network.loadingFinished', (one) => {
         sizes[urls.get(one.requestId)] ??= one.encodedDataLength;
       });
-      await page.goto('about:blank');
       const begun = Date.now();
       await page.goto(stage.attic.url);
       await page.waitForSelector(shown);
