@@ -15,7 +15,6 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.security.MessageDigest;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
@@ -166,7 +165,6 @@ final class Blobs {
 
   /** Writes a file to the disk, and returns the hash of what was written. */
   private static String write(Coming content, long length, Path to) throws IOException {
-    MessageDigest digest = Sha256.begin();
     byte[] buffer = new byte[BUFFER];
     try (FileChannel file =
         FileChannel.open(to, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
@@ -177,7 +175,6 @@ final class Blobs {
         if (read < 0) {
           return "";
         }
-        digest.update(buffer, 0, read);
         ByteBuffer bytes = ByteBuffer.wrap(buffer, 0, read);
         while (bytes.hasRemaining()) {
           file.write(bytes);
@@ -186,7 +183,7 @@ final class Blobs {
       }
       file.force(true);
     }
-    return Sha256.end(digest);
+    return Sha256.of(to);
   }
 
   /** Returns how many bytes all but the data itself take. */
