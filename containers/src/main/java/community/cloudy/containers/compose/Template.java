@@ -14,6 +14,7 @@ public final class Template {
   private static final Pattern NAME = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*");
   // A text in which each dollar begins a reference or is one of two.
   private static final Pattern REFERENCES = Pattern.compile("(?:[^$]|\\$[$A-Za-z_{])*+");
+  private static final Pattern BARE = Pattern.compile("\\$[A-Za-z_]");
   private static final int MAX_DEPTH = 16;
 
   private final Values values;
@@ -52,7 +53,8 @@ public final class Template {
   /**
    * Returns {@code text} with the variables' values.
    *
-   * @throws IllegalArgumentException if a dollar begins no reference; the message is a predicate
+   * @throws IllegalArgumentException if a reference is broken or in doubt; the message is a
+   *     predicate
    */
   public String fill(String text) {
     return fill(text, 0);
@@ -87,10 +89,18 @@ public final class Template {
       return text.replace("$", values.stray(reason));
     }
     StringBuilder out = new StringBuilder();
+    // Compose 2 takes a lone dollar as it stands. Beside $name it is rather a hash, of which
+    // Compose would silently drop a part.
+    boolean lenient = !BARE.matcher(text.replace("$$", "")).find();
     int at = 0;
     for (int dollar = text.indexOf('$'); dollar >= 0; dollar = text.indexOf('$', at)) {
       out.append(text, at, dollar);
-      at = reference(text, dollar + 1, depth, out);
+      at = dollar + 1;
+      if (lenient && !text.startsWith("{", at) && !text.startsWith("$", at)) {
+        out.append(values.dollar());
+      } else {
+        at = reference(text, at, depth, out);
+      }
     }
     return out.append(text, at, text.length()).toString();
   }

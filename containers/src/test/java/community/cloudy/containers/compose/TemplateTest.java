@@ -48,6 +48,8 @@ final class TemplateTest {
         "${B:?say it} | <Bsay it>",
         "$$A $${A} | $A ${A}",
         "${B:-$2y$10$abc}/$A | $2y$10$abc/one",
+        "$(id -u) $1 $$A ${A} | $(id -u) $1 $A one",
+        "^x$ | ^x$",
         "${A:+cost: 5$} | cost: 5$",
         "mongodb://${H:-db}:${P:-1}/x?r=${R:-rs0} | mongodb://db:1/x?r=rs0",
       })
@@ -56,7 +58,7 @@ final class TemplateTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"$(id -u)", "$2y$10$abc", "cost: 5$", "${A", "${A/b/c}", "${}"})
+  @ValueSource(strings = {"$2y$10$abc", "${1}", "${A", "${A/b/c}", "${}"})
   void saysWhereADollarMeansNothing(String text) {
     assertThatThrownBy(() -> fill(text)).isInstanceOf(IllegalArgumentException.class);
   }
