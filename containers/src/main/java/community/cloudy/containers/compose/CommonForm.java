@@ -79,11 +79,20 @@ public final class CommonForm {
     replace(whole, "services", services -> Each.field(services, form::of));
     replace(whole, "configs", configs -> files(file, "configs", configs));
     replace(whole, "secrets", secrets -> files(file, "secrets", secrets));
-    replace(
-        whole,
-        "networks",
-        networks -> Each.field(networks, one -> Each.without(one, Set.of("enable_ipv4"))));
+    replace(whole, "networks", networks -> Each.field(networks, CommonForm::network));
     return new Yaml.Fields(root.line(), whole);
+  }
+
+  /** What a variable says is a text, of which Compose 1 does not make each flag. */
+  private static Yaml network(Yaml value) {
+    if (!(Each.without(value, Set.of("enable_ipv4")) instanceof Yaml.Fields network)) {
+      return value;
+    }
+    Map<String, Yaml.Field> fields = new LinkedHashMap<>(network.fields());
+    for (String flag : List.of("attachable", "enable_ipv6", "external", "internal")) {
+      replace(fields, flag, ServiceForm::flag);
+    }
+    return new Yaml.Fields(network.line(), fields);
   }
 
   private static void replace(

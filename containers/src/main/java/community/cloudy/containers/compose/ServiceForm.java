@@ -4,6 +4,7 @@ import community.cloudy.containers.policy.Source;
 import community.cloudy.containers.policy.Yaml;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /** One service, in words that every Compose knows. */
 final class ServiceForm {
@@ -25,6 +27,9 @@ final class ServiceForm {
   // What can only speed a build up, or names and publishes what it makes.
   private static final Set<String> BUILD_HINTS =
       Set.of("cache_from", "cache_to", "no_cache", "platforms", "pull", "tags");
+
+  /** What an empty variable leaves of a port's address, as in {@code :443:443}. */
+  private static final Pattern UNSAID = Pattern.compile("^:(?=[^:]+:[^:]+$)|^::?(?=[^:]+$)");
 
   private final String file;
   private final Yaml.Fields services;
@@ -85,10 +90,22 @@ final class ServiceForm {
       return word(value);
     }
     return switch (key) {
-      case "annotations", "environment", "labels", "sysctls" -> words(value);
+      case "annotations", "environment", "labels", "sysctls" -> lastOnce(words(value));
       case "build" -> build(value);
-      case "cap_add", "cap_drop", "dns", "expose", "security_opt" -> once(value);
-      case "depends_on" -> Each.field(dependsOn(value), need -> condition(need));
+      case "cap_add",
+          "cap_drop",
+          "dns",
+          "dns_opt",
+          "dns_search",
+          "expose",
+          "extra_hosts",
+          "group_add",
+          "links",
+          "networks",
+          "security_opt",
+          "tmpfs" ->
+          once(value);
+      case "depends_on" -> Each.field(dependsOn(once(value)), need -> condition(need));
       case "deploy" -> deploy(value);
       case "devices" -> once(Each.item(value, device -> folders.device(device(device))));
       case "env_file" -> Each.item(value, this::envFile);
@@ -162,7 +179,8 @@ final class ServiceForm {
           String text = absoluteIfAbove(Yaml.text(old.value()).orElse("."));
           return new Yaml.Field(old.line(), new Yaml.Scalar(old.line(), text, false));
         });
-    fields.computeIfPresent("args", (k, old) -> new Yaml.Field(old.line(), words(old.value())));
+    fields.computeIfPresent(
+        "args", (k, old) -> new Yaml.Field(old.line(), lastOnce(words(old.value()))));
     return new Yaml.Fields(build.line(), fields);
   }
 
@@ -227,7 +245,10 @@ final class ServiceForm {
 
   private static Yaml port(Yaml entry) {
     if (!(entry instanceof Yaml.Fields port) || !PORT.containsAll(port.fields().keySet())) {
-      return word(entry);
+      return Yaml.text(entry)
+          .<Yaml>map(
+              text -> new Yaml.Scalar(entry.line(), UNSAID.matcher(text).replaceFirst(""), false))
+          .orElse(entry);
     }
     if (port.text("mode").orElse("").equals("host") && port.get("host_ip").isEmpty()) {
       // That means something to a Swarm, and has no short form.
@@ -287,6 +308,20 @@ final class ServiceForm {
         : value;
   }
 
+  /** Of settings the last counts, so that is the one to keep. */
+  private static Yaml lastOnce(Yaml value) {
+    return reversed(once(reversed(value)));
+  }
+
+  private static Yaml reversed(Yaml value) {
+    if (!(value instanceof Yaml.Items list)) {
+      return value;
+    }
+    List<Yaml> items = new ArrayList<>(list.items());
+    Collections.reverse(items);
+    return new Yaml.Items(list.line(), items);
+  }
+
   private static Yaml words(Yaml value) {
     return value instanceof Yaml.Items
         ? Each.item(value, item -> Optional.of(word(item)))
@@ -308,7 +343,7 @@ final class ServiceForm {
         : value;
   }
 
-  private static Yaml flag(Yaml value) {
+  static Yaml flag(Yaml value) {
     String text = Yaml.text(value).orElse("").toLowerCase(Locale.ROOT);
     boolean on = Set.of("true", "yes", "on", "y").contains(text);
     boolean off = Set.of("false", "no", "off", "n").contains(text);

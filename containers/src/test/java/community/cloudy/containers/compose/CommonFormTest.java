@@ -51,6 +51,13 @@ final class CommonFormTest {
   }
 
   @Test
+  void aVariableMaySetTheFlagOfANetwork() {
+    Yaml.Fields whole = of("networks: {n: {enable_ipv6: '${SIX:-true}', name: 'true'}}");
+
+    assertThat(YamlWriter.write(whole)).contains("\"enable_ipv6\": true", "\"name\": \"true\"");
+  }
+
+  @Test
   void aContainerThatTheFileNamesIsItsOwn() {
     Yaml.Fields services =
         of("""
@@ -80,6 +87,11 @@ final class CommonFormTest {
         "build: {context: ../..} | ``",
         "build: {context: 'https://example.org/x.git'} | ``",
         "build: {context: img, pull: true} | `\"build\": \"context\": \"img\"`",
+        "environment: [A=1, A=2, A=1] | `\"environment\": - \"A=2\" - \"A=1\"`",
+        "depends_on: [db, db] | `\"depends_on\": - \"db\"`",
+        "networks: [n, n] | `\"networks\": - \"n\"`",
+        "ports: ['${B:-}:443:443', '::80'] | `\"ports\": - \"443:443\" - \"80\"`",
+        "ports: ['::1:80:80'] | `\"ports\": - \"::1:80:80\"`",
         "init: yes | `\"init\": true`",
         "user: 1000 | `\"user\": \"1000\"`",
         "cap_add: [KILL, KILL] | `\"cap_add\": - \"KILL\"`",
