@@ -47,7 +47,9 @@ public record Grant(Kind kind, String value) {
     /** Processors beyond it. */
     CPUS(true),
     /** Processes beyond it. */
-    PIDS(true);
+    PIDS(true),
+    /** The name of a network's bridge, which may be one that the node has. */
+    BRIDGE(true);
 
     private final boolean hasValue;
 

@@ -15,6 +15,7 @@ final class NetworkRules {
           "com.docker.network.driver.mtu",
           "com.docker.network.bridge.enable_icc",
           "com.docker.network.bridge.enable_ip_masquerade");
+  private static final String BRIDGE_NAME = "com.docker.network.bridge.name";
   private static final Set<String> ENDPOINT =
       Set.of(
           "aliases",
@@ -44,10 +45,7 @@ final class NetworkRules {
                 .refuse(at, "is the driver " + network.text("driver").orElse("?"), "Use bridge.");
           }
         }
-        case "driver_opts" ->
-            network.object("driver_opts").fields().keySet().stream()
-                .filter(option -> !OPTIONS.contains(option))
-                .forEach(option -> judging.findings().unknown(at.then(option)));
+        case "driver_opts" -> options(at, network.object("driver_opts"));
         case "ipam" -> ipam(at, network.object("ipam"));
         case "labels" -> new LabelRules(judging).judge(at, network.get("labels"));
         default -> {
@@ -58,6 +56,19 @@ final class NetworkRules {
       }
     }
     owner(key, name, network);
+  }
+
+  private void options(Key key, Yaml.Fields options) {
+    for (String option : options.fields().keySet()) {
+      String value = options.text(option).orElse("");
+      if (option.equals(BRIDGE_NAME) && NAME.matcher(value).matches()) {
+        judging
+            .findings()
+            .refuseUngranted(key.then(option), "names a bridge of the node", Kind.BRIDGE, value);
+      } else if (!OPTIONS.contains(option)) {
+        judging.findings().unknown(key.then(option));
+      }
+    }
   }
 
   private void owner(Key key, String name, Yaml.Fields network) {

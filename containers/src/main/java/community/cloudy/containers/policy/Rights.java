@@ -62,6 +62,7 @@ final class Rights {
               : "be reached on the address " + value;
       case SUBNET -> "have a network with the addresses " + value + ", which nobody else may need";
       case NETWORK -> "join the network " + value + " of others";
+      case BRIDGE -> "name its bridge " + value + ", and join it if this node has one of that name";
       case VOLUME -> "read and change the volume " + value + " of others";
       case SECURITY -> "go without a wall around its container: " + value;
       case SYSCTL -> "change the kernel's setting " + value + " for the whole node";

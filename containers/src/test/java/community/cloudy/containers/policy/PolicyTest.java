@@ -113,6 +113,16 @@ final class PolicyTest {
     assertThat(service(keys, grant).refusals()).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({"bridge:br-mail, 0", "bridge:br-lan, 1", "network:br-mail, 1"})
+  void aBridgeHasTheNameThatWasGranted(String grant, int refusals) {
+    String model =
+        "{services: {a: {image: x}}, networks: {n: {driver_opts: {com.docker.network.bridge.name: br-mail}}}}";
+
+    assertThat(POLICY.judge(YamlReader.read("test", model), Source.NONE, scope(grant)).refusals())
+        .hasSize(refusals);
+  }
+
   @Test
   void aGrantedFolderDoesNotGrantTheEngine() {
     String socket = "volumes: ['/var/run/docker.sock:/s']";
