@@ -15,6 +15,7 @@ import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.nio.file.SecureDirectoryStream;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermission;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -126,9 +127,15 @@ final class StackFolder {
       Path target = path.resolve(file.getKey());
       try {
         refuseLinks(target);
-        SafeFile.createFolder(target.resolveSibling("."));
-        String mode = StackFiles.isSecret(file.getKey()) ? "rw-------" : "rw-r--r--";
-        write(target, file.getValue(), mode);
+        SafeFile.createFolder(path);
+        String mode = FileModes.of(file.getKey(), file.getValue());
+        // Every user of the node may get into an adopted folder: there the umask holds.
+        boolean closed =
+            !Files.getPosixFilePermissions(path).contains(PosixFilePermission.OTHERS_EXECUTE);
+        FileModes.createFolders(target.resolveSibling(""));
+        if (write(target, file.getValue(), mode) && closed) {
+          FileModes.set(target, mode);
+        }
       } catch (IOException e) {
         throw failed("write", file.getKey(), e);
       }
@@ -138,16 +145,20 @@ final class StackFolder {
   /**
    * Writes a file whole or not at all, also by a thread that is called off. One that is so already
    * is no failure of a disk that takes no more: what ran before must start on it.
+   *
+   * @return whether the disk took it
    */
-  static void write(Path file, byte[] content, String permissions) throws IOException {
+  static boolean write(Path file, byte[] content, String permissions) throws IOException {
     try {
       SafeFile.write(file, content, permissions);
+      return true;
     } catch (IOException e) {
       if (!Files.isRegularFile(file)
           || Files.size(file) != content.length
           || !Arrays.equals(content, Files.readAllBytes(file))) {
         throw e;
       }
+      return false;
     }
   }
 
