@@ -11,7 +11,9 @@ import community.cloudy.services.spi.json.Json;
 import community.cloudy.services.spi.settings.Size;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -114,17 +116,44 @@ final class StackCommand implements Runnable {
       @Option(names = "--swarm", description = SWARM) boolean swarm) {
     String name = files.name();
     ObjectNode body = read(files, swarm);
+    Optional<String> upload =
+        files.source().filter(it -> it.toUpload() > 0).map(it -> upload(name, body, it));
+    ObjectNode more = Json.object().put("name", name);
+    upload.ifPresent(hash -> more.put("upload", hash));
     decided(
         name,
         body,
         () ->
             follow(
-                cloudy.client().post(PATH, body.deepCopy().put("name", name)),
+                cloudy.client().post(PATH, body.deepCopy().setAll(more)),
                 "The stack " + name + " is up."));
+  }
+
+  /** Has all decided first: nobody wants to send it twice. */
+  private String upload(String name, ObjectNode body, StackSource source) {
+    JsonNode plan = plan(name, body);
+    while (!plan.path("allowed").asBoolean()) {
+      decide(plan, body);
+      plan = plan(name, body);
+    }
+    cloudy.err().println("Files to send: " + source.toUpload() + ".");
+    return source.upload(
+        (piece, offset) ->
+            cloudy
+                .client()
+                .post(
+                    path(name) + "/upload",
+                    Json.object()
+                        .put("offset", offset)
+                        .put("content", Base64.getEncoder().encodeToString(piece))));
   }
 
   private ObjectNode read(StackFileOptions files, boolean swarm) {
     ObjectNode body = files.read(cloudy.in());
+    int unneeded = files.source().map(StackSource::unneeded).orElse(0);
+    if (unneeded > 0) {
+      cloudy.err().println("Files left out, since nothing mounts or reads them: " + unneeded + ".");
+    }
     return swarm ? body.put("swarm", true) : body;
   }
 
@@ -138,15 +167,20 @@ final class StackCommand implements Runnable {
         if (!String.valueOf(e.getMessage()).startsWith("Not allowed: ")) {
           throw e;
         }
-        ObjectNode files = body.deepCopy();
-        files.remove("backup");
-        StackDecision decision =
-            new StackDecision(cloudy, cloudy.client().post(path(name) + "/validate", files));
-        decision.print();
-        if (!decision.agreed(body)) {
-          throw new CliException(e.exitCode(), NOT_ALLOWED);
-        }
+        decide(plan(name, body), body);
       }
+    }
+  }
+
+  private JsonNode plan(String name, ObjectNode body) {
+    return cloudy.client().post(path(name) + "/validate", body.deepCopy().without("backup"));
+  }
+
+  private void decide(JsonNode plan, ObjectNode body) {
+    StackDecision decision = new StackDecision(cloudy, plan);
+    decision.print();
+    if (!decision.agreed(body)) {
+      throw new CliException(Cloudy.FAILED, NOT_ALLOWED);
     }
   }
 
@@ -158,7 +192,14 @@ final class StackCommand implements Runnable {
       @Mixin StackFileOptions files,
       @Option(names = "--no-backup", description = NO_BACKUP) boolean noBackup) {
     String name = files.name();
-    ObjectNode body = files.read(cloudy.in()).put("backup", !noBackup);
+    ObjectNode body = read(files, false).put("backup", !noBackup);
+    if (files.source().filter(it -> it.toUpload() > 0).isPresent()) {
+      throw new CliException(
+          Cloudy.FAILED,
+          "So many or such large files are data of a stack, which an update does not overwrite. Copy them into its folder"
+              + " (cloudy stack ls), then: cloudy stack apply "
+              + name);
+    }
     decided(
         name,
         body,
@@ -172,7 +213,7 @@ final class StackCommand implements Runnable {
       @Mixin StackFileOptions files,
       @Option(names = "--swarm", description = SWARM) boolean swarm) {
     String name = files.name();
-    JsonNode answer = cloudy.client().post(path(name) + "/validate", read(files, swarm));
+    JsonNode answer = plan(name, read(files, swarm));
     if (cloudy.wantsJson()) {
       cloudy.printJson(answer);
     } else {

@@ -1,9 +1,7 @@
 package community.cloudy.agent.cli;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import community.cloudy.services.spi.cli.CliException;
 import community.cloudy.services.spi.json.Json;
-import community.cloudy.settings.TextFile;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -29,7 +27,8 @@ final class StackFileOptions {
       index = "1",
       arity = "0..1",
       paramLabel = "FOLDER",
-      description = "A folder, or an archive of one (zip, tar), of which all files are taken.")
+      description =
+          "A folder, or an archive of one (zip, tar). Of a large one, what the Compose file needs is taken.")
   private Optional<Path> folder = Optional.empty();
 
   @Option(
@@ -61,6 +60,13 @@ final class StackFileOptions {
       description = "Grants an exception from the policy in the same step. May be repeated.")
   private List<String> exceptions = new ArrayList<>();
 
+  private Optional<StackSource> source = Optional.empty();
+
+  /** Returns the folder or archive, once it was {@link #read}. */
+  Optional<StackSource> source() {
+    return source;
+  }
+
   String name() {
     return name;
   }
@@ -68,14 +74,15 @@ final class StackFileOptions {
   /** Returns the body of a request with all of it. */
   ObjectNode read(InputStream in) {
     Map<String, byte[]> files = new LinkedHashMap<>();
-    folder.ifPresent(path -> files.putAll(StackSource.read(path)));
-    if (compose.isPresent() || !files.containsKey(COMPOSE)) {
+    if (compose.isPresent() || folder.isEmpty()) {
       String file = compose.orElse(COMPOSE);
       files.put(
           COMPOSE, file.equals("-") ? StackSource.bytes(in) : StackSource.file(Path.of(file)));
     }
     env.ifPresent(file -> files.put(ENV, StackSource.file(file)));
     others.forEach((path, file) -> files.put(path, StackSource.file(file)));
+    source = folder.map(path -> new StackSource(name, path, files, variables));
+    source.map(StackSource::files).ifPresent(files::putAll);
     ObjectNode body = Json.object();
     files.forEach((path, bytes) -> put(body, path, bytes));
     variables.forEach(body.withObject("/variables")::put);
@@ -89,17 +96,9 @@ final class StackFileOptions {
     if (Arrays.equals(text.getBytes(StandardCharsets.UTF_8), bytes)) {
       body.withObject("/files").put(path, text);
     } else if (path.equals(COMPOSE) || path.equals(ENV)) {
-      body.withObject("/files").put(path, text(path, bytes));
+      body.withObject("/files").put(path, StackSource.text(path, bytes));
     } else {
       body.withObject("/files_base64").put(path, Base64.getEncoder().encodeToString(bytes));
-    }
-  }
-
-  private static String text(String path, byte[] bytes) {
-    try {
-      return TextFile.text(bytes);
-    } catch (IllegalArgumentException e) {
-      throw new CliException(Cloudy.FAILED, "Could not read " + path + ": " + e.getMessage() + ".");
     }
   }
 }

@@ -1,157 +1,194 @@
 package community.cloudy.agent.cli;
 
+import community.cloudy.base.Printable;
+import community.cloudy.containers.compose.NeededFiles;
+import community.cloudy.containers.compose.NeededFiles.Need;
+import community.cloudy.containers.stacks.StackFiles;
+import community.cloudy.containers.stacks.UploadWriter;
+import community.cloudy.containers.stacks.Uploads;
 import community.cloudy.services.spi.cli.CliException;
 import community.cloudy.services.spi.settings.Size;
-import java.io.BufferedInputStream;
+import community.cloudy.settings.TextFile;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.ObjLongConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.zip.GZIPInputStream;
-import org.apache.commons.compress.archivers.ArchiveEntry;
-import org.apache.commons.compress.archivers.ArchiveInputStream;
-import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
-import org.apache.commons.compress.archivers.zip.ZipArchiveInputStream;
 
-/** Files for a stack, from a folder or an archive of one. */
+/**
+ * Files for a stack, from a folder or an archive of one: all of a small one, and of a larger one
+ * what its Compose file needs. What of that is too much for a request is uploaded beside it.
+ */
 final class StackSource {
   private static final int MAX_FILE = 512 * 1024;
   private static final int MAX_FILES = 64;
+  // The node adds some: passwords, and empty ones for what is mounted and missing.
+  private static final int MAX_CHOSEN = 48;
   private static final long MAX_ALL = 2 << 20;
   private static final int NAMED = 3;
-  private static final String COMPOSE = "compose.yaml";
-  private static final List<String> COMPOSE_FILES =
-      List.of(COMPOSE, "compose.yml", "docker-compose.yaml", "docker-compose.yml");
 
-  private StackSource() {}
+  private final Path source;
+  private final FileTree tree;
+  private final Map<String, byte[]> files = new TreeMap<>();
+  private final Set<String> rest = new TreeSet<>();
+  private int unneeded;
 
-  /** Reads all of {@code source}, by the paths within; its Compose file is compose.yaml. */
-  static Map<String, byte[]> read(Path source) {
+  /**
+   * Reads {@code source}.
+   *
+   * @param given files that count before its own
+   * @param variables those that count before its {@code .env}
+   */
+  StackSource(String stack, Path source, Map<String, byte[]> given, Map<String, String> variables) {
+    this.source = source;
     try {
-      return named(source, Files.isDirectory(source) ? folder(source) : archive(source));
+      tree = new FileTree(source);
+    } catch (IOException e) {
+      throw failed(source, reason(e));
+    }
+    rest.addAll(tree.sizes().keySet());
+    String compose =
+        StackFiles.COMPOSE_FILES.stream()
+            .filter(rest::contains)
+            .findFirst()
+            .orElseThrow(() -> failed(source, "it has no compose.yaml"));
+    take(Set.of(compose));
+    files.put(StackFiles.COMPOSE, files.remove(compose));
+    files.putAll(given);
+    rest.removeAll(given.keySet());
+    if (fit(rest, MAX_FILES)) {
+      take(Set.copyOf(rest));
+    } else {
+      Predicate<String> isFile = name -> files.containsKey(name) || rest.contains(name);
+      choose(new NeededFiles(stack, StackFiles.COMPOSE, isFile, this::text, variables));
+    }
+  }
+
+  /** Returns those for the request, by their paths; the Compose file is compose.yaml. */
+  Map<String, byte[]> files() {
+    return files;
+  }
+
+  /** Returns how many are left out. */
+  int unneeded() {
+    return unneeded;
+  }
+
+  /** Returns how many more are needed than the request has. */
+  int toUpload() {
+    return rest.size();
+  }
+
+  /** Hands these to {@code node} in pieces, each with its offset; returns the hash of all. */
+  String upload(ObjLongConsumer<byte[]> node) {
+    try {
+      UploadWriter upload = new UploadWriter(node);
+      tree.read(rest, upload::add);
+      return upload.finish();
     } catch (IOException e) {
       throw failed(source, reason(e));
     }
   }
 
-  private static Map<String, byte[]> folder(Path source) throws IOException {
-    Taken taken = new Taken(source);
-    try (Stream<Path> all = Files.walk(source)) {
-      for (Path file : (Iterable<Path>) all.filter(Files::isRegularFile)::iterator) {
-        try (InputStream in = Files.newInputStream(file)) {
-          taken.add(source.relativize(file).toString(), in, Files.size(file));
+  private void choose(NeededFiles needed) {
+    int all = rest.size();
+    rest.removeIf(name -> needed.of(name) == Need.NONE);
+    unneeded = all - rest.size();
+    refuseLinks();
+    Set<String> chosen = new TreeSet<>();
+    for (String name : rest) {
+      if (needed.of(name) == Need.NAMED) {
+        chosen.add(name);
+        if (!fit(chosen, MAX_CHOSEN)) {
+          chosen.remove(name);
         }
       }
     }
-    return taken.files();
-  }
-
-  private static Map<String, byte[]> archive(Path source) throws IOException {
-    Taken taken = new Taken(source);
-    try (InputStream in = new BufferedInputStream(Files.newInputStream(source));
-        ArchiveInputStream<?> archive = opened(in)) {
-      for (ArchiveEntry entry = archive.getNextEntry();
-          entry != null;
-          entry = archive.getNextEntry()) {
-        if (!entry.isDirectory()) {
-          taken.add(entry.getName().replaceFirst("^\\./", ""), archive, 0);
-        }
-      }
-    }
-    return withoutTop(taken.files());
-  }
-
-  private static ArchiveInputStream<?> opened(InputStream in) throws IOException {
-    in.mark(2);
-    int first = in.read();
-    int second = in.read();
-    in.reset();
-    if (first == 'P' && second == 'K') {
-      return new ZipArchiveInputStream(in);
-    }
-    return new TarArchiveInputStream(
-        first == 0x1f && second == 0x8b ? new GZIPInputStream(in) : in);
-  }
-
-  /** The files so far. Those that are too large, or too much together, are only counted. */
-  private static final class Taken {
-    private final Path source;
-    private final Map<String, byte[]> files = new TreeMap<>();
-    private final Map<String, Long> sizes = new TreeMap<>();
-    private long all;
-
-    Taken(Path source) {
-      this.source = source;
-    }
-
-    /** Takes a file; {@code known} is its size, if it need not be read for that. */
-    void add(String name, InputStream in, long known) throws IOException {
-      if ((name + "/").startsWith(".git/") || name.contains("/.git/")) {
-        return;
-      }
-      byte[] bytes = known > MAX_FILE ? new byte[0] : in.readNBytes(MAX_FILE + 1);
-      long size =
-          known > MAX_FILE ? known : bytes.length + in.transferTo(OutputStream.nullOutputStream());
-      all += size;
-      sizes.put(name, size);
-      files.put(name, size > MAX_FILE || all > MAX_ALL ? new byte[0] : bytes);
-      if (files.size() > MAX_FILES) {
-        throw failed(source, "it has more than 64 files; keep those that the Compose file needs");
-      }
-    }
-
-    Map<String, byte[]> files() {
-      String largest =
-          sizes.entrySet().stream()
-              .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
-              .limit(NAMED)
-              .map(file -> file.getKey() + " (" + Size.text(file.getValue()) + ")")
-              .collect(Collectors.joining(", "));
-      if (all > MAX_ALL || sizes.values().stream().anyMatch(size -> size > MAX_FILE)) {
-        throw new CliException(
-            Cloudy.FAILED,
-            ("Could not take %s: it has %s of files. A stack may have %s, and each file %s. Leave"
-                    + " out what the Compose file does not need; the largest: %s.")
-                .formatted(
-                    source, Size.text(all), Size.text(MAX_ALL), Size.text(MAX_FILE), largest));
-      }
-      return files;
+    take(fit(rest, MAX_CHOSEN) ? Set.copyOf(rest) : chosen);
+    if (rest.size() > Uploads.MAX_FILES || size(rest) > Uploads.MAX_BYTES) {
+      throw tooMuch();
     }
   }
 
-  /** An archive from a site has all in one folder. */
-  private static Map<String, byte[]> withoutTop(Map<String, byte[]> files) {
-    Optional<String> top =
-        files.keySet().stream().findFirst().map(name -> name.substring(0, name.indexOf('/') + 1));
-    if (top.isEmpty() || top.get().isEmpty()) {
-      return files;
+  private void refuseLinks() {
+    Optional<String> link =
+        Stream.concat(files.keySet().stream(), rest.stream()).filter(tree::isLink).findFirst();
+    if (link.isPresent()) {
+      throw new CliException(
+          Cloudy.FAILED,
+          "Could not take %s: %s is a link. Unpack it, and name the folder."
+              .formatted(source, Printable.of(link.get())));
     }
-    Map<String, byte[]> shorter = new TreeMap<>();
-    for (Map.Entry<String, byte[]> file : files.entrySet()) {
-      if (!file.getKey().startsWith(top.get())) {
-        return files;
-      }
-      shorter.put(file.getKey().substring(top.get().length()), file.getValue());
-    }
-    return shorter;
   }
 
-  private static Map<String, byte[]> named(Path source, Map<String, byte[]> files) {
-    String compose =
-        COMPOSE_FILES.stream()
-            .filter(files::containsKey)
-            .findFirst()
-            .orElseThrow(() -> failed(source, "it has no compose.yaml"));
-    byte[] text = files.remove(compose);
-    files.put(COMPOSE, text);
-    return files;
+  private Optional<String> text(String name) {
+    if (rest.contains(name)) {
+      take(Set.of(name));
+    }
+    return Optional.ofNullable(files.get(name)).map(bytes -> text(name, bytes));
+  }
+
+  /** Returns the text of a file, however it was saved. */
+  static String text(String path, byte[] bytes) {
+    try {
+      return TextFile.text(bytes);
+    } catch (IllegalArgumentException e) {
+      throw new CliException(Cloudy.FAILED, "Could not read " + path + ": " + e.getMessage() + ".");
+    }
+  }
+
+  private void take(Set<String> names) {
+    try {
+      tree.read(names, (name, in) -> files.put(name, bytes(in)));
+      rest.removeAll(names);
+    } catch (IOException e) {
+      throw failed(source, reason(e));
+    }
+  }
+
+  /** Tells whether a request of {@code most} files has room for these, too. */
+  private boolean fit(Set<String> names, int most) {
+    long taken = files.values().stream().mapToLong(bytes -> bytes.length).sum();
+    return files.size() + names.size() <= most
+        && taken + size(names) <= MAX_ALL
+        && names.stream().allMatch(name -> size(name) <= MAX_FILE);
+  }
+
+  private long size(Set<String> names) {
+    return names.stream().mapToLong(this::size).sum();
+  }
+
+  private long size(String name) {
+    return tree.sizes().getOrDefault(name, 0L);
+  }
+
+  private CliException tooMuch() {
+    String largest =
+        rest.stream()
+            .sorted(Comparator.<String>comparingLong(this::size).reversed())
+            .limit(NAMED)
+            .map(name -> Printable.of(name) + " (" + Size.text(size(name)) + ")")
+            .collect(Collectors.joining(", "));
+    return new CliException(
+        Cloudy.FAILED,
+        ("Could not take %s: its Compose file needs %d files of %s, and a stack may begin with %d"
+                + " of %s. Mount large data from a folder of the node. The largest: %s.")
+            .formatted(
+                source,
+                rest.size(),
+                Size.text(size(rest)),
+                Uploads.MAX_FILES,
+                Size.text(Uploads.MAX_BYTES),
+                largest));
   }
 
   /** Reads one file. */

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import community.cloudy.agent.api.ApiRig;
 import community.cloudy.containers.Dockerd;
+import community.cloudy.containers.Exec;
+import community.cloudy.gossip.discovery.store.Sha256;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -76,6 +79,58 @@ final class FoundStacksIT {
     assertThat(shell.run("doctor")).isBetween(0, 1);
     assertThat(shell.takeOut() + shell.err()).contains("stacks are managed by docker");
     assertThat(shell.run("stack", "rm", "radio", "--data", "--no-backup")).isZero();
+  }
+
+  /** A project whose container runs a script of it, as nobody, on more than a request carries. */
+  private static String largeProject(byte[] film) throws Exception {
+    Path files = Files.createDirectories(folder.resolve("mail/www/a b")).resolve("../..");
+    Files.writeString(
+        files.resolve("compose.yaml"),
+        """
+        services:
+          web:
+            image: %s
+            user: "65534"
+            command: [/start]
+            cap_add: [NET_ADMIN]
+            volumes: ["./start:/start:ro", "./www:/www:ro"]
+            stop_grace_period: 0s
+        """
+            .formatted(Dockerd.BUSYBOX));
+    Files.writeString(
+        files.resolve("start"),
+        "#!/bin/sh\necho $(cat /www/*/* | wc -l) pages; sha256sum /www/film; exec sleep 1000\n");
+    Files.writeString(files.resolve("README"), "");
+    Files.write(files.resolve("www/film"), film);
+    for (int i = 0; i < 100; i++) {
+      Files.writeString(files.resolve("www/a b/" + i), "page\n");
+    }
+    Exec.run("tar", "-C", folder.toString(), "-czf", folder + "/mail.tgz", "mail");
+    return folder + "/mail.tgz";
+  }
+
+  @Test
+  void aLargeProjectRunsOnItsFilesAndABackupHoldsThem() throws Exception {
+    byte[] film = new byte[3 << 20];
+    new Random(1).nextBytes(film);
+    String files = largeProject(film);
+    Shell shell = new Shell(rig.socket());
+
+    assertThat(shell.run("stack", "create", "mail", files)).isEqualTo(1);
+    assertThat(shell.err()).contains("--allow cap:NET_ADMIN").doesNotContain("Files to send");
+    int code = shell.run("stack", "create", "mail", files, "--allow", "cap:NET_ADMIN");
+
+    assertThat(code).as(() -> shell.err()).isZero();
+    assertThat(shell.err()).contains("reads them: 1.", "Files to send: 101.");
+    assertThat(shell.run("stack", "logs", "mail")).isZero();
+    assertThat(shell.takeOut()).contains("100 pages", Sha256.of(film));
+    assertThat(shell.run("stack", "update", "mail", files)).isEqualTo(1);
+    assertThat(shell.err()).contains("cloudy stack apply mail");
+    assertThat(shell.run("stack", "rm", "mail", "--data")).as(() -> shell.err()).isZero();
+    Path back = folder.resolve("film");
+    code = shell.run("backup", "get", "mail:/www/film", "--to", back.toString());
+    assertThat(code).as(() -> shell.err()).isZero();
+    assertThat(back).hasBinaryContent(film);
   }
 
   @Test

@@ -3,8 +3,10 @@ package community.cloudy.agent.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import community.cloudy.containers.Exec;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +18,8 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class StackSourceTest {
   private static final Map<String, String> FILES =
@@ -31,8 +35,23 @@ final class StackSourceTest {
 
   @TempDir Path folder;
 
+  private static StackSource read(Path source) {
+    return new StackSource("s", source, Map.of(), Map.of());
+  }
+
+  private void write(String name, String text) throws IOException {
+    Files.createDirectories(folder.resolve(name).resolveSibling(""));
+    Files.writeString(folder.resolve(name), text);
+  }
+
+  private void writeMany(String within) throws IOException {
+    for (int i = 0; i < 70; i++) {
+      write(within + "/" + i, "page " + i);
+    }
+  }
+
   private void isWhole(Path source) {
-    Map<String, byte[]> files = StackSource.read(source);
+    Map<String, byte[]> files = read(source).files();
 
     assertThat(files).containsOnlyKeys(".env", "compose.yaml", "conf/app.conf");
     assertThat(files.get("compose.yaml")).asString().isEqualTo("services: {}");
@@ -81,31 +100,87 @@ final class StackSourceTest {
   }
 
   @Test
-  void namesTheLargestOfTooMuch() throws IOException {
-    Files.writeString(folder.resolve("compose.yaml"), "services: {}");
-    for (int i = 1; i <= 9; i++) {
-      Files.write(folder.resolve("film" + i), new byte[300_000 + i]);
+  void takesOfALargeFolderWhatTheFileNeeds() throws IOException {
+    write(
+        "compose.yaml",
+        """
+        include: [db/more.yaml]
+        x-all: &all {env_file: all.env}
+        services:
+          a:
+            <<: *all
+            build: {context: image, dockerfile: ../Appfile}
+            volumes: ["${CONF}:/conf", "$PWD/$SITE:/www", "docs:/docs", "/:/host", "/opt/x/Caddyfile:/c"]
+        secrets: {key: {file: key.pem}}
+        """);
+    write(".env", "CONF=./conf\nSITE=docs");
+    write("db/more.yaml", "services: {b: {volumes: [{type: bind, source: ./$I, target: /i}]}}");
+    write("db/.env", "I=init");
+    String[] needed = {
+      "all.env", "image/a/b", "Appfile", "conf/x", "site/x", "Caddyfile", "key.pem", "db/init/x"
+    };
+    for (String name : needed) {
+      write(name, "");
     }
-    Path zip = folder.resolveSibling(folder.getFileName() + ".zip");
-    try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(zip))) {
-      out.putNextEntry(new ZipEntry("compose.yaml"));
-      out.putNextEntry(new ZipEntry("large"));
-      out.write(new byte[600 * 1024]);
+    write("conference/x", "");
+    writeMany("docs");
+
+    StackSource source = new StackSource("s", folder, Map.of(), Map.of("SITE", "site"));
+
+    assertThat(source.files()).containsKeys(needed).hasSize(needed.length + 4);
+    assertThat(source.unneeded()).isEqualTo(71);
+    assertThat(source.toUpload()).isZero();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "volumes: [./www:/w] | 70",
+        "volumes: [.:/w] | 70",
+        "volumes: [$UNSET:/w] | 70",
+        "build: ./$UNSET | 70",
+        "build: {} | 70",
+        "environment: [A=$UNSET] | 0",
+        "volumes: [broken | 0"
+      })
+  void uploadsWhatMayBeNeededAndIsTooMuchForARequest(String service, int count) throws IOException {
+    write("compose.yaml", "services:\n  a:\n    " + service);
+    writeMany("www");
+
+    assertThat(read(folder).toUpload()).isEqualTo(count);
+    assertThat(read(folder).files()).containsOnlyKeys("compose.yaml");
+  }
+
+  @Test
+  void takesNoLinkOfALargeTarForAnEmptyFile() throws Exception {
+    write("app/compose.yaml", "services: {a: {volumes: ['./www:/w']}}");
+    writeMany("app/www");
+    Files.createSymbolicLink(folder.resolve("app/www/index"), Path.of("1"));
+    Exec.run("tar", "-C", folder.toString(), "-cf", folder + "/app.tar", "app");
+
+    assertThat(read(folder.resolve("app")).toUpload()).isEqualTo(71);
+    assertThatThrownBy(() -> read(folder.resolve("app.tar")))
+        .hasMessageContaining("www/index is a link");
+  }
+
+  @Test
+  void namesTheLargestOfTooMuch() throws IOException {
+    write("compose.yaml", "services: {a: {volumes: ['.:/films']}}");
+    for (int i = 1; i <= 9; i++) {
+      try (RandomAccessFile film = new RandomAccessFile(folder + "/film" + i, "rw")) {
+        film.setLength((30L + i) << 20);
+      }
     }
 
-    assertThatThrownBy(() -> StackSource.read(folder))
-        .hasMessageContaining("has 2.6 MiB of files. A stack may have 2.0 MiB")
-        .hasMessageContaining("film9 (293.0 KiB), film8");
-    assertThatThrownBy(() -> StackSource.read(zip))
-        .hasMessageContaining("each file 512.0 KiB")
-        .hasMessageContaining("large (600.0 KiB)");
-    Files.delete(zip);
+    assertThatThrownBy(() -> read(folder))
+        .hasMessageContaining("needs 9 files of 315.0 MiB")
+        .hasMessageContaining("film9 (39.0 MiB), film8");
   }
 
   @Test
   void saysWhatIsMissing() {
-    assertThatThrownBy(() -> StackSource.read(folder)).hasMessageContaining("no compose.yaml");
-    assertThatThrownBy(() -> StackSource.read(folder.resolve("none.zip")))
-        .hasMessageContaining("no such file");
+    assertThatThrownBy(() -> read(folder)).hasMessageContaining("no compose.yaml");
+    assertThatThrownBy(() -> read(folder.resolve("none.zip"))).hasMessageContaining("no such file");
   }
 }

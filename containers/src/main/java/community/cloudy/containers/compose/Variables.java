@@ -30,6 +30,9 @@ public final class Variables {
 
   private static final Set<String> BUILT_IN = Set.of("COMPOSE_PROJECT_NAME", "HOME", "PWD");
 
+  /** What stands for a variable that somebody has yet to set. */
+  static final String UNSET = "1";
+
   private final Map<String, String> given;
   private final Map<String, String> before;
   private final Supplier<String> passwords;
@@ -199,8 +202,13 @@ public final class Variables {
       }
       see(name, Variable.State.MISSING, "", message);
       // Something that fits, so that the rest can be judged all the same.
-      return path ? "/" + name.toLowerCase(Locale.ROOT) : "1";
+      return path ? unsetInMount(name) : UNSET;
     }
+  }
+
+  /** Returns what stands in a mount for a variable that somebody has yet to set. */
+  static String unsetInMount(String name) {
+    return "/" + name.toLowerCase(Locale.ROOT);
   }
 
   private static boolean isPassword(String name) {

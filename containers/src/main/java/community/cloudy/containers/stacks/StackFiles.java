@@ -104,7 +104,7 @@ public record StackFiles(SortedMap<String, byte[]> content) {
     return path.substring(0, Math.min(80, path.length())).replaceAll("[^ -~]", "?");
   }
 
-  private static StackException invalid(String reason) {
+  static StackException invalid(String reason) {
     return new StackException(
         Code.INVALID, "Could not take the stack's files: " + reason + ". Change that.");
   }

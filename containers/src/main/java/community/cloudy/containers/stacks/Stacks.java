@@ -128,7 +128,7 @@ public final class Stacks {
         () -> {
           refuseExisting(name);
           try {
-            wishes.allowing(
+            wishes.creating(
                 name,
                 wanted,
                 by,

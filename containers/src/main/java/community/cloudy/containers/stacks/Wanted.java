@@ -3,6 +3,7 @@ package community.cloudy.containers.stacks;
 import community.cloudy.containers.policy.Grant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * What somebody wants of a stack.
@@ -11,13 +12,23 @@ import java.util.Map;
  * @param variables set in its {@code .env}, beside what that says
  * @param allow what an admin allows it in the same step
  * @param swarm whether the Swarm is to run it that this node manages; counts for a new one alone
+ * @param upload the SHA-256 of what a new one's folder begins with, which {@link Uploads} has
  */
 public record Wanted(
-    StackFiles files, Map<String, String> variables, List<Grant> allow, boolean swarm) {
+    StackFiles files,
+    Map<String, String> variables,
+    List<Grant> allow,
+    boolean swarm,
+    Optional<String> upload) {
   /** Copies what could change. */
   public Wanted {
     variables = Map.copyOf(variables);
     allow = List.copyOf(allow);
+  }
+
+  /** Returns what is wanted of a stack without an upload. */
+  public Wanted(StackFiles files, Map<String, String> variables, List<Grant> allow, boolean swarm) {
+    this(files, variables, allow, swarm, Optional.empty());
   }
 
   /** Returns what is wanted of a stack of this node alone. */

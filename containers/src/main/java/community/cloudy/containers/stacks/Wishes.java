@@ -46,6 +46,19 @@ final class Wishes {
     }
   }
 
+  /** Does the same for a new stack, with its upload in its folder: that stays only with a stack. */
+  void creating(String name, Wanted wanted, String by, Consumer<StackFiles> work) {
+    StackFolder home = store.folder(name);
+    wanted.upload().ifPresent(hash -> new Uploads(store.work()).unpack(name, hash, home.path()));
+    try {
+      allowing(name, wanted, by, work);
+    } finally {
+      if (wanted.upload().isPresent() && !store.exists(name)) {
+        home.delete();
+      }
+    }
+  }
+
   private Exceptions allowed(String name, List<Grant> more, String by) {
     Exceptions all = store.exceptions(name);
     for (Grant grant : more) {

@@ -12,6 +12,7 @@ import community.cloudy.gossip.serf.wire.Bytes;
 import community.cloudy.services.spi.json.Doc;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** What a request wants of a stack: files, variables, and what an admin allows with them. */
@@ -41,11 +42,11 @@ record StackBody(
           + " saved is not changed.";
 
   /** Returns it, which must have files. */
-  Wanted whole(Caller caller) {
+  Wanted whole(Caller caller, Optional<String> upload) {
     if (files.isEmpty() && filesBase64.isEmpty()) {
       throw Body.refusal("files", "must hold at least " + StackFiles.COMPOSE);
     }
-    return new Wanted(content(), variables, allowed(allow, caller), swarm);
+    return new Wanted(content(), variables, allowed(allow, caller), swarm, upload);
   }
 
   /** Returns it for a stack that keeps its files if there are none. */

@@ -52,6 +52,13 @@ public final class StackRoutes {
                 Deed.of("stack.validate"),
                 endpoint::validate)
             .carrying(StacksEndpoint.MAX_BODY),
+        Route.post(
+                "uploadStack",
+                OPERATOR,
+                one + "/upload",
+                Deed.of("stack.upload"),
+                new StackUploadEndpoint(engine)::add)
+            .carrying(StacksEndpoint.MAX_BODY),
         Route.post("upStack", OPERATOR, one + "/up", Deed.of("stack.up"), endpoint::up),
         Route.post("downStack", OPERATOR, one + "/down", Deed.of("stack.down"), endpoint::down),
         Route.post(

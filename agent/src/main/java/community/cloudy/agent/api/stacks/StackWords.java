@@ -42,6 +42,12 @@ public final class StackWords {
             "Says what this node's policy would refuse of a stack.",
             PlanJson.class)
         .asks(StacksEndpoint.StackPut.class);
+    api.tells(
+            "uploadStack",
+            "Takes a piece of a zip, for a new stack with more files than a request carries.",
+            StackUploadEndpoint.StackUploaded.class)
+        .asks(StackUploadEndpoint.StackPiece.class)
+        .more("Whoever makes the stack names the whole by its SHA-256, which uses it up.");
     api.does("upStack", "Brings a stack up, and keeps it so.").asks(StacksEndpoint.StackUp.class);
     api.does("downStack", "Takes a stack down, and keeps it so; its volumes stay.");
     api.does("restartStack", "Stops and starts a stack's containers.");

@@ -48,7 +48,14 @@ final class StacksEndpoint {
   @Doc(name = "Stacks")
   record StackList(List<StackJson> stacks) {}
 
-  record StackCreate(@Doc(pattern = "[a-z0-9][a-z0-9-]{0,39}") String name, @Flat StackBody body) {}
+  record StackCreate(
+      @Doc(pattern = "[a-z0-9][a-z0-9-]{0,39}") String name,
+      @Flat StackBody body,
+      @Doc(
+              value =
+                  "The SHA-256 of a zip that was uploaded for it: its folder begins with those files.",
+              pattern = "[0-9a-f]{64}")
+          Optional<String> upload) {}
 
   @Doc(told = StackJson.class)
   record StackPut(
@@ -183,7 +190,7 @@ final class StacksEndpoint {
   CompletableFuture<Reply> create(Call call) {
     StackCreate asked = call.body().as(StackCreate.class);
     String name = asked.name();
-    Wanted wanted = asked.body().whole(call.caller());
+    Wanted wanted = asked.body().whole(call.caller(), asked.upload());
     String by = call.caller().signature();
     return job(
         call,
@@ -220,7 +227,7 @@ final class StacksEndpoint {
 
   CompletableFuture<Reply> validate(Call call) {
     String name = call.at("name");
-    Wanted wanted = call.body().as(StackPut.class).body().whole(call.caller());
+    Wanted wanted = call.body().as(StackPut.class).body().whole(call.caller(), Optional.empty());
     return engine.answer(host -> PlanJson.of(host.stacks().plan(name, wanted)));
   }
 
