@@ -277,7 +277,7 @@ final class StackStore {
     new StackFolder(state(name)).delete();
   }
 
-  private static StackException failed(String verb, Path path, Exception e) {
+  static StackException failed(String verb, Path path, Exception e) {
     return new StackException(
         Code.STORAGE, "Could not %s %s: %s".formatted(verb, path, FileTrouble.of(e)), e);
   }

@@ -1,8 +1,6 @@
 package community.cloudy.containers.stacks;
 
-import community.cloudy.base.RefusedException.Code;
 import community.cloudy.base.SafeFile;
-import community.cloudy.containers.FileTrouble;
 import community.cloudy.containers.process.Command;
 import community.cloudy.gossip.discovery.store.Sha256;
 import java.io.BufferedInputStream;
@@ -70,7 +68,7 @@ public final class Uploads {
       sweep(Files.getLastModifiedTime(zip).toInstant().minus(ABANDONED));
       return file.length();
     } catch (IOException e) {
-      throw failed(zip, e);
+      throw StackStore.failed("write", zip, e);
     }
   }
 
@@ -102,7 +100,7 @@ public final class Uploads {
     } catch (ZipException | IllegalArgumentException e) {
       throw StackFiles.invalid("the upload is no sound zip with names in UTF-8");
     } catch (IOException e) {
-      throw failed(home, e);
+      throw StackStore.failed("write", home, e);
     } finally {
       beside.delete();
       new StackFolder(zip).delete();
@@ -160,10 +158,5 @@ public final class Uploads {
   private static StackException tooMuch() {
     return StackFiles.invalid(
         "an upload has at most %d files and %d MiB of them".formatted(MAX_FILES, MAX_BYTES >> 20));
-  }
-
-  private static StackException failed(Path path, IOException e) {
-    return new StackException(
-        Code.STORAGE, "Could not %s %s: %s".formatted("write", path, FileTrouble.of(e)), e);
   }
 }

@@ -3,7 +3,6 @@ package community.cloudy.containers.stacks;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import community.cloudy.base.RefusedException.Code;
 import community.cloudy.base.SafeFile;
-import community.cloudy.containers.FileTrouble;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -47,7 +46,7 @@ final class Versions {
           .sorted()
           .toList();
     } catch (IOException e) {
-      throw failed("read", folder, e);
+      throw StackStore.failed("read", folder, e);
     }
   }
 
@@ -62,7 +61,7 @@ final class Versions {
       return new Version(
           number, Instant.parse(about.at()), about.by(), about.hash(), about.outcome());
     } catch (IOException | java.time.DateTimeException e) {
-      throw failed("read", file, e);
+      throw StackStore.failed("read", file, e);
     }
   }
 
@@ -80,7 +79,7 @@ final class Versions {
       about(beside, new About(at.toString(), by, files.hash(), ""));
       Files.move(beside, path(number), StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException e) {
-      throw failed("write", beside, e);
+      throw StackStore.failed("write", beside, e);
     }
     int most = before.size() + 1 - KEPT;
     before.stream()
@@ -97,7 +96,7 @@ final class Versions {
       about(
           path(number), new About(version.at().toString(), version.by(), version.hash(), outcome));
     } catch (IOException e) {
-      throw failed("write", path(number), e);
+      throw StackStore.failed("write", path(number), e);
     }
   }
 
@@ -114,7 +113,7 @@ final class Versions {
     try {
       return new String(SafeFile.read(run(number), MAX_RUN), StandardCharsets.UTF_8);
     } catch (IOException e) {
-      throw failed("read", run(number), e);
+      throw StackStore.failed("read", run(number), e);
     }
   }
 
@@ -127,7 +126,7 @@ final class Versions {
         content.put(files.relativize(file).toString(), SafeFile.read(file, StackFiles.MAX_FILE));
       }
     } catch (IOException e) {
-      throw failed("read", files, e);
+      throw StackStore.failed("read", files, e);
     }
     return new StackFiles(content);
   }
@@ -150,10 +149,5 @@ final class Versions {
 
   private Path path(int number) {
     return folder.resolve("%06d".formatted(number));
-  }
-
-  private static StackException failed(String verb, Path path, Exception e) {
-    return new StackException(
-        Code.STORAGE, "Could not %s %s: %s".formatted(verb, path, FileTrouble.of(e)), e);
   }
 }
