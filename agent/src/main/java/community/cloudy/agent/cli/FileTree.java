@@ -56,6 +56,10 @@ final class FileTree {
 
   /** Reads the files of those names, in any order. */
   void read(Set<String> names, Reader<String> reader) throws IOException {
+    if (names.isEmpty()) {
+      // An archive would be unpacked to its end for nothing.
+      return;
+    }
     if (Files.isDirectory(source)) {
       for (String name : names) {
         try (InputStream in = Files.newInputStream(source.resolve(name))) {
