@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import community.cloudy.agent.RunningAgent;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -98,6 +99,7 @@ final class Box implements AutoCloseable {
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     builder.environment().put("CLOUDY_API", "unix:/mnt/run/attic.sock");
     builder.environment().put("HOME", "/mnt");
+    builder.redirectInput(new File("/dev/null"));
     return builder.redirectOutput(folder.resolve(log).toFile()).start();
   }
 

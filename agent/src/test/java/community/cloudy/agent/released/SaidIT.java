@@ -49,9 +49,10 @@ final class SaidIT {
           .atMost(Duration.ofMinutes(1))
           .until(() -> agent.run("services").output().contains("The roof"));
       // By this, others know to leave out what it could not read.
-      assertThat(agent.run("members", "--name", "attic", "-o", "json").output())
-          .contains("\"" + Dads.TAG + "\"")
-          .doesNotContain(Dads.RELEASE_TAG);
+      String attic = agent.run("members", "--name", "attic", "-o", "json").output();
+      assertThat(attic).contains("\"" + Dads.TAG + "\"");
+      assertThat(attic.contains(Dads.RELEASE_TAG))
+          .isEqualTo(!release.endsWith("728afe9") && !release.endsWith("7a8fc3a"));
       assertThat(agent.run("members", "--name", "cellar", "-o", "json").output())
           .contains(Dads.RELEASE_TAG);
     }

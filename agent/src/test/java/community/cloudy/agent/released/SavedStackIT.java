@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.assertj.core.api.ThrowingConsumer;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,7 +47,15 @@ final class SavedStackIT {
   @TempDir private Path folder;
 
   static List<Path> backups() throws IOException {
-    try (Stream<Path> files = Files.walk(Releases.STACKS)) {
+    return archives(Releases.STACKS);
+  }
+
+  static List<Path> backupsWithImages() throws IOException {
+    return archives(Releases.NODES);
+  }
+
+  private static List<Path> archives(Path top) throws IOException {
+    try (Stream<Path> files = Files.walk(top)) {
       return files.filter(file -> file.toString().endsWith(".zip")).toList();
     }
   }
@@ -54,6 +63,27 @@ final class SavedStackIT {
   @ParameterizedTest
   @MethodSource("backups")
   void theStackIsBackWithItsFilesVariablesAndData(Path backup) throws Exception {
+    restore(
+        backup,
+        dockerd -> {
+          String container = dockerd.docker("ps", "-q");
+          assertThat(
+                  dockerd.docker("exec", container, "sh", "-c", "echo $GREETING; cat /notes.txt"))
+              .isEqualToIgnoringNewLines("hello, \"garden\"\nwater the plants");
+          assertThat(dockerd.docker("exec", container, "sh", "-c", LOOK)).isEqualTo(DATA.strip());
+        });
+  }
+
+  @ParameterizedTest
+  @MethodSource("backupsWithImages")
+  void anImageThatNoRegistryHasIsBack(Path backup) throws Exception {
+    assumeTrue(System.getProperty("os.arch").equals("amd64"), "the recorded image is for amd64");
+    restore(
+        backup,
+        dockerd -> assertThat(dockerd.docker("ps", "--format", "{{.Image}}")).isEqualTo("idle:1"));
+  }
+
+  private void restore(Path backup, ThrowingConsumer<Dockerd> then) throws Exception {
     Dockerd.needed();
     assumeTrue(Files.isExecutable(Path.of("/usr/bin/docker-compose")), "needs docker-compose");
     String file = backup.getFileName().toString();
@@ -67,11 +97,7 @@ final class SavedStackIT {
         RunningAgent.Result restored = agent.run("backup", "restore", file.replace(".zip", ""));
         assertThat(restored.exit()).as(restored.output()).isZero();
       }
-      String container = dockerd.docker("ps", "-q");
-
-      assertThat(dockerd.docker("exec", container, "sh", "-c", "echo $GREETING; cat /notes.txt"))
-          .isEqualToIgnoringNewLines("hello, \"garden\"\nwater the plants");
-      assertThat(dockerd.docker("exec", container, "sh", "-c", LOOK)).isEqualTo(DATA.strip());
+      then.accept(dockerd);
     }
   }
 }

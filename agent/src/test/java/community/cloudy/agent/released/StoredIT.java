@@ -1,6 +1,7 @@
 package community.cloudy.agent.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import community.cloudy.auth.Person;
@@ -17,6 +18,8 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -98,7 +101,7 @@ final class StoredIT {
           .atMost(Duration.ofMinutes(1))
           .until(() -> box.cloudy("services", "--type", "copies").contains("roof"));
       assertThat(box.cloudy("copies", "fetch", "roof", "wiki")).contains("backup restore wiki_");
-      assertThat(folder.resolve("lib/attic/backups")).isDirectoryContaining("glob:**/wiki_*.zip");
+      assertThat(box.cloudy("backup", "ls")).contains("wiki_");
       assertThat(box.cloudy("copies", "now")).contains("roof: has copies of all backups");
       assertThat(attic.log() + roof.log()).doesNotContain(" error ", "damaged");
     }
@@ -119,6 +122,41 @@ final class StoredIT {
       assertThat(box.cloudy("web", "allow", "the-garden")).contains("marta");
       assertThat(box.cloudy("web", "client", "ls")).contains("desk");
       assertThat(attic.log()).doesNotContain(" error ", "damaged");
+    }
+  }
+
+  static List<Path> withFailover() throws IOException {
+    return Releases.nodes().stream().filter(it -> Files.exists(it.resolve("totp-key"))).toList();
+  }
+
+  @ParameterizedTest
+  @MethodSource("withFailover")
+  void failoverSecondFactorsAndTheRepositoryAreKept(Path release) throws Exception {
+    unpack(release, "left.tar.gz");
+    unpack(release, NEIGHBOUR);
+    Files.writeString(folder.resolve("password"), "only for this record\n");
+    String key = Files.readString(release.resolve("totp-key")).strip();
+    String login = "login nuria --api http://127.0.0.1:7000 --password-file /mnt/password";
+
+    try (Box box = Box.of(folder);
+        Box.Agent roof = box.agent("roof");
+        Box.Agent attic = box.agent()) {
+      assertThatThrownBy(() -> box.cloudy(login.split(" "))).hasMessageContaining("code");
+      String code = Exec.run("oathtool", "--totp", "-b", key).strip();
+      assertThat(box.cloudy((login + " --code " + code).split(" "))).contains("You are nuria");
+      for (String node : List.of("attic", "roof")) {
+        String api = "--api=unix:/mnt/run/" + node + ".sock";
+        await()
+            .atMost(Duration.ofMinutes(2))
+            .untilAsserted(
+                () ->
+                    assertThat(box.cloudy("standin", api, "-o", "json"))
+                        .contains("diary", "marta", "as_of"));
+      }
+      Matcher backup = Pattern.compile("idle_\\w+").matcher(box.cloudy("backup", "ls"));
+      assertThat(backup.find()).isTrue();
+      box.cloudy("backup", "check", backup.group());
+      assertThat(attic.log() + roof.log()).doesNotContain(" error ", "damaged");
     }
   }
 
