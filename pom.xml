@@ -41,6 +41,7 @@
     <commons-compress.version>1.28.0</commons-compress.version>
     <commons-net.version>3.13.0</commons-net.version>
     <commons-lang3.version>3.19.0</commons-lang3.version>
+    <conscrypt.version>2.5.2</conscrypt.version>
     <dnsjava.version>3.7.1</dnsjava.version>
     <docker-java.version>3.7.1</docker-java.version>
     <google-java-format.version>1.28.0</google-java-format.version>

@@ -34,6 +34,8 @@ public record NodeChain(List<X509Certificate> certificates) {
   private static final Duration LEAST = Duration.ofDays(200);
   private static final Duration MOST = Duration.ofDays(430);
 
+  private static final String SITE_SUBJECT = "Cloudy sites";
+
   /** Checks the number. */
   public NodeChain {
     certificates = List.copyOf(certificates);
@@ -140,7 +142,8 @@ public record NodeChain(List<X509Certificate> certificates) {
     Instant from = now.minus(BEFORE).isBefore(first) ? first : now.minus(BEFORE);
     Instant until = now.plus(AFTER).isAfter(last) ? last : now.plus(AFTER);
     Instant begins = from.isBefore(until) ? from : until.minusSeconds(1);
-    Wanted wanted = new Wanted(name(), holder, Use.SITE, name(), begins, until, hosts);
+    // Android takes a certificate with its issuer's subject for self-signed, and refuses it.
+    Wanted wanted = new Wanted(SITE_SUBJECT, holder, Use.SITE, name(), begins, until, hosts);
     return List.of(new Issuer(own, key).issue(wanted), own, certificates.get(1));
   }
 
@@ -168,8 +171,14 @@ public record NodeChain(List<X509Certificate> certificates) {
     }
   }
 
-  /** Tells whether a site's certificate is to be issued again: by its age, or a clock set right. */
+  /**
+   * Tells whether a site's certificate is to be issued again: by its age, a clock set right, or a
+   * subject that Android refuses.
+   */
   public boolean isDue(X509Certificate site, Instant now) {
+    if (site.getSubjectX500Principal().equals(site.getIssuerX500Principal())) {
+      return true;
+    }
     Instant ends = site.getNotAfter().toInstant();
     boolean old = now.plus(LEAST).isAfter(ends) && ends.isBefore(ends());
     return old || now.plus(MOST).isBefore(ends) || now.isBefore(site.getNotBefore().toInstant());
