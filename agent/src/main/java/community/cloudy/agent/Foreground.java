@@ -8,8 +8,10 @@ import community.cloudy.agent.community.SerfCommunity;
 import community.cloudy.agent.config.AgentConfig;
 import community.cloudy.agent.config.ConfigException;
 import community.cloudy.agent.config.ConfigFiles;
+import community.cloudy.agent.config.GossipConfig;
 import community.cloudy.agent.config.NodeDropIn;
 import community.cloudy.agent.identity.StateException;
+import community.cloudy.agent.identity.StateFolder;
 import community.cloudy.agent.log.Logging;
 import community.cloudy.auth.AuthException;
 import community.cloudy.gossip.discovery.DiscoveryConfig;
@@ -44,7 +46,7 @@ final class Foreground implements AgentRunner {
   static Agent.CommunityStarter serf(String version, AgentConfig config) {
     return (identity, state, news, left) ->
         SerfCommunity.start(
-            config.gossip(),
+            gossip(config, state),
             about(version, config),
             state.file("serf.snapshot"),
             new DiscoveryConfig(
@@ -63,6 +65,19 @@ final class Foreground implements AgentRunner {
             config.discovery().lists(),
             news,
             left);
+  }
+
+  private static GossipConfig gossip(AgentConfig config, StateFolder state) {
+    try {
+      return config.gossip().withKeyringIn(state.file("identity"));
+    } catch (IllegalArgumentException e) {
+      // The configured key may be one that the community has removed.
+      throw new SerfException(
+          SerfException.Code.STORAGE,
+          "Could not use the saved gossip keys: the node's state %s. Or delete that file, and put the community's current key into gossip.encrypt_key_file."
+              .formatted(e.getMessage()),
+          e);
+    }
   }
 
   private static Map<String, String> about(String version, AgentConfig config) {

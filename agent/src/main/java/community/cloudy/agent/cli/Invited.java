@@ -33,18 +33,11 @@ record Invited(Guest guest, Welcome welcome) {
     }
   }
 
-  /** Returns what {@code --key} would say: the key is written to {@code own} unless it is there. */
-  String key(Path own) {
-    if (welcome.key().length() == 0) {
-      return "none";
-    } else if (!Files.exists(own)) {
-      return "new";
-    } else if (TextFile.read(own, MOST).strip().equals(welcome.key().revealText())) {
-      return own.toString();
-    }
-    throw new CliException(
-        Cloudy.FAILED,
-        "There is the key of another community in " + own + ". Move it away, and try again.");
+  /** Tells whether the invitation brings a key that is not yet in {@code own}. */
+  boolean bringsKey(Path own) {
+    return welcome.key().length() > 0
+        && !(Files.exists(own)
+            && TextFile.read(own, MOST).strip().equals(welcome.key().revealText()));
   }
 
   /** Returns {@code text} unless there is none. */

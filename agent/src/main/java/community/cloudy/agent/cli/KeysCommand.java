@@ -6,6 +6,7 @@ import community.cloudy.base.Printable;
 import community.cloudy.services.spi.cli.CliException;
 import community.cloudy.services.spi.cli.Table;
 import community.cloudy.services.spi.json.Json;
+import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -50,6 +51,7 @@ final class KeysCommand implements Runnable {
   void list() {
     JsonNode answer = cloudy.client().get(PATH);
     print(answer);
+    warnOfAbsent(answer);
     if (!answer.path("complete").asBoolean()) {
       throw new CliException(
           Cloudy.FAILED,
@@ -99,10 +101,15 @@ final class KeysCommand implements Runnable {
     ObjectNode body = Json.object().put("action", action).put("key", key.read(cloudy.in()));
     JsonNode answer = cloudy.client().post(PATH, body);
     cloudy.print(answer, DONE.getOrDefault(action, "").formatted(answer.path("nodes").asInt()));
-    if (!answer.path("kept").asBoolean()) {
+    warnOfAbsent(answer);
+  }
+
+  private void warnOfAbsent(JsonNode answer) {
+    List<String> away = answer.path("away").valueStream().map(JsonNode::asText).toList();
+    if (!away.isEmpty()) {
       warn(
-          "This node forgets the change when it restarts: it has no gossip.keyring_file. Change"
-              + " the file of gossip.encrypt_key_file, too.");
+          "Away, and not asked: %s. A node without the key in use is cut off until it is invited again."
+              .formatted(String.join(", ", away)));
     }
   }
 

@@ -107,6 +107,7 @@ final class SetupCommand implements Callable<Integer> {
   private Optional<String> engine = Optional.empty();
 
   private String label = "";
+  private boolean replacesKey;
 
   @Option(
       names = "--invitation",
@@ -133,7 +134,7 @@ final class SetupCommand implements Callable<Integer> {
     if (renamed) {
       mayRename(around.nodeName().orElseThrow());
     }
-    if (answers.keyFile().filter(Files::notExists).isPresent()) {
+    if (replacesKey || answers.keyFile().filter(Files::notExists).isPresent()) {
       makeKey(invited);
     }
     write(answers.yaml());
@@ -153,11 +154,27 @@ final class SetupCommand implements Callable<Integer> {
     join = join.isEmpty() ? welcome.join() : join;
     profile = profile.or(() -> Optional.of(welcome.profile()));
     label = welcome.label();
-    key = key.or(() -> Optional.of(invited.key(new FirstConfig(file).keyFile())));
+    if (key.isEmpty()) {
+      takeKey(invited);
+    }
     if (ldap.isEmpty()) {
       ldap = welcome.ldap();
       ldapBase = ldapBase.or(() -> Invited.some(welcome.ldapBase()));
     }
+  }
+
+  private void takeKey(Invited invited) {
+    Path own = new FirstConfig(file).keyFile();
+    boolean isNew = invited.bringsKey(own);
+    replacesKey = isNew && Files.exists(own);
+    if (replacesKey && !force) {
+      throw new CliException(
+          Cloudy.FAILED,
+          "There is another gossip key in %s. Move it away, or replace it with --force; the old one is kept beside it."
+              .formatted(own));
+    }
+    String unchanged = invited.welcome().key().length() == 0 ? "none" : own.toString();
+    key = Optional.of(isNew ? "new" : unchanged);
   }
 
   /** A node that a package has just started knows nobody, so it may still get another name. */
@@ -303,7 +320,7 @@ final class SetupCommand implements Callable<Integer> {
       Path written = Path.of(answer).toAbsolutePath();
       SetupReadings.tried("gossip.encrypt_key_file", written.toString());
       return Optional.of(written);
-    } else if (Files.exists(own)) {
+    } else if (Files.exists(own) && !replacesKey) {
       throw new CliException(
           Cloudy.FAILED,
           "Made no new key: there is one in %1$s. Name it with --key %1$s, or move it away."

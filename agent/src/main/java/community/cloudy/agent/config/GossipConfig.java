@@ -1,8 +1,10 @@
 package community.cloudy.agent.config;
 
 import community.cloudy.auth.Secret;
+import community.cloudy.gossip.discovery.store.Sha256;
 import community.cloudy.gossip.serf.Profile;
 import community.cloudy.settings.HostPort;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -56,5 +58,38 @@ public record GossipConfig(
     secretFiles = Set.copyOf(secretFiles);
     tags = Map.copyOf(tags);
     cidrs = List.copyOf(cidrs);
+  }
+
+  /**
+   * Returns this with a keyring in {@code folder}, unless one is configured or there is no key, so
+   * that a change of keys survives a restart. The keyring is named after the configured key: when
+   * the owner configures another key, that one counts.
+   *
+   * @throws IllegalArgumentException if the keyring is there and cannot be read
+   */
+  public GossipConfig withKeyringIn(Path folder) {
+    if (keys.isEmpty() || keyringFile.isPresent()) {
+      return this;
+    }
+    Path file =
+        folder.resolve("keyring-" + Sha256.of(keys.get(0).reveal()).substring(0, 16) + ".json");
+    return new GossipConfig(
+        bind,
+        advertise,
+        join,
+        profile,
+        Files.exists(file) ? KeyFile.keyring(file) : keys,
+        Optional.of(file),
+        secretFiles,
+        label,
+        compression,
+        rpc,
+        rpcAuth,
+        tags,
+        leaveOnStop,
+        verifyIncoming,
+        verifyOutgoing,
+        cidrs,
+        reconnectTimeout);
   }
 }

@@ -72,8 +72,12 @@ public record FirstConfig(Path path) {
     return path.resolveSibling("gossip.key");
   }
 
-  /** Writes the key. */
+  /** Writes the key; one that was there is kept beside it. */
   public void writeKey(String key) throws IOException {
+    if (Files.exists(keyFile())) {
+      SafeFile.write(
+          path.resolveSibling("gossip.key.old"), Files.readAllBytes(keyFile()), "rw-------");
+    }
     SafeFile.write(keyFile(), utf8(key + "\n"), "rw-------");
     Path agents = path.resolveSibling("conf.d");
     if (Files.isDirectory(agents)) {

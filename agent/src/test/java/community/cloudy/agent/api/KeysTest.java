@@ -50,7 +50,7 @@ final class KeysTest {
     assertThat(rig.unix().get("/v1/keys").body())
         .isEqualTo(
             "{\"complete\":false,\"nodes\":3,\"responses\":2,\"errors\":1,\"kept\":false,"
-                + "\"messages\":{\"cellar\":\"a\",\"roof\":\"b\"},\"keys\":["
+                + "\"messages\":{\"cellar\":\"a\",\"roof\":\"b\"},\"away\":[],\"keys\":["
                 + "{\"key\":\"EBESExQVFhcYGRobHB0eHw==\",\"nodes\":1,\"primary\":1},"
                 + "{\"key\":\"AAECAwQFBgcICQoLDA0ODw==\",\"nodes\":2,\"primary\":0}]}");
   }

@@ -250,7 +250,7 @@ final class CommunityCommandsTest {
             All 1 nodes encrypt with the key.
             All 1 nodes have forgotten the key.
             """);
-    assertThat(shell.err()).contains("forgets the change when it restarts");
+    assertThat(shell.err()).doesNotContain("restarts");
   }
 
   @Test

@@ -106,6 +106,17 @@ final class InviteCommandTest {
   }
 
   @Test
+  void forceReplacesTheKeyAndKeepsTheOldOne() throws Exception {
+    String before = FirstConfig.newKey();
+    Path own = Files.writeString(file.resolveSibling("gossip.key"), before);
+
+    assertThat(setup("--force", "--invitation", invited())).as(shell.err()).isZero();
+
+    assertThat(own).hasSameTextualContentAs(key);
+    assertThat(file.resolveSibling("gossip.key.old")).hasContent(before);
+  }
+
+  @Test
   void openOnesAreListedAndWithdrawn() {
     String code = invited();
     assertThat(shell.run("invite", "ls")).isZero();

@@ -8,6 +8,8 @@ import community.cloudy.agent.api.call.ProblemCode;
 import community.cloudy.agent.api.call.Reply;
 import community.cloudy.agent.community.Community;
 import community.cloudy.gossip.serf.KeyReport;
+import community.cloudy.gossip.serf.Member;
+import community.cloudy.gossip.serf.MemberStatus;
 import community.cloudy.gossip.serf.wire.Bytes;
 import community.cloudy.services.spi.json.Doc;
 import community.cloudy.services.spi.json.Flat;
@@ -32,7 +34,7 @@ final class KeysEndpoint {
 
   KeysEndpoint(Node node) {
     community = node.community();
-    kept = node.config().gossip().keyringFile().isPresent();
+    kept = !node.config().gossip().keys().isEmpty();
   }
 
   record KeyReportJson(
@@ -42,7 +44,8 @@ final class KeysEndpoint {
       @Doc("How many of those failed.") int errors,
       @Doc("Whether this node writes its keys to a keyring file, and so has them after a restart.")
           boolean kept,
-      @Doc("What nodes had to say, by name.") Map<String, String> messages) {}
+      @Doc("What nodes had to say, by name.") Map<String, String> messages,
+      @Doc("Members that have failed or left, and so were not asked.") List<String> away) {}
 
   record Keys(@Flat KeyReportJson report, List<GossipKey> keys) {}
 
@@ -113,7 +116,11 @@ final class KeysEndpoint {
         report.responses(),
         report.errors(),
         kept,
-        new TreeMap<>(report.messages()));
+        new TreeMap<>(report.messages()),
+        community.members().stream()
+            .filter(member -> member.status() != MemberStatus.ALIVE)
+            .map(Member::name)
+            .toList());
   }
 
   private static List<GossipKey> keys(KeyReport report) {
