@@ -40,6 +40,7 @@ final class Gui {
     wanted.put("user", USER);
     if (!wanted.equals(gui)) {
       api.put("/rest/config/gui", wanted);
+      api.expectRestart();
     }
   }
 

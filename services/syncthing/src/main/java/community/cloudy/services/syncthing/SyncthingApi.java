@@ -8,6 +8,7 @@ import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.ConnectException;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
@@ -27,10 +28,13 @@ final class SyncthingApi {
   private static final int MOST = 16 << 20;
   private static final Duration CONNECT = Duration.ofSeconds(5);
   private static final Duration USUAL = Duration.ofSeconds(20);
+  private static final Duration RESTART = Duration.ofSeconds(10);
+  private static final long RETRY_MILLIS = 100;
   private static final int NOT_FOUND = 404;
 
   private final String address;
   private final Supplier<String> key;
+  private volatile long restartEnds = System.nanoTime();
 
   /** Makes a client of what answers at {@code address}; the key is asked for at each call. */
   SyncthingApi(String address, Supplier<String> key) {
@@ -81,12 +85,41 @@ final class SyncthingApi {
     throw new ServiceException(Code.FAILED, "Syncthing answered " + path + " with no object.");
   }
 
+  /**
+   * Has the next calls retry when nobody answers. After a change of its GUI settings Syncthing
+   * reopens its port, some time after it has answered: no check can tell that this is over.
+   */
+  void expectRestart() {
+    restartEnds = System.nanoTime() + RESTART.toNanos();
+  }
+
   private JsonNode asked(String method, String path, JsonNode body, Duration patience) {
+    while (true) {
+      try {
+        return call(method, path, body, patience);
+      } catch (IOException e) {
+        boolean isRepeatable =
+            e instanceof ConnectException || method.equals("GET") || method.equals("PUT");
+        if (!isRepeatable || !waitForRestart()) {
+          throw new ServiceException(
+              Code.UNAVAILABLE,
+              "Could not ask Syncthing: " + e.getMessage() + ". Is it running?",
+              e);
+        }
+      }
+    }
+  }
+
+  private boolean waitForRestart() {
+    if (System.nanoTime() - restartEnds >= 0) {
+      return false;
+    }
     try {
-      return call(method, path, body, patience);
-    } catch (IOException e) {
-      throw new ServiceException(
-          Code.UNAVAILABLE, "Could not ask Syncthing: " + e.getMessage() + ". Is it running?", e);
+      Thread.sleep(RETRY_MILLIS);
+      return true;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
     }
   }
 
