@@ -119,6 +119,7 @@ final class WebResources {
   private static Answer certificate(WebInstance web, Call call) {
     ObjectNode json = object().put("label", web.label());
     json.put("zone", web.settings().zone().text()).put("request", web.own().request());
+    json.put("all_take_exclusions", Vouching.allTakeExclusions(web.context().catalogue()));
     web.own()
         .chain()
         .ifPresent(

@@ -55,6 +55,13 @@ public record CommunityRoot(String zone, List<X509Certificate> chain, PrivateKey
    * @param name for the lists of certificates that people see
    */
   public static CommunityRoot create(String zone, String name, Instant now) {
+    return create(zone, name, now, false);
+  }
+
+  /** Makes one that may also exclude public domains; nodes of older releases refuse such a root. */
+  public static CommunityRoot create(
+      String zone, String name, Instant now, boolean excludesPublic) {
+    Use use = excludesPublic ? Use.RESTRICTED_COMMUNITY : Use.COMMUNITY;
     KeyPair first = Issuer.newKeys();
     KeyPair keys = Issuer.newKeys();
     Instant from = now.minus(SINCE);
@@ -62,8 +69,7 @@ public record CommunityRoot(String zone, List<X509Certificate> chain, PrivateKey
     Issuer root =
         Issuer.root(new Wanted(name, first.getPublic(), Use.COMMUNITY, zone, from, until), first);
     X509Certificate authority =
-        root.issue(
-            new Wanted(name + ", nodes", keys.getPublic(), Use.COMMUNITY, zone, from, until));
+        root.issue(new Wanted(name + ", nodes", keys.getPublic(), use, zone, from, until));
     return new CommunityRoot(zone, List.of(authority, root.certificate()), keys.getPrivate());
   }
 

@@ -4,6 +4,7 @@ import com.unboundid.asn1.ASN1BitString;
 import com.unboundid.asn1.ASN1Boolean;
 import com.unboundid.asn1.ASN1Element;
 import com.unboundid.asn1.ASN1Exception;
+import com.unboundid.asn1.ASN1Integer;
 import com.unboundid.asn1.ASN1ObjectIdentifier;
 import com.unboundid.asn1.ASN1OctetString;
 import com.unboundid.asn1.ASN1Sequence;
@@ -37,7 +38,10 @@ final class Extensions {
       ASN1Element names = new ASN1Sequence(names(wanted.hosts()));
       all.add(of("2.5.29.17", false, names));
     } else {
-      all.add(of("2.5.29.19", true, new ASN1Sequence(new ASN1Boolean(true))));
+      // How many CAs may follow: the root has the community's and a node's below it.
+      int below = wanted.use() == Use.NODE ? 0 : wanted.key().equals(issuer) ? 2 : 1;
+      all.add(
+          of("2.5.29.19", true, new ASN1Sequence(new ASN1Boolean(true), new ASN1Integer(below))));
       all.add(of(NAME_CONSTRAINTS, true, limits(wanted.use(), wanted.zone())));
     }
     return all.toArray(X509CertificateExtension[]::new);
@@ -48,19 +52,22 @@ final class Extensions {
   }
 
   /**
-   * Names of {@code zone} and below, and no address: an address may be anybody's. For nodes their
-   * issuer has said that already, and Java fails where both do.
+   * Names of {@code zone} and below, and no address: an address may be anybody's. A node's
+   * certificate excludes nothing: Java and Android crash where it and its issuer's both do.
    */
   static ASN1Element limits(Use use, String zone) {
     ASN1Element names = new ASN1Sequence((byte) 0xa0, new ASN1Sequence(names(List.of(zone))));
-    return use == Use.NODE
-        ? new ASN1Sequence(names)
-        : new ASN1Sequence(
-            names,
-            new ASN1Sequence(
-                (byte) 0xa1,
-                new ASN1Sequence(new ASN1OctetString(ADDRESS, new byte[8])),
-                new ASN1Sequence(new ASN1OctetString(ADDRESS, new byte[32]))));
+    if (use == Use.NODE) {
+      return new ASN1Sequence(names);
+    }
+    List<ASN1Element> excluded = new ArrayList<>();
+    excluded.add(new ASN1OctetString(ADDRESS, new byte[8]));
+    excluded.add(new ASN1OctetString(ADDRESS, new byte[32]));
+    if (use == Use.RESTRICTED_COMMUNITY) {
+      excluded.addAll(names(PublicDomains.outside(zone)));
+    }
+    return new ASN1Sequence(
+        names, new ASN1Sequence((byte) 0xa1, excluded.stream().map(ASN1Sequence::new).toList()));
   }
 
   private static List<ASN1Element> names(List<String> names) {

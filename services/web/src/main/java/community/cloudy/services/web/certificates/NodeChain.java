@@ -1,5 +1,6 @@
 package community.cloudy.services.web.certificates;
 
+import com.unboundid.asn1.ASN1OctetString;
 import community.cloudy.gossip.discovery.store.Sha256;
 import community.cloudy.services.web.certificates.Wanted.Use;
 import java.security.GeneralSecurityException;
@@ -60,7 +61,7 @@ public record NodeChain(List<X509Certificate> certificates) {
   }
 
   /**
-   * Checks that it is good for this node and gives nobody power over others.
+   * Checks that it is good for this node and has the name constraints.
    *
    * @param label the node's name below {@code zone}
    * @param key the node's own
@@ -75,7 +76,10 @@ public record NodeChain(List<X509Certificate> certificates) {
       throw new IllegalArgumentException("it is not for the names below " + name);
     }
     // Also of what people install: whoever signs first must not get power over all their sites.
-    if (!isFor(certificates.get(1), Use.COMMUNITY, zone) || !isFor(root(), Use.COMMUNITY, zone)) {
+    boolean isLimited =
+        isFor(certificates.get(1), Use.COMMUNITY, zone)
+            || isFor(certificates.get(1), Use.RESTRICTED_COMMUNITY, zone);
+    if (!isLimited || !isFor(root(), Use.COMMUNITY, zone)) {
       throw new IllegalArgumentException("it comes of a root that is not limited to " + zone);
     }
     try {
@@ -96,11 +100,8 @@ public record NodeChain(List<X509Certificate> certificates) {
   private static boolean isFor(X509Certificate certificate, Use use, String zone) {
     byte[] limits = Extensions.limits(use, zone).encode();
     byte[] own = certificate.getExtensionValue(Extensions.NAME_CONSTRAINTS);
-    // The value comes as an octet string: a byte for that, and its length, before it.
-    return own != null
-        && certificate.getCriticalExtensionOIDs().contains(Extensions.NAME_CONSTRAINTS)
-        && own.length > limits.length
-        && Arrays.equals(Arrays.copyOfRange(own, own.length - limits.length, own.length), limits);
+    return Arrays.equals(own, new ASN1OctetString(limits).encode())
+        && certificate.getCriticalExtensionOIDs().contains(Extensions.NAME_CONSTRAINTS);
   }
 
   /** Returns the node's name in DNS, below which stand its sites. */

@@ -31,6 +31,8 @@ record Wanted(
   enum Use {
     /** Issues certificates for nodes. */
     COMMUNITY,
+    /** The same, with the {@link PublicDomains} excluded. */
+    RESTRICTED_COMMUNITY,
     /** A node, which issues certificates for its sites. */
     NODE,
     /** The sites of a node. */

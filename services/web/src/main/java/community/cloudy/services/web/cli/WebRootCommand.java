@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -64,6 +65,15 @@ final class WebRootCommand implements Runnable {
               description = "What people see in their lists (default: Community of ZONE).",
               defaultValue = "")
           String name,
+      @Option(
+              names = "--exclude-public",
+              arity = "0..1",
+              fallbackValue = "true",
+              paramLabel = "BOOL",
+              description =
+                  "Exclude public top-level domains, which protects Apple devices but is refused by"
+                      + " older nodes (default: if an agent answers and knows no older node).")
+          Optional<Boolean> excludePublic,
       @Mixin PasswordSource passphrase) {
     String domain = domain(zone);
     String secret = passphrase.choose(cloudy);
@@ -75,7 +85,9 @@ final class WebRootCommand implements Runnable {
               + " characters at least: take some words.");
     }
     String title = name.isBlank() ? "Community of " + domain : name.strip();
-    CommunityRoot root = CommunityRoot.create(domain, title, Instant.now());
+    CommunityRoot root =
+        CommunityRoot.create(
+            domain, title, Instant.now(), excludePublic.orElseGet(this::allTakeExclusions));
     try {
       root.save(file, secret.toCharArray());
     } catch (FileAlreadyExistsException e) {
@@ -85,6 +97,19 @@ final class WebRootCommand implements Runnable {
       throw new CliException(Terminal.FAILED, "Could not write the root: " + e + ".");
     }
     print(root);
+  }
+
+  private boolean allTakeExclusions() {
+    try {
+      return cloudy
+          .client()
+          .get("/v1/modules/web/certificate")
+          .path("all_take_exclusions")
+          .asBoolean();
+    } catch (CliException e) {
+      // Away from every node, nobody knows which versions the community runs.
+      return false;
+    }
   }
 
   private static String domain(String zone) {

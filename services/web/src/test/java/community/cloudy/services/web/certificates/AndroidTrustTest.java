@@ -20,7 +20,8 @@ class AndroidTrustTest {
   private static final String NODE = "attic.cloudy.internal";
 
   private final Instant now = Instant.now();
-  private final CommunityRoot root = CommunityRoot.create("cloudy.internal", "The valley", now);
+  private final CommunityRoot root =
+      CommunityRoot.create("cloudy.internal", "The valley", now, true);
   private final KeyPair keys = Issuer.newKeys();
   private final NodeChain node = root.sign("attic", keys.getPublic(), now, Duration.ofDays(1800));
 

@@ -106,6 +106,39 @@ class NodeChainTest {
   }
 
   @Test
+  void aNodeCannotMakeAnotherAuthority(@TempDir Path folder) throws Exception {
+    var chain = root.sign("attic", keys.getPublic(), NOW, YEARS).certificates();
+    String host = "a.attic." + ZONE;
+    KeyPair lower = Issuer.newKeys();
+    X509Certificate authority =
+        new Issuer(chain.get(0), keys.getPrivate())
+            .issue(new Wanted("Lower", lower.getPublic(), Use.NODE, host, NOW, NOW.plus(YEARS)));
+    X509Certificate leaf =
+        new Issuer(authority, lower.getPrivate())
+            .issue(new Wanted(host, keys.getPublic(), Use.SITE, host, NOW, NOW.plus(YEARS)));
+    var site =
+        new NodeChain.Site(List.of(leaf, authority, chain.get(0), chain.get(1)), keys.getPrivate());
+
+    assertThat(judged(folder, site, root.root(), host)).contains("path length constraint exceeded");
+  }
+
+  @Test
+  void publicDomainsAreExcludedExceptForTheZonesOwn(@TempDir Path folder) throws Exception {
+    NodeChain chain =
+        CommunityRoot.create("valley.cat", "The valley", NOW, true)
+            .sign("attic", keys.getPublic(), NOW, YEARS);
+    chain.check("attic", "valley.cat", keys.getPublic());
+    Files.writeString(folder.resolve("ca.pem"), Pem.write(chain.certificates().subList(1, 2)));
+
+    assertThat(said(folder, "openssl", "x509", "-in", "ca.pem", "-noout", "-text"))
+        .containsSubsequence("Excluded:", "DNS:com\n", "DNS:es\n")
+        .doesNotContain("DNS:cat\n");
+    assertThat(
+            judged(folder, chain.issue(keys.getPrivate(), NOW), chain.root(), "attic.valley.cat"))
+        .contains("OK");
+  }
+
+  @Test
   void takesNoChainOfAnotherNodeOrZoneOrOfARootWithoutLimits() {
     NodeChain chain = root.sign("attic", keys.getPublic(), NOW, YEARS);
     assertThatThrownBy(() -> chain.check("mill", ZONE, keys.getPublic()))
