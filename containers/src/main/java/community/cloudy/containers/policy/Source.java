@@ -49,6 +49,11 @@ public final class Source {
     this.folders = folders;
   }
 
+  /** Reads the files as they are written. */
+  public static Source read(String main, Function<String, Optional<String>> reader) {
+    return read(main, reader, (name, tree) -> tree);
+  }
+
   /**
    * Reads {@code main} with what it extends and includes.
    *

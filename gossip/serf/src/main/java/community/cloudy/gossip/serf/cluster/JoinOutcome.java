@@ -14,4 +14,9 @@ public record JoinOutcome(int reached, int own, List<String> failures) {
   public JoinOutcome {
     failures = List.copyOf(failures);
   }
+
+  /** Makes one in which no address was the node's own. */
+  public JoinOutcome(int reached, List<String> failures) {
+    this(reached, 0, failures);
+  }
 }

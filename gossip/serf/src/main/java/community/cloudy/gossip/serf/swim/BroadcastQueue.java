@@ -97,6 +97,11 @@ public final class BroadcastQueue {
     return used;
   }
 
+  /** Takes messages for a packet that counts. */
+  public int take(int overhead, int limit, List<byte[]> packet) {
+    return take(true, overhead, limit, packet);
+  }
+
   private void requeue(boolean counted) {
     int known = members.getAsInt();
     int enough = Math.max(transmitLimit(retransmitMult, known), Math.min(known - 1, TOLD_EACH));
