@@ -11,10 +11,10 @@
 
   <artifactId>cloudy-java-linters</artifactId>
   <packaging>pom</packaging>
-  <name>Cloudy: what packaging/lint-java runs</name>
+  <name>Cloudy: what packaging/lint-java and lint-api run</name>
 
   <properties>
-    <!-- The two disagree on the versions of what both need; nothing of it is shipped. -->
+    <!-- They disagree on the versions of what they need; nothing of it is shipped. -->
     <enforcer.skip>true</enforcer.skip>
   </properties>
 
@@ -29,5 +29,39 @@
       <artifactId>nullaway</artifactId>
       <version>0.14.3</version>
     </dependency>
+    <dependency>
+      <groupId>com.github.siom79.japicmp</groupId>
+      <artifactId>japicmp</artifactId>
+      <version>0.27.0</version>
+    </dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <id>lint</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <version>3.6.2</version>
+            <executions>
+              <execution>
+                <phase>verify</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${project.basedir}/../test-pool</executable>
+                  <arguments>
+                    <argument>packaging/lint*</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>
