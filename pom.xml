@@ -33,6 +33,10 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- Fixed so that two builds of one commit give the same bytes. -->
     <project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>
+    <!-- When target/classpath is written, for the profiles whose tools run outside Maven. -->
+    <classpath.phase>none</classpath.phase>
+    <!-- The coverage profile sets it. -->
+    <argLine />
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.0</archunit.version>
     <awaitility.version>4.3.0</awaitility.version>
@@ -458,6 +462,24 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
       </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>classpath</id>
+            <phase>${classpath.phase}</phase>
+            <goals>
+              <goal>build-classpath</goal>
+            </goals>
+            <configuration>
+              <outputFile>${project.build.directory}/classpath</outputFile>
+              <!-- A plug-in, which tests find in a folder. -->
+              <excludeArtifactIds>cloudy-services-example</excludeArtifactIds>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 
@@ -475,23 +497,35 @@
           <scope>test</scope>
         </dependency>
       </dependencies>
+      <properties>
+        <classpath.phase>package</classpath.phase>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Runs all linters and type checkers, in the last module. -->
+      <id>lint</id>
+      <modules>
+        <module>packaging/java-linters</module>
+      </modules>
+      <properties>
+        <classpath.phase>package</classpath.phase>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Writes target/site/jacoco in each module. -->
+      <id>coverage</id>
       <build>
         <plugins>
           <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-dependency-plugin</artifactId>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>0.8.14</version>
             <executions>
               <execution>
-                <id>pool</id>
-                <phase>package</phase>
                 <goals>
-                  <goal>build-classpath</goal>
+                  <goal>prepare-agent</goal>
+                  <goal>report</goal>
                 </goals>
-                <configuration>
-                  <outputFile>${project.build.directory}/classpath</outputFile>
-                  <!-- A plug-in, which tests find in a folder. -->
-                  <excludeArtifactIds>cloudy-services-example</excludeArtifactIds>
-                </configuration>
               </execution>
             </executions>
           </plugin>

@@ -83,7 +83,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <!-- A thousand simulated nodes. -->
-          <argLine>-Xmx6g</argLine>
+          <argLine>@{argLine} -Xmx6g</argLine>
         </configuration>
       </plugin>
       <plugin>

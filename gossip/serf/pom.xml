@@ -79,7 +79,7 @@
         <configuration>
           <!-- A thousand simulated nodes, twice. -->
           <forkCount>2</forkCount>
-          <argLine>-Xmx4g</argLine>
+          <argLine>@{argLine} -Xmx4g</argLine>
         </configuration>
       </plugin>
       <plugin>
