@@ -20,6 +20,12 @@ class Task:
     sources: str
     alone: bool = True
     members: tuple[Task, ...] = ()
+    modules: tuple[str, ...] = ()
+
+    @property
+    def tested(self) -> set[str]:
+        """The folders whose change selects it: its own, and those of the modules that it runs."""
+        return {self.sources, *(f"services/{each}/src" for each in self.modules)}
 
 
 def batched(tasks: list[Task], most: int) -> list[Task]:

@@ -7,7 +7,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from changes import Changes
+from changes import Changes, tagged
 
 WELL = "base/src/main/java/community/cloudy/base/Well.java"
 PUMP = "base/src/main/java/community/cloudy/base/Pump.java"
@@ -81,6 +81,11 @@ class ChangesTest(unittest.TestCase):
         self.assertEqual(self.differing(), [])
         self.git("restore", WELL)
         self.assertEqual(self.differing(), ["base/src", "garden/src"])
+
+    def test_tags_name_this_projects_modules_and_leave_none_out(self) -> None:
+        project = Path(__file__).resolve().parent.parent
+        tags = {tag for test in project.glob("agent/src/test/**/*IT.java") for tag in tagged(test)}
+        self.assertEqual(tags, {pom.parent.name for pom in project.glob("services/*/pom.xml")} - {"spi"})
 
     def test_all_differs_without_an_origin(self) -> None:
         self.git("remote", "remove", "origin")

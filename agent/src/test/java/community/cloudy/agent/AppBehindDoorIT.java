@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * An app that is installed on a node with a front door: a stand-in that shows what it was given.
  */
 @Timeout(600)
+@Tag("web")
 final class AppBehindDoorIT {
   private static final Duration SOON = Duration.ofMinutes(1);
   private static final String DOMAIN = "cloud.example.org";

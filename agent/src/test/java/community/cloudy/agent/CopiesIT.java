@@ -15,12 +15,14 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node with a stack, its copies at a neighbour, and a new box in its place: all of it real. */
 @Timeout(900)
+@Tag("copies")
 final class CopiesIT {
   private static final String COMPOSE =
       """

@@ -12,12 +12,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Programs without a browser pass a closed door: rclone's WebDAV client, to rclone's server. */
 @Timeout(400)
+@Tag("web")
 final class DevicePasswordIT {
   private static final Duration SOON = Duration.ofSeconds(90);
   private static final String DOMAIN = "cloud.example.org";

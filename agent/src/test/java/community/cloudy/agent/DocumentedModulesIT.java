@@ -18,12 +18,19 @@ import java.time.Duration;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Types what the pages of modules say to agents with the real services. */
 @Timeout(600)
+@Tag("bind")
+@Tag("graphs")
+@Tag("peerstreamer")
+@Tag("squid")
+@Tag("syncthing")
+@Tag("time")
 final class DocumentedModulesIT {
   private static final Duration SOON = Duration.ofSeconds(90);
   private static final String FEDERATION = "7-inout\n8-private\n9-out\n";

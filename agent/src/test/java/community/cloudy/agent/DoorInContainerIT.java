@@ -9,12 +9,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A front door whose Caddy runs in a container: Debian's own, in an image of the test's. */
 @Timeout(240)
+@Tag("web")
 final class DoorInContainerIT {
   private static final Duration SOON = Duration.ofSeconds(60);
   private static final String DOMAIN = "cloud.example.org";

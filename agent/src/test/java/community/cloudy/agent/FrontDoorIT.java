@@ -22,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +32,8 @@ import org.junit.jupiter.api.io.TempDir;
  * community's root opens an app of the attic.
  */
 @Timeout(600)
+@Tag("bind")
+@Tag("web")
 final class FrontDoorIT {
   private static final Duration SOON = Duration.ofSeconds(90);
   private static final String SHOP = "website-shop.attic.cloudy.internal";

@@ -16,12 +16,14 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The graph server as its owner runs it: a real snmpd is watched, and all doors tell of it. */
 @Timeout(600)
+@Tag("graphs")
 final class GraphsIT {
   private static final Path SNMPD = Path.of("/usr/sbin/snmpd");
   private static final Duration LONG = Duration.ofSeconds(60);

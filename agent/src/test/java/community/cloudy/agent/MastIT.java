@@ -18,10 +18,12 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An operator's evening: a router, a mast behind it, and homes behind that, each an snmpd. */
+@Tag("graphs")
 final class MastIT {
   private static final Path SNMPD = Path.of("/usr/sbin/snmpd");
   private static final Duration LONG = Duration.ofMinutes(3);

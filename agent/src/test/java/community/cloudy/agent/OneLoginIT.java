@@ -10,12 +10,14 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The login of the front door with a whole agent: its users, its commands, its own sessions. */
 @Timeout(600)
+@Tag("web")
 final class OneLoginIT {
   private static final Duration SOON = Duration.ofSeconds(60);
   private static final String DOMAIN = "cloud.example.org";

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Debian's apt-cacher-ng on a node, and Debian's auto-apt-proxy on a machine that looks for one.
  */
 @Timeout(200)
+@Tag("images")
 final class PackagesIT {
   private static final int SKIPPED = 77;
 

@@ -18,12 +18,15 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A real agent with real Squid, named and slapd: people by the directory, names by gossip. */
 @Timeout(600)
+@Tag("bind")
+@Tag("squid")
 final class ProxyAndNamesIT {
   private static final Duration SOON = Duration.ofSeconds(60);
 

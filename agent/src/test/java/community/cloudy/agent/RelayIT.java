@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
  * certificates, and its DNS has every name lead to the first relay.
  */
 @Timeout(600)
+@Tag("relay")
+@Tag("web")
 final class RelayIT {
   private static final Duration SOON = Duration.ofMinutes(2);
   private static final String DOMAIN = "attic.example.net";

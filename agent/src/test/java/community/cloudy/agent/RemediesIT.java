@@ -16,12 +16,14 @@ import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node with many troubles, whose owner types each command that the doctor advises. */
 @Timeout(600)
+@Tag("relay")
 final class RemediesIT {
   private static final Duration SOON = Duration.ofMinutes(3);
   private static final Pattern COMMAND =

@@ -19,6 +19,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * -Dsync.files=20000} has them share ten times as much as usual.
  */
 @Timeout(1200)
+@Tag("syncthing")
 final class SyncIT {
   private static final Duration LONG = Duration.ofMinutes(8);
   private static final int FILES = Integer.getInteger("sync.files", 2_000);

@@ -14,12 +14,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The cellar keeps the attic's copies, and the barn reads of it. */
 @Timeout(400)
+@Tag("copies")
+@Tag("tally")
 final class TallyIT {
   @TempDir private Path folder;
   private final int gossip = Ports.free();

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * there, by real ffmpeg and a double of the streamer.
  */
 @Timeout(600)
+@Tag("peerstreamer")
 final class VideoIT {
   private static final Duration SOON = Duration.ofSeconds(90);
   private static final Path FFMPEG = Path.of("/usr/bin/ffmpeg");

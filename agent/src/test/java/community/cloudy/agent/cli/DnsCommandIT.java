@@ -12,12 +12,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Zone files from the command line to a real named and back. */
 @Timeout(60)
+@Tag("bind")
 final class DnsCommandIT {
   @TempDir private Path folder;
   private ApiRig rig;

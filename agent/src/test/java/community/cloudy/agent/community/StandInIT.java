@@ -25,6 +25,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +35,9 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code -Dcloudy.pace=1} it takes as long as in a village, and its figures count.
  */
 @Timeout(value = 3, unit = TimeUnit.HOURS)
+@Tag("bind")
+@Tag("standin")
+@Tag("web")
 final class StandInIT {
   private static final Path MANUAL = Path.of("../services/standin/README.md");
   private static final String COMPOSE =

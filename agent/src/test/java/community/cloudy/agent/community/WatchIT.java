@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * with twelve boxes there and a cut of five minutes.
  */
 @Timeout(3000)
+@Tag("watch")
 final class WatchIT {
   private static final String SPACE = "cw" + ProcessHandle.current().pid();
   private static final int PACE = Integer.getInteger("cloudy.pace", 15);

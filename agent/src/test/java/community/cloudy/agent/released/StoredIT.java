@@ -20,6 +20,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +28,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Opens what nodes of each release stored, and looks for all of it. */
 @Timeout(600)
+@Tag("copies")
+@Tag("standin")
+@Tag("web")
 final class StoredIT {
   private static final String NEIGHBOUR = "neighbour.tar.gz";
   private static final String RELEASES = "community.cloudy.agent.released.Releases#nodes";

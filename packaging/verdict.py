@@ -1,0 +1,64 @@
+"""Decides whether a run of the tests is green: what may be retried, what may be skipped, and the totals."""
+from __future__ import annotations
+
+import xml.etree.ElementTree as ElementTree
+from dataclasses import dataclass, field
+from pathlib import Path
+
+CANNOT = 77  # The exit code of a script that says why it cannot run here.
+
+
+def listed(file: Path) -> dict[str, str]:
+    """Reads lines of a name and a reason."""
+    lines = [line for line in file.read_text().splitlines() if line.strip() and not line.startswith("#")]
+    pairs = {name: reason.strip() for name, _, reason in (line.partition(" ") for line in lines)}
+    if unexplained := [name for name, reason in pairs.items() if not reason]:
+        raise SystemExit(f"{file} gives no reason for {', '.join(unexplained)}.")
+    return pairs
+
+
+def may_retry(task: str, retries: dict[str, str]) -> bool:
+    return task in retries and not task.endswith(("/units", "Simulation", "_test.py"))
+
+
+@dataclass
+class Verdict:
+    """Counts tests. A script, or a process that fails without a failed test, counts as one."""
+
+    passed: int = 0
+    failed: int = 0
+    skipped: list[tuple[str, str]] = field(default_factory=list)
+
+    def add(self, task: str, code: int, reports: Path, retried: tuple[str, ...] = ()) -> None:
+        """Counts a process, except for the classes in it whose second run counts instead."""
+        files = reports.glob("TEST-*.xml")
+        cases = [case for file in files for case in ElementTree.parse(file).iter("testcase")]
+        before = self.failed
+        for case in cases:
+            owner = case.attrib["classname"].partition("$")[0].rpartition(".")[2]
+            if owner in retried:
+                continue
+            if (skip := case.find("skipped")) is not None:
+                reason = (skip.text or "disabled").strip().partition("\n")[0]
+                self.skipped.append((f"{owner}#{case.attrib['name'].partition('(')[0]}", reason))
+            elif case.find("failure") is None and case.find("error") is None:
+                self.passed += 1
+            else:
+                self.failed += 1
+        if code == CANNOT:
+            self.skipped.append((task, "it cannot run here"))
+        elif code != 0 and self.failed == before and not retried:
+            self.failed += 1
+        elif code == 0 and not cases:
+            self.passed += 1
+
+    def forbid_skips(self, allowed: dict[str, str]) -> list[tuple[str, str]]:
+        """Counts as failed, and returns, the skips that are not listed with their very reason."""
+        kept = [(name, why) for name, why in self.skipped if name in allowed and allowed[name] in why]
+        forbidden = [each for each in self.skipped if each not in kept]
+        self.failed += len(forbidden)
+        self.skipped = kept
+        return forbidden
+
+    def __str__(self) -> str:
+        return f"{self.passed} passed, {self.failed} failed, {len(self.skipped)} skipped"

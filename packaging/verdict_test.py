@@ -1,0 +1,55 @@
+#!/usr/bin/env python3
+"""What turns a run of the tests red."""
+from __future__ import annotations
+
+import tempfile
+import unittest
+from pathlib import Path
+
+from verdict import CANNOT, Verdict, listed, may_retry
+
+
+class VerdictTest(unittest.TestCase):
+    def setUp(self) -> None:
+        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.verdict = Verdict()
+
+    def report(self, **classes: str) -> Path:
+        case = '<testcase classname="a.{}" name="works()">{}</testcase>'
+        cases = "".join(case.format(*each) for each in classes.items())
+        (self.folder / "TEST-all.xml").write_text(f"<testsuite>{cases}</testsuite>")
+        return self.folder
+
+    def test_units_are_not_retried_even_when_listed(self) -> None:
+        retries = {"agent/units": "flaky", "agent/SyncIT": "flaky"}
+        tasks = ["agent/units", "agent/SyncIT", "agent/OtherIT"]
+        self.assertEqual([task for task in tasks if may_retry(task, retries)], ["agent/SyncIT"])
+
+    def test_a_missing_program_fails_even_a_test_that_may_skip_for_another_reason(self) -> None:
+        old, missing = "<skipped>old engine</skipped>", "<skipped>needs restic</skipped>"
+        self.verdict.add("batch", 0, self.report(A=old, B=missing, C=missing, D=""))
+        forbidden = self.verdict.forbid_skips({"A#works": "old engine", "B#works": "old engine"})
+        self.assertEqual([name for name, _ in forbidden], ["B#works", "C#works"])
+        self.assertEqual(str(self.verdict), "1 passed, 2 failed, 1 skipped")
+
+    def test_a_script_that_cannot_run_is_a_skip(self) -> None:
+        self.verdict.add("packaging/lint", CANNOT, self.folder)
+        self.assertEqual(len(self.verdict.forbid_skips({})), 1)
+
+    def test_a_crash_fails_though_all_reported_tests_passed(self) -> None:
+        self.verdict.add("batch", 137, self.report(A=""))
+        self.assertEqual(str(self.verdict), "1 passed, 1 failed, 0 skipped")
+
+    def test_a_retry_excuses_only_its_own_class(self) -> None:
+        self.verdict.add("batch", 1, self.report(A="<failure/>", B="<error/>"), retried=("A",))
+        self.verdict.add("A", 0, self.report(A=""))
+        self.assertEqual(str(self.verdict), "1 passed, 1 failed, 0 skipped")
+
+    def test_a_list_needs_reasons(self) -> None:
+        (self.folder / "list").write_text("# A comment\nagent/SyncIT\n")
+        with self.assertRaisesRegex(SystemExit, "no reason for agent/SyncIT"):
+            listed(self.folder / "list")
+
+
+if __name__ == "__main__":
+    unittest.main()
