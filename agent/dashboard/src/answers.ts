@@ -806,7 +806,7 @@ export interface Services {
 
 export interface Session {
   login: string;
-  role: 'viewer' | 'operator' | 'admin';
+  role: 'guest' | 'viewer' | 'operator' | 'admin';
   means: 'socket' | 'local' | 'ldap' | 'ldap-offline' | 'token';
   /** An address, or socket. */
   from: string;
@@ -949,7 +949,7 @@ export interface Stacks {
 export interface Token {
   owner: string;
   name: string;
-  role: 'viewer' | 'operator' | 'admin';
+  role: 'guest' | 'viewer' | 'operator' | 'admin';
   created: string;
   expires: string;
   expired: boolean;
@@ -997,14 +997,14 @@ export interface UsbDisks {
 
 export interface User {
   name: string;
-  role: 'viewer' | 'operator' | 'admin';
+  role: 'guest' | 'viewer' | 'operator' | 'admin';
   locked: boolean;
   created: string;
 }
 
 export interface UserInvitation {
   id: string;
-  role: 'viewer' | 'operator' | 'admin';
+  role: 'guest' | 'viewer' | 'operator' | 'admin';
   login?: string;
   created: string;
   expires: string;
@@ -1017,7 +1017,7 @@ export interface UserInvitations {
 
 export interface UserInvited {
   id: string;
-  role: 'viewer' | 'operator' | 'admin';
+  role: 'guest' | 'viewer' | 'operator' | 'admin';
   login?: string;
   created: string;
   expires: string;

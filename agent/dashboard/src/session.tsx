@@ -2,7 +2,7 @@
 import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
 
-export type Role = 'viewer' | 'operator' | 'admin';
+export type Role = 'guest' | 'viewer' | 'operator' | 'admin';
 
 export interface Person {
   login: string;
@@ -12,7 +12,7 @@ export interface Person {
   csrf?: string;
 }
 
-const ORDER: Role[] = ['viewer', 'operator', 'admin'];
+const ORDER: Role[] = ['guest', 'viewer', 'operator', 'admin'];
 
 export const PersonContext = createContext<Person | undefined>(undefined);
 

@@ -65,6 +65,7 @@ export const people = texts(
     end: 'Sign out',
     endLoses: (name: string) => `${name} is signed out on all devices.`,
     roles: {
+      guest: 'Guest: can only open their apps',
       viewer: 'Viewer: can look',
       operator: 'Operator: can run apps and services',
       admin: 'Admin: can do everything',
@@ -133,6 +134,7 @@ export const people = texts(
     end: 'Tanca la sessió',
     endLoses: (name) => `Es tanca la sessió de ${name} en tots els dispositius.`,
     roles: {
+      guest: 'Convidat: només pot obrir les seves aplicacions',
       viewer: 'Lector: pot mirar',
       operator: 'Operador: pot gestionar aplicacions i serveis',
       admin: 'Administrador: ho pot fer tot',
@@ -201,6 +203,7 @@ export const people = texts(
     end: 'Cerrar la sesión',
     endLoses: (name) => `Se cierra la sesión de ${name} en todos los dispositivos.`,
     roles: {
+      guest: 'Invitado: solo puede abrir sus aplicaciones',
       viewer: 'Lector: puede mirar',
       operator: 'Operador: puede gestionar aplicaciones y servicios',
       admin: 'Administrador: puede hacerlo todo',

@@ -40,6 +40,10 @@ final class Accounts {
     this.groups = new GroupSearch(config.groupBase().orElse(config.base()));
   }
 
+  EntryLookup lookup() {
+    return new EntryLookup(config, this);
+  }
+
   /**
    * A person's entry.
    *
@@ -86,7 +90,21 @@ final class Accounts {
     steps.ok(entry.getDN());
     DN dn = entry.getParsedDN();
     Optional<Verdict> no = check(lease, dn, password, steps);
-    return no.isPresent() ? no.get() : rank(lease, found(dn, entry, name), password, steps);
+    return no.isPresent()
+        ? no.get()
+        : identified(lease, rank(lease, found(dn, entry, name), password, steps), entry, name);
+  }
+
+  private Verdict identified(Lease lease, Verdict verdict, SearchResultEntry entry, LoginName name)
+      throws LDAPException {
+    if (!(verdict instanceof Verdict.Accepted accepted)) {
+      return verdict;
+    }
+    boolean visible = lookup().searchesAtLogin() || lookup().isVisible(lease, entry.getParsedDN());
+    return new Verdict.Accepted(
+        accepted.person(),
+        accepted.units(),
+        lookup().identify(lease, entry, accepted.person().login(), name, visible));
   }
 
   private Verdict judgeDirectly(
@@ -106,11 +124,13 @@ final class Accounts {
           steps, "there is no entry " + dn + " to be read", "Check the login and user_dn.");
     }
     steps.ok(dn.toString());
+    if (entry.isPresent()) {
+      return identified(
+          lease, rank(lease, found(dn, entry.get(), name), password, steps), entry.get(), name);
+    }
     return rank(
         lease,
-        entry
-            .map(read -> found(dn, read, name))
-            .orElse(new Found(dn, name.text(), Set.of(name.text()), name.text(), List.of())),
+        new Found(dn, name.text(), Set.of(name.text()), name.text(), List.of()),
         password,
         steps);
   }
@@ -235,11 +255,18 @@ final class Accounts {
     return Stream.concat(parent, groups).limit(MAX_UNITS).collect(Collectors.toUnmodifiableSet());
   }
 
-  private String[] attributes() {
-    return new String[] {config.users().attribute(), "uid", "cn", "displayName", "memberOf"};
+  Optional<Role> role(Lease lease, Found person) throws LDAPException {
+    return roles.highest(roles.needGroups() ? groups.of(lease, person).groups() : Set.of());
   }
 
-  private Found found(DN dn, SearchResultEntry entry, LoginName name) {
+  String[] attributes() {
+    return Stream.concat(
+            Stream.of(config.users().attribute(), "uid", "cn", "displayName", "memberOf"),
+            LdapEntry.UUID_ATTRIBUTES.stream())
+        .toArray(String[]::new);
+  }
+
+  Found found(DN dn, SearchResultEntry entry, LoginName name) {
     String login =
         values(entry, config.users().attribute())
             .flatMap(value -> LoginName.parse(value).stream())
@@ -256,7 +283,7 @@ final class Accounts {
     return new Found(dn, login, uids, display, values(entry, "memberOf").toList());
   }
 
-  private static Stream<String> values(SearchResultEntry entry, String attribute) {
+  static Stream<String> values(SearchResultEntry entry, String attribute) {
     String[] values = entry.getAttributeValues(attribute);
     return values == null ? Stream.empty() : Arrays.stream(values);
   }

@@ -7,8 +7,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -21,8 +23,8 @@ import org.slf4j.LoggerFactory;
  * owner may open, and never the API. Its 99 random bits are shown once; their SHA-256 is kept in a
  * private file of one line each. Thread-safe.
  *
- * <p>The directory cannot be asked about somebody without their password. So those of its people
- * hold for 90 days after they last logged in, with the groups of then.
+ * <p>Only a login shows whether the directory has disabled somebody. So those of its people hold
+ * for 90 days after they last logged in, with the groups of then.
  */
 public final class Devices {
   private static final Logger log = LoggerFactory.getLogger(Devices.class);
@@ -59,7 +61,20 @@ public final class Devices {
       LoginResult.Accepted who,
       Instant created,
       Optional<Instant> used,
-      Instant seen) {
+      Instant seen,
+      String issuer) {
+    Entry with(String newName, String login, Role role) {
+      Person person = new Person(login, who.person().display(), role, who.person().means());
+      return new Entry(
+          digest,
+          newName,
+          new LoginResult.Accepted(person, who.units()),
+          created,
+          used,
+          seen,
+          issuer);
+    }
+
     boolean isLocal() {
       return who.person().means() == Person.Means.LOCAL;
     }
@@ -80,7 +95,8 @@ public final class Devices {
           used.map(LineFile::text).orElse(""),
           LineFile.text(seen),
           String.join("\n", who.units()),
-          digest);
+          digest,
+          issuer);
     }
   }
 
@@ -99,8 +115,8 @@ public final class Devices {
    */
   public static Devices open(
       Path path, LocalUsers users, InstantSource clock, SecureRandom random) {
-    String header = "Cloudy: owner:name:display:role:means:created:used:seen:groups:sha256";
-    return new Devices(new LineFile(path, "the devices", header, 10), users, clock, random);
+    String header = "Cloudy: owner:name:display:role:means:created:used:seen:groups:sha256:issuer";
+    return new Devices(new LineFile(path, "the devices", header, 10, 1), users, clock, random);
   }
 
   private static Entry entry(LineFile file, List<String> fields) {
@@ -112,7 +128,8 @@ public final class Devices {
         new LoginResult.Accepted(person, fields.get(8).lines().collect(Collectors.toSet())),
         file.time(fields.get(5)),
         file.timeIfAny(fields.get(6)),
-        file.time(fields.get(7)));
+        file.time(fields.get(7)),
+        fields.size() > 10 ? fields.get(10) : "");
   }
 
   /**
@@ -122,7 +139,12 @@ public final class Devices {
    * @throws AuthException {@link Code#INVALID}, {@link Code#EXISTS}, {@link Code#FORBIDDEN}, {@link
    *     Code#FULL} or {@link Code#STORAGE}
    */
-  public synchronized Secret create(LoginResult.Accepted owner, String name) {
+  public Secret create(LoginResult.Accepted owner, String name) {
+    return create(owner, name, "");
+  }
+
+  /** Makes one that the admin {@code issuer} has seen, and that ends when they are shut out. */
+  public synchronized Secret create(LoginResult.Accepted owner, String name, String issuer) {
     Person person = owner.person();
     if (person.means() != Person.Means.LOCAL && person.means() != Person.Means.LDAP) {
       throw new AuthException(
@@ -141,7 +163,8 @@ public final class Devices {
     }
     Secret secret = Opaque.spelled(LENGTH, GROUP, random);
     Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
-    Entry made = new Entry(Opaque.digestOfSpelled(secret), name, owner, now, Optional.empty(), now);
+    Entry made =
+        new Entry(Opaque.digestOfSpelled(secret), name, owner, now, Optional.empty(), now, issuer);
     replace(Stream.concat(entries.stream(), Stream.of(made)).toList());
     return secret;
   }
@@ -173,7 +196,8 @@ public final class Devices {
                             it.who(),
                             it.created(),
                             Optional.of(now),
-                            it.seen())));
+                            it.seen(),
+                            it.issuer())));
     return found.map(Entry::who);
   }
 
@@ -190,7 +214,15 @@ public final class Devices {
     if (who.person().means() == Person.Means.LDAP) {
       note(
           entry -> !entry.isLocal() && entry.isOf(who.person().login()),
-          it -> new Entry(it.digest(), it.name(), who, it.created(), it.used(), clock.instant()));
+          it ->
+              new Entry(
+                  it.digest(),
+                  it.name(),
+                  who,
+                  it.created(),
+                  it.used(),
+                  clock.instant(),
+                  it.issuer()));
     }
   }
 
@@ -235,6 +267,35 @@ public final class Devices {
   /** Ends all of {@code owner}. */
   public void revokeAll(String owner) {
     boolean unused = revoke(entry -> entry.isOf(owner));
+  }
+
+  /** Ends those that an admin made for other people. */
+  void revokeIssuedBy(String issuer) {
+    boolean unused = revoke(entry -> entry.issuer().equals(issuer) && !entry.isOf(issuer));
+  }
+
+  synchronized List<Person> owners() {
+    return entries.stream().map(entry -> entry.who().person()).toList();
+  }
+
+  synchronized List<String> ownersAndIssuers() {
+    return entries.stream()
+        .flatMap(entry -> Stream.of(entry.who().person().login(), entry.issuer()))
+        .toList();
+  }
+
+  synchronized void setRole(String owner, Role role) {
+    note(entry -> entry.isOf(owner), entry -> entry.with(entry.name(), owner, role));
+  }
+
+  /** Gives the devices of one account to another. */
+  synchronized void transfer(String from, String to) {
+    Set<String> taken =
+        new HashSet<>(entries.stream().filter(entry -> entry.isOf(to)).map(Entry::name).toList());
+    note(
+        entry -> entry.isOf(from),
+        entry ->
+            entry.with(GivenName.unique(entry.name(), taken), to, entry.who().person().role()));
   }
 
   private synchronized boolean revoke(Predicate<Entry> which) {

@@ -9,6 +9,8 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The community's directory (LDAPv3, RFC 4511): several servers, asked in order. A server's answer
@@ -18,14 +20,17 @@ import java.util.Optional;
  * for as long as the configured timeouts let them.
  */
 public final class Directory implements AutoCloseable {
+  private static final Logger log = LoggerFactory.getLogger(Directory.class);
   private static final int MAX_PASSWORD_BYTES = 1024;
 
   private final Accounts accounts;
+  private final String base;
   private final InstantSource clock;
   private final List<LdapServer> servers;
 
-  private Directory(Accounts accounts, InstantSource clock, List<LdapServer> servers) {
+  private Directory(Accounts accounts, String base, InstantSource clock, List<LdapServer> servers) {
     this.accounts = accounts;
+    this.base = base;
     this.clock = clock;
     this.servers = servers;
   }
@@ -38,7 +43,7 @@ public final class Directory implements AutoCloseable {
   public static Directory open(LdapConfig config, Roles roles, InstantSource clock) {
     List<LdapServer> servers =
         config.servers().stream().map(url -> new LdapServer(url, config, clock)).toList();
-    return new Directory(new Accounts(config, roles), clock, servers);
+    return new Directory(new Accounts(config, roles), config.base(), clock, servers);
   }
 
   /**
@@ -98,6 +103,34 @@ public final class Directory implements AutoCloseable {
       }
     }
     return unreachable();
+  }
+
+  EntryLookup lookup() {
+    return accounts.lookup();
+  }
+
+  /** Returns what changes when another directory is configured. */
+  String address() {
+    return base + " " + servers.stream().map(server -> server.url().toString()).sorted().toList();
+  }
+
+  /**
+   * Runs searches at the first server that can answer them; empty if none can. A failure here does
+   * not make logins pass that server by.
+   */
+  <T> Optional<T> search(LdapServer.Work<T> work) {
+    for (LdapServer server : servers) {
+      try {
+        return Optional.of(server.call(new Steps(server.url().toString(), clock), work));
+      } catch (LDAPException e) {
+        log.debug("LDAP search failed server={} result={}", server.url(), e.getResultCode());
+      }
+    }
+    return Optional.empty();
+  }
+
+  InstantSource clock() {
+    return clock;
   }
 
   /** An empty password would be no authentication at all (RFC 4513, 5.1.2). */

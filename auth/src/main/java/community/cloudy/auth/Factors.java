@@ -8,9 +8,12 @@ import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -208,6 +211,32 @@ public final class Factors {
     } catch (AuthException e) {
       log.warn("Could not note the use of a second factor reason={}", e.getMessage());
     }
+  }
+
+  synchronized List<String> owners() {
+    return entries.stream().map(entry -> entry.factor().owner()).toList();
+  }
+
+  /** Gives the factors of one account to another. */
+  synchronized void transfer(String from, String to) {
+    Set<String> taken = new HashSet<>(of(to).stream().map(Factor::name).toList());
+    List<Entry> next = new ArrayList<>();
+    for (Entry entry : entries) {
+      Factor old = entry.factor();
+      next.add(
+          old.owner().equals(from)
+              ? new Entry(
+                  new Factor(
+                      to,
+                      GivenName.unique(old.name(), taken),
+                      old.kind(),
+                      old.created(),
+                      old.used()),
+                  entry.key(),
+                  entry.counter())
+              : entry);
+    }
+    replace(next);
   }
 
   /** Removes those that {@code which} holds for; tells whether there were any. */

@@ -3,6 +3,7 @@ package community.cloudy.auth;
 import community.cloudy.base.Printable;
 import community.cloudy.base.RefusedException.Code;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** What people call a device or a second factor of theirs. */
@@ -26,6 +27,15 @@ final class GivenName {
     } else if (others.size() >= most) {
       throw tooMany();
     }
+  }
+
+  /** Returns {@code name}, with a number if it is in {@code taken}, and adds it there. */
+  static String unique(String name, Set<String> taken) {
+    String free = name;
+    for (int number = 2; !taken.add(free); number++) {
+      free = name + "-" + number;
+    }
+    return free;
   }
 
   static AuthException tooMany() {

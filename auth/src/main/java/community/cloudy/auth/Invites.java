@@ -9,6 +9,8 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,8 +21,8 @@ import org.slf4j.LoggerFactory;
  * each; {@code login} is empty where people choose one:
  *
  * <pre>
- * sha256:role:login:created:expires
- * 5f0c...:viewer::20261124T101500Z:20261201T101500Z
+ * sha256:role:login:created:expires:issuer
+ * 5f0c...:viewer::20261124T101500Z:20261201T101500Z:maria
  * </pre>
  *
  * <p>Thread-safe.
@@ -59,14 +61,15 @@ public final class Invites {
   public record UserInvitation(
       String id, Role role, Optional<String> login, Instant created, Instant expires) {}
 
-  private record Entry(String digest, UserInvitation invite) {
+  private record Entry(String digest, UserInvitation invite, String issuer) {
     List<String> fields() {
       return List.of(
           digest,
           invite.role().word(),
           invite.login().orElse(""),
           LineFile.text(invite.created()),
-          LineFile.text(invite.expires()));
+          LineFile.text(invite.expires()),
+          issuer);
     }
   }
 
@@ -86,7 +89,8 @@ public final class Invites {
   public static Invites open(
       Path path, LocalUsers users, InstantSource clock, SecureRandom random) {
     LineFile file =
-        new LineFile(path, "the invitations", "Cloudy: sha256:role:login:created:expires", 5);
+        new LineFile(
+            path, "the invitations", "Cloudy: sha256:role:login:created:expires:issuer", 5, 1);
     Invites invites = new Invites(file, users, clock, random);
     file.read().forEach(fields -> invites.entries.add(entry(file, fields)));
     return invites;
@@ -101,13 +105,19 @@ public final class Invites {
         file.role(fields.get(1)),
         Optional.of(fields.get(2)).filter(login -> !login.isEmpty()),
         file.time(fields.get(3)),
-        file.time(fields.get(4)));
+        file.time(fields.get(4)),
+        fields.size() > 5 ? fields.get(5) : "");
   }
 
   private static Entry entry(
-      String digest, Role role, Optional<String> login, Instant created, Instant expires) {
+      String digest,
+      Role role,
+      Optional<String> login,
+      Instant created,
+      Instant expires,
+      String issuer) {
     return new Entry(
-        digest, new UserInvitation(digest.substring(0, ID), role, login, created, expires));
+        digest, new UserInvitation(digest.substring(0, ID), role, login, created, expires), issuer);
   }
 
   /**
@@ -117,7 +127,12 @@ public final class Invites {
    * @throws AuthException {@link Code#INVALID}, {@link Code#FULL} or {@link Code#STORAGE}
    */
   public Made create(Role role, Optional<Duration> life) {
-    return create(role, Optional.empty(), life);
+    return create(role, life, "");
+  }
+
+  /** Makes one for a new account, which ends when {@code issuer} is shut out or demoted. */
+  public Made create(Role role, Optional<Duration> life, String issuer) {
+    return create(role, Optional.empty(), life, issuer);
   }
 
   /**
@@ -126,10 +141,16 @@ public final class Invites {
    * @throws AuthException as the other, and {@link Code#NOT_FOUND}
    */
   public Made create(String login, Optional<Duration> life) {
-    return create(users.get(login).role(), Optional.of(login), life);
+    return create(login, life, "");
   }
 
-  private synchronized Made create(Role role, Optional<String> login, Optional<Duration> life) {
+  /** Makes one for another password, which ends when {@code issuer} is shut out or demoted. */
+  public Made create(String login, Optional<Duration> life, String issuer) {
+    return create(users.get(login).role(), Optional.of(login), life, issuer);
+  }
+
+  private synchronized Made create(
+      Role role, Optional<String> login, Optional<Duration> life, String issuer) {
     Duration lasting = life.orElse(USUAL_LIFE);
     if (lasting.isNegative() || lasting.isZero() || lasting.compareTo(LONGEST_LIFE) > 0) {
       throw new AuthException(
@@ -147,7 +168,7 @@ public final class Invites {
               .formatted(MOST));
     }
     Secret secret = Opaque.spelled(LENGTH, GROUP, random);
-    Entry made = entry(Opaque.digestOfSpelled(secret), role, login, now, now.plus(lasting));
+    Entry made = entry(Opaque.digestOfSpelled(secret), role, login, now, now.plus(lasting), issuer);
     next.add(made);
     replace(next);
     return new Made(made.invite(), secret);
@@ -182,6 +203,42 @@ public final class Invites {
     replace(next);
   }
 
+  synchronized List<String> issuers() {
+    return entries.stream().map(Entry::issuer).toList();
+  }
+
+  void withdrawIssuedBy(String issuer) {
+    withdrawAll(entry -> entry.issuer().equals(issuer));
+  }
+
+  /** Withdraws the codes that would set the password of {@code login}. */
+  void withdrawResets(String login) {
+    withdrawAll(entry -> entry.invite().login().equals(Optional.of(login)));
+  }
+
+  /** They end in memory even if the disk is full. */
+  private synchronized void withdrawAll(Predicate<Entry> which) {
+    if (entries.removeIf(which)) {
+      replace(entries);
+    }
+  }
+
+  /** Returns the invitation that a code is good for, or throws {@link Code#NOT_FOUND}. */
+  synchronized UserInvitation find(Secret code) {
+    String digest = Opaque.digestOfSpelled(code);
+    return entries.stream()
+        .filter(entry -> entry.digest().equals(digest))
+        .map(Entry::invite)
+        .filter(known -> clock.instant().isBefore(known.expires()))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new AuthException(
+                    Code.NOT_FOUND,
+                    "This invitation is not known: it was used, it has expired, or there is a"
+                        + " typing error. Ask for another one."));
+  }
+
   /**
    * Makes the account that a code is good for, or gives it another password; then the code is good
    * for nothing. Blocks as long as {@link PasswordHash} does.
@@ -190,22 +247,14 @@ public final class Invites {
    * @throws AuthException {@link Code#NOT_FOUND} for the code, {@link Code#REFUSED} if it is for
    *     another account, and as {@link LocalUsers#add}; then the code is good still
    */
-  public synchronized void accept(Secret code, String login, Secret password) {
-    String digest = Opaque.digestOfSpelled(code);
-    UserInvitation invite =
-        entries.stream()
-            .filter(entry -> entry.digest().equals(digest))
-            .map(Entry::invite)
-            .filter(known -> clock.instant().isBefore(known.expires()))
-            .findFirst()
-            .orElseThrow(
-                () ->
-                    new AuthException(
-                        Code.NOT_FOUND,
-                        "This invitation is not known: it was used, it has expired, or there is a"
-                            + " typing error. Ask for another one."));
+  public void accept(Secret code, String login, Secret password) {
+    accept(code, login, password, role -> users.add(login, role, password));
+  }
+
+  synchronized void accept(Secret code, String login, Secret password, Consumer<Role> addUser) {
+    UserInvitation invite = find(code);
     if (invite.login().isEmpty()) {
-      users.add(login, invite.role(), password);
+      addUser.accept(invite.role());
     } else if (invite.login().get().equals(login)) {
       users.passwd(login, password);
     } else {
@@ -214,11 +263,8 @@ public final class Invites {
           "This invitation is for the account %s. Write that name."
               .formatted(invite.login().get()));
     }
-    List<Entry> next = new ArrayList<>(entries);
-    next.removeIf(entry -> entry.digest().equals(digest));
-    entries = next;
     try {
-      replace(next);
+      withdrawAll(entry -> entry.invite().equals(invite));
     } catch (AuthException e) {
       // They have their account. Until this ends, the code is good for nothing all the same.
       log.warn("Could not note that an invitation was used reason={}", e.getMessage());

@@ -28,6 +28,7 @@ final class Lease {
           ResultCode.NO_SUCH_OBJECT,
           ResultCode.INSUFFICIENT_ACCESS_RIGHTS,
           ResultCode.STRONG_AUTH_REQUIRED,
+          ResultCode.INAPPROPRIATE_AUTHENTICATION,
           ResultCode.UNWILLING_TO_PERFORM,
           ResultCode.OPERATIONS_ERROR);
 

@@ -32,6 +32,7 @@ final class LineFile {
   private final String header;
   private final int fields;
   private final int more;
+  private final int maxBytes;
 
   /**
    * Names a file.
@@ -50,6 +51,12 @@ final class LineFile {
    * @param more how many fields may follow those that every line has
    */
   LineFile(Path path, String what, String header, int fields, int more) {
+    this(path, what, header, fields, more, MAX_BYTES);
+  }
+
+  /** Names a file with a size limit of its own. */
+  LineFile(Path path, String what, String header, int fields, int more, int maxBytes) {
+    this.maxBytes = maxBytes;
     this.path = path;
     this.what = what;
     this.header = header;
@@ -65,7 +72,7 @@ final class LineFile {
   List<List<String>> read() {
     String text;
     try {
-      ByteBuffer bytes = ByteBuffer.wrap(SafeFile.read(path, MAX_BYTES));
+      ByteBuffer bytes = ByteBuffer.wrap(SafeFile.read(path, maxBytes));
       text = StandardCharsets.UTF_8.newDecoder().decode(bytes).toString();
     } catch (NoSuchFileException e) {
       return List.of();
@@ -92,8 +99,12 @@ final class LineFile {
       }
       text.append('\n');
     }
+    byte[] bytes = text.toString().getBytes(StandardCharsets.UTF_8);
+    if (bytes.length > maxBytes) {
+      throw failed("write", new IOException("it would have more than " + maxBytes + " bytes"));
+    }
     try {
-      SafeFile.write(path, text.toString().getBytes(StandardCharsets.UTF_8), "rw-------");
+      SafeFile.write(path, bytes, "rw-------");
     } catch (IOException e) {
       throw failed("write", e);
     }

@@ -23,9 +23,8 @@ import java.util.regex.Pattern;
  * maria:admin:active:20261124T101500Z:$argon2id$v=19$m=7168,t=5,p=1$...
  * </pre>
  *
- * <p>{@code role} is {@code viewer}, {@code operator} or {@code admin}, {@code state} is {@code
- * active} or {@code locked}. At least one active admin remains, whatever is removed or locked.
- * Thread-safe.
+ * <p>{@code role} is a {@link Role#word}, {@code state} is {@code active} or {@code locked}. At
+ * least one active admin remains, whatever is removed or locked. Thread-safe.
  */
 public final class LocalUsers {
   private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9._-]{0,31}");
@@ -137,7 +136,7 @@ public final class LocalUsers {
   }
 
   /**
-   * Adds a user.
+   * Adds a user. Only {@link AccountService#add} keeps the name of a removed one from being reused.
    *
    * @param name a letter and up to 31 letters, digits, dots, dashes or underscores, in lower case
    * @param password at least 10 characters, at most 1,024 bytes
@@ -214,6 +213,31 @@ public final class LocalUsers {
     change(name, entry -> entry.locked(false));
   }
 
+  /** Refuses to demote the last active admin. */
+  synchronized void checkRole(String name, Role role) {
+    if (role != Role.ADMIN) {
+      keepAnAdmin("demote", known(name));
+    }
+  }
+
+  synchronized void setRole(String name, Role role) {
+    checkRole(name, role);
+    change(
+        name,
+        old ->
+            new Entry(
+                new LocalUser(name, role, old.user().locked(), old.user().created()),
+                old.verifier()));
+  }
+
+  Optional<LocalUser> user(String name) {
+    return find(name).map(Entry::user);
+  }
+
+  InstantSource clock() {
+    return clock;
+  }
+
   /** Tells whether {@code name} is a local user, locked or not. */
   synchronized boolean has(LoginName name) {
     return users.containsKey(name.text());
@@ -239,13 +263,14 @@ public final class LocalUsers {
   }
 
   private Entry known(String name) {
-    return find(name)
-        .orElseThrow(
-            () ->
-                new AuthException(
-                    Code.NOT_FOUND,
-                    "Could not find the user %s: nobody here has that name. List the users."
-                        .formatted(Printable.cut(Printable.plain(name), 40))));
+    return find(name).orElseThrow(() -> notFound(name));
+  }
+
+  static AuthException notFound(String name) {
+    return new AuthException(
+        Code.NOT_FOUND,
+        "Could not find the user %s: nobody here has that name. List the users."
+            .formatted(Printable.cut(Printable.plain(name), 40)));
   }
 
   private Entry entry(String name, Role role, String verifier) {

@@ -1,6 +1,7 @@
 package community.cloudy.auth;
 
 import community.cloudy.auth.AuditEntry.Outcome;
+import community.cloudy.base.RefusedException.Code;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Optional;
@@ -26,6 +27,7 @@ public final class Login {
   private final OfflineCache offline;
   private final PasswordHash hash;
   private final AuditLog audit;
+  private volatile Optional<AccountService> accounts = Optional.empty();
 
   Login(
       Throttle throttle,
@@ -54,6 +56,23 @@ public final class Login {
         throttle, locals, directory.map(asked -> asked::authenticate), offline, hash, audit);
   }
 
+  /** Maps logins to accounts from now on. It comes late, because it ends what logins begin. */
+  void use(AccountService service) {
+    accounts = Optional.of(service);
+  }
+
+  LocalUsers locals() {
+    return locals;
+  }
+
+  OfflineCache offline() {
+    return offline;
+  }
+
+  AuditLog audit() {
+    return audit;
+  }
+
   /**
    * Tries a login and a password.
    *
@@ -62,7 +81,11 @@ public final class Login {
    */
   public LoginResult attempt(String typed, Secret password, Optional<InetAddress> from) {
     Optional<LoginName> name =
-        LoginName.parse(typed).filter(good -> password.length() <= MAX_PASSWORD_BYTES);
+        LoginName.parse(typed)
+            .filter(good -> password.length() <= MAX_PASSWORD_BYTES)
+            .map(
+                good ->
+                    accounts.map(all -> new LoginName(all.localLogin(good.text()))).orElse(good));
     String account = name.map(LoginName::text).orElse("");
     Duration wait = throttle.admit(account, from);
     if (!wait.isZero()) {
@@ -75,8 +98,11 @@ public final class Login {
     } catch (AuthException e) {
       judgement =
           new Judgement(
-              new LoginResult.Unavailable(
-                  "too many passwords are being checked", "Try again in some seconds."),
+              e.reason() == Code.STORAGE
+                  ? new LoginResult.Unavailable(
+                      "the account cannot be saved", "Ask an admin to check the node's disk.")
+                  : new LoginResult.Unavailable(
+                      "too many passwords are being checked", "Try again in some seconds."),
               e.reason().name(),
               false);
     }
@@ -127,8 +153,13 @@ public final class Login {
       return refuse(
           password, "the directory calls them " + person.login() + ", as a local user is");
     }
-    offline.remember(name, accepted, password);
-    return accept(person, accepted.units());
+    Optional<Person> admitted =
+        accounts.map(all -> all.admit(accepted)).orElse(Optional.of(person));
+    if (admitted.isEmpty()) {
+      return refuse(password, "the account is locked at this node");
+    }
+    offline.remember(name, new Verdict.Accepted(admitted.get(), accepted.units()), password);
+    return accept(admitted.get(), accepted.units());
   }
 
   /** Asks the memory. A guess counts here, and looks the same as not being remembered. */
@@ -136,7 +167,12 @@ public final class Login {
     return offline
         .verify(name, password)
         .filter(known -> LoginName.parse(known.person().login()).filter(locals::has).isEmpty())
-        .map(known -> accept(known.person(), known.units()))
+        .flatMap(
+            known ->
+                accounts
+                    .map(all -> all.current(known.person()))
+                    .orElse(Optional.of(known.person()))
+                    .map(person -> accept(person, known.units())))
         .orElse(
             new Judgement(
                 new LoginResult.Unavailable(

@@ -247,7 +247,15 @@ public final class OfflineCache {
   synchronized void forget(LoginName name) {
     hashing.remove(name.text());
     Optional<Entry> entry = Optional.ofNullable(entries.get(name.text()));
-    String login = entry.map(found -> found.person().login()).orElse(name.text());
+    forgetAccount(entry.map(found -> found.person().login()).orElse(name.text()));
+  }
+
+  synchronized List<Person> people() {
+    return entries.values().stream().map(Entry::person).toList();
+  }
+
+  /** Forgets every name that was typed for the account {@code login}. */
+  synchronized void forgetAccount(String login) {
     List<String> names =
         entries.entrySet().stream()
             .filter(other -> other.getValue().person().login().equals(login))

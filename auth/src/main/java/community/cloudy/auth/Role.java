@@ -4,6 +4,8 @@ import java.util.Locale;
 
 /** What a person may do. Each role may do all that the ones before it may. */
 public enum Role {
+  /** Opens apps and manages their own account; sees nothing of the node. */
+  GUEST,
   /** Sees. */
   VIEWER,
   /** Runs services. */
@@ -32,6 +34,6 @@ public enum Role {
         return role;
       }
     }
-    throw new IllegalArgumentException("must be viewer, operator or admin");
+    throw new IllegalArgumentException("must be guest, viewer, operator or admin");
   }
 }

@@ -78,6 +78,23 @@ public final class SignIn {
     this.random = random;
   }
 
+  Login login() {
+    return login;
+  }
+
+  FactorRules rules() {
+    return rules;
+  }
+
+  Devices devices() {
+    return devices;
+  }
+
+  /** Ends a login of that account which waits for its second factor. */
+  synchronized void cancel(String account) {
+    tickets.values().removeIf(ticket -> ticket.login().equals(account));
+  }
+
   /** Tries a password as {@link Login#attempt} does; who has a second factor is asked for it. */
   public LoginResult byPassword(String typed, Secret password, Optional<InetAddress> from) {
     LoginResult result = login.attempt(typed, password, from);
@@ -167,7 +184,7 @@ public final class SignIn {
   }
 
   private LoginResult confirmed(LoginResult.Accepted who, String by, String from) {
-    tickets.values().removeIf(ticket -> ticket.login().equals(who.person().login()));
+    cancel(who.person().login());
     guesses.remove(who.person().login());
     audit.record(who.person(), from, ACTION, by, AuditEntry.Outcome.DONE, "");
     return admitted(who);

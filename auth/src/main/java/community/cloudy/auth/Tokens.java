@@ -8,10 +8,13 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,6 +36,7 @@ public final class Tokens {
   private static final String PREFIX = "cloudy_";
   private static final int LENGTH = PREFIX.length() + 43;
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
+  private static final Pattern LOGIN_NAME = Pattern.compile("cli-[0-9a-f]{8}");
   private static final Duration DEFAULT_LIFE = Duration.ofDays(90);
   private static final Duration LONGEST_LIFE = Duration.ofDays(366);
   private static final Duration NOTED_EVERY = Duration.ofMinutes(1);
@@ -71,6 +75,11 @@ public final class Tokens {
     /** Returns who acts by this token. */
     public Person person() {
       return new Person(owner, owner, role, Person.Means.TOKEN);
+    }
+
+    /** Tells whether {@code cloudy login} made it, by the name that every release gives those. */
+    public boolean isLogin() {
+      return LOGIN_NAME.matcher(name).matches();
     }
 
     private boolean hasExpired(Instant now) {
@@ -220,6 +229,58 @@ public final class Tokens {
       replace(next);
     }
     return gone;
+  }
+
+  /**
+   * Ends the tokens of {@code cloudy login} that {@code which} holds for.
+   *
+   * @throws AuthException {@link Code#STORAGE}
+   */
+  public void revokeLogins(Predicate<Token> which) {
+    int unused = revoke(token -> token.isLogin() && which.test(token));
+  }
+
+  /** Lowers the tokens of {@code owner} to {@code role}. */
+  void limit(String owner, Role role) {
+    change(
+        owner,
+        old ->
+            new Token(
+                owner,
+                old.name(),
+                role.includes(old.role()) ? old.role() : role,
+                old.created(),
+                old.expires(),
+                old.used()));
+  }
+
+  /** Gives the tokens of one account to another. */
+  synchronized void transfer(String from, String to) {
+    Set<String> taken =
+        new HashSet<>(
+            list().stream().filter(token -> token.owner().equals(to)).map(Token::name).toList());
+    change(
+        from,
+        old ->
+            new Token(
+                to,
+                GivenName.unique(old.name(), taken),
+                old.role(),
+                old.created(),
+                old.expires(),
+                old.used()));
+  }
+
+  private synchronized void change(String owner, UnaryOperator<Token> change) {
+    List<Entry> next = new ArrayList<>(entries);
+    next.replaceAll(
+        old ->
+            old.token().owner().equals(owner)
+                ? new Entry(change.apply(old.token()), old.digest())
+                : old);
+    if (!next.equals(entries)) {
+      replace(next);
+    }
   }
 
   private static void check(Person owner, String name, Role role, Duration life) {

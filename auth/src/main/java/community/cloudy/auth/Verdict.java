@@ -10,8 +10,13 @@ sealed interface Verdict {
    *
    * @param person who
    * @param units the DNs of the groups they are in and of what their entry lies in
+   * @param entry what identifies them
    */
-  record Accepted(Person person, Set<String> units) implements Verdict {
+  record Accepted(Person person, Set<String> units, LdapEntry entry) implements Verdict {
+    Accepted(Person person, Set<String> units) {
+      this(person, units, LdapEntry.named(person.login()));
+    }
+
     /** Copies the set. */
     public Accepted {
       units = Set.copyOf(units);

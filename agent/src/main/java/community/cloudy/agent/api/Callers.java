@@ -60,7 +60,10 @@ final class Callers {
       return new Caller(byToken(authorization), address, Optional.empty(), origin.veiled(), secure);
     }
     Optional<Secret> id = cookie(request, secure || request.isSecure());
-    Optional<Person> person = id.flatMap(people.sessions()::find).map(Sessions.Session::person);
+    Optional<Person> person =
+        id.flatMap(people.sessions()::find)
+            .map(Sessions.Session::person)
+            .flatMap(people.accounts()::current);
     return new Caller(person, address, person.flatMap(known -> id), origin.veiled(), secure);
   }
 
@@ -69,7 +72,7 @@ final class Callers {
     return caller
         .session()
         .map(people.sessions()::isOpen)
-        .orElseGet(() -> caller.viaSocket() || of(request).person().isPresent());
+        .orElseGet(() -> caller.viaSocket() || of(request).person().equals(caller.person()));
   }
 
   private Optional<Person> atSocket(ConnectionMetaData connection) {
@@ -101,12 +104,7 @@ final class Callers {
         .tokens()
         .verify(secret)
         .map(Tokens.Token::person)
-        .filter(owner -> !isLocked(owner));
-  }
-
-  private boolean isLocked(Person owner) {
-    return people.users().list().stream()
-        .anyMatch(user -> user.locked() && user.name().equals(owner.login()));
+        .flatMap(people.accounts()::current);
   }
 
   /**

@@ -2,11 +2,15 @@ package community.cloudy.agent.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import community.cloudy.services.spi.cli.CliException;
 import community.cloudy.services.spi.cli.PasswordSource;
 import community.cloudy.services.spi.cli.RequestPath;
 import community.cloudy.services.spi.cli.Table;
 import community.cloudy.services.spi.json.Json;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -15,12 +19,12 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Manages the people the node knows by itself. */
+/** Manages accounts. */
 @Command(
     name = "user",
-    description = "Manages local users, who need no directory.",
+    description = "Manages accounts: local users, and people from the LDAP directory.",
     synopsisSubcommandLabel =
-        "list|add|invite|passwd|lock|unlock|remove|reset-factors|require-factors")
+        "list|add|invite|passwd|role|lock|unlock|remove|relink|reset-factors|require-factors")
 final class UserCommand implements Runnable {
   private static final String PATH = "/v1/users";
   private static final String INVITATIONS = "/v1/user-invitations";
@@ -36,11 +40,17 @@ final class UserCommand implements Runnable {
   public void run() {
     throw new ParameterException(
         spec.commandLine(),
-        "Say what: cloudy user list, add, invite, passwd, lock, unlock or remove");
+        "Say what: cloudy user list, add, invite, passwd, role, lock, unlock or remove");
   }
 
-  @Command(name = "list", aliases = "ls", description = "Lists the users.")
-  void list() {
+  @Command(name = "list", aliases = "ls", description = "Lists the local users.")
+  void list(
+      @Option(names = "--all", description = "Also LDAP accounts and removed ones, with their ids.")
+          boolean all) {
+    if (all) {
+      listAccounts();
+      return;
+    }
     JsonNode answer = cloudy.client().get(PATH);
     Table table = cloudy.table(answer, "NAME", "ROLE", "STATE", "CREATED");
     for (JsonNode user : answer.path("users")) {
@@ -53,19 +63,41 @@ final class UserCommand implements Runnable {
     table.print();
   }
 
+  private void listAccounts() {
+    JsonNode answer = cloudy.client().get("/v1/accounts");
+    Table table = cloudy.table(answer, "NAME", "ROLE", "STATE", "ORIGIN", "LOGS IN AS", "ID");
+    for (JsonNode account : answer.path("accounts")) {
+      String state = account.path("locked").asBoolean() ? "locked" : "active";
+      table.add(
+          account.path("name").asText(),
+          account.path("role").asText(),
+          account.path("removed").asBoolean() ? "removed" : state,
+          account.path("ldap").asBoolean() ? "ldap" : "local",
+          account.path("logs_in_as").asText(),
+          account.path("id").asText());
+    }
+    table.print();
+  }
+
   @Command(name = "add", description = "Adds a user.")
   void add(
       @Parameters(paramLabel = "NAME", description = "The login.") String name,
       @Option(
               names = "--role",
-              paramLabel = "viewer|operator|admin",
+              paramLabel = "guest|viewer|operator|admin",
               defaultValue = "viewer",
               description = "What they may do (default: ${DEFAULT-VALUE}).")
           String role,
       @Mixin PasswordSource password) {
     ObjectNode body =
         Json.object().put("name", name).put("role", role).put("password", password.choose(cloudy));
-    cloudy.print(cloudy.client().post(PATH, body), "Added " + name + ", " + role + ".");
+    JsonNode user = cloudy.client().post(PATH, body);
+    String note =
+        login(user).equalsIgnoreCase(name.strip())
+            ? ""
+            : " They log in as %s, but get nothing of the other account of that name."
+                .formatted(name);
+    cloudy.print(user, "Added " + login(user) + ", " + role + "." + note);
   }
 
   @Command(
@@ -79,7 +111,7 @@ final class UserCommand implements Runnable {
           Optional<String> name,
       @Option(
               names = "--role",
-              paramLabel = "viewer|operator|admin",
+              paramLabel = "guest|viewer|operator|admin",
               description = "What they may do (default: viewer).")
           Optional<String> role,
       @Option(
@@ -109,12 +141,60 @@ final class UserCommand implements Runnable {
       @Parameters(paramLabel = "NAME", description = "The user's login.") String name,
       @Mixin PasswordSource password) {
     ObjectNode body = Json.object().put("password", password.choose(cloudy));
+    JsonNode user = cloudy.client().put(path(name) + "/password", body);
     cloudy.print(
-        cloudy.client().put(path(name) + "/password", body),
-        name + " has another password, and is logged out everywhere.");
+        user,
+        login(user)
+            + " has another password, and is logged out everywhere."
+            + remaining(item -> item.path("owner").asText().equals(login(user))));
   }
 
-  @Command(name = "lock", description = "Locks a user out, at once and everywhere.")
+  /** Names the tokens and device passwords that a change has not ended. */
+  private String remaining(Predicate<JsonNode> which) {
+    try {
+      return remaining("tokens", "Tokens", which) + remaining("devices", "Device passwords", which);
+    } catch (CliException e) {
+      // The change may have ended the caller's own login.
+      return "\nTokens for scripts and device passwords still work.";
+    }
+  }
+
+  private String remaining(String list, String title, Predicate<JsonNode> which) {
+    List<String> names = new ArrayList<>();
+    for (JsonNode item : cloudy.client().get("/v1/" + list).path(list)) {
+      if (which.test(item) && !item.path("expired").asBoolean()) {
+        names.add("%s (%s)".formatted(item.path("name").asText(), item.path("owner").asText()));
+      }
+    }
+    return names.isEmpty()
+        ? ""
+        : "\n" + title + " that still work: " + String.join(", ", names) + ".";
+  }
+
+  @Command(name = "role", description = "Gives a local user another role and logs them out.")
+  void role(
+      @Parameters(paramLabel = "NAME", description = "The user's login.") String name,
+      @Parameters(paramLabel = "ROLE", description = "guest, viewer, operator or admin.")
+          String role) {
+    JsonNode user = cloudy.client().put(path(name) + "/role", Json.object().put("role", role));
+    cloudy.print(user, login(user) + " is " + user.path("role").asText() + " now.");
+  }
+
+  @Command(
+      name = "relink",
+      description = "Gives an LDAP account to the entry that was made anew for the same person.")
+  void relink(
+      @Parameters(paramLabel = "NAME", description = "The old account's login.") String name) {
+    JsonNode account = cloudy.client().post(path(name) + "/relink", Json.object());
+    cloudy.print(
+        account,
+        "Whoever logs in as %s has the account %s now."
+            .formatted(account.path("logs_in_as").asText(), login(account)));
+  }
+
+  @Command(
+      name = "lock",
+      description = "Locks a local or LDAP user out of this node, and ends what they have issued.")
   void lock(@Parameters(paramLabel = "NAME", description = "The user's login.") String name) {
     lock(name, true, " is locked out.");
   }
@@ -126,15 +206,17 @@ final class UserCommand implements Runnable {
 
   private void lock(String name, boolean locked, String done) {
     ObjectNode body = Json.object().put("locked", locked);
-    cloudy.print(cloudy.client().put(path(name) + "/locked", body), name + done);
+    JsonNode user = cloudy.client().put(path(name) + "/locked", body);
+    cloudy.print(user, login(user) + done);
   }
 
   @Command(
       name = "remove",
       aliases = "rm",
-      description = "Removes a user with their sessions and tokens.")
+      description = "Removes a user with all that they hold. An LDAP account stays, locked.")
   void remove(@Parameters(paramLabel = "NAME", description = "The user's login.") String name) {
-    cloudy.print(cloudy.client().delete(path(name)), name + " is gone.");
+    JsonNode user = cloudy.client().delete(path(name));
+    cloudy.print(user, login(user) + " is gone.");
   }
 
   @Command(
@@ -155,7 +237,14 @@ final class UserCommand implements Runnable {
   void requireFactors(@Option(names = "--off", description = "No longer.") boolean off) {
     cloudy.print(
         cloudy.client().put("/v1/factor-rule", Json.object().put("required", !off)),
-        off ? "Admins need no second factor." : "Admins need a second factor.");
+        off
+            ? "Admins need no second factor."
+            : "Admins need a second factor."
+                + remaining(item -> item.path("role").asText().equals("admin")));
+  }
+
+  private static String login(JsonNode user) {
+    return user.path("name").asText();
   }
 
   private static String path(String name) {

@@ -109,7 +109,9 @@ final class AuthBinding {
   private static Roles roles(Section roles) {
     Map<Role, Set<String>> groups = new EnumMap<>(Role.class);
     for (Role role : Role.values()) {
-      List<String> fallback = role == Role.VIEWER ? List.of("*") : List.of();
+      // Naming guests would have no effect if everybody stayed a viewer.
+      boolean isForAll = role == Role.VIEWER && groups.getOrDefault(Role.GUEST, Set.of()).isEmpty();
+      List<String> fallback = isForAll ? List.of("*") : List.of();
       groups.put(role, Set.copyOf(roles.list(role.word(), fallback, Roles::checked)));
     }
     roles.end();

@@ -1,5 +1,7 @@
 package community.cloudy.agent.modules;
 
+import community.cloudy.auth.Account;
+import community.cloudy.auth.AccountNames;
 import community.cloudy.auth.AuthException;
 import community.cloudy.auth.Directory;
 import community.cloudy.auth.Factors;
@@ -11,6 +13,7 @@ import community.cloudy.auth.LoginResult;
 import community.cloudy.auth.Person;
 import community.cloudy.auth.Secret;
 import community.cloudy.auth.UserMatch;
+import community.cloudy.services.spi.AccountReference;
 import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.People;
 import java.net.InetAddress;
@@ -100,13 +103,7 @@ record HostPeople(community.cloudy.agent.people.People people, Optional<LdapConf
     return people
         .devices()
         .verify(Secret.of(password))
-        .map(
-            who ->
-                new Visitor(
-                    who.person().login(),
-                    who.person().display(),
-                    groups(who.person(), who.units()),
-                    Instant.EPOCH));
+        .flatMap(who -> visitor(who.person(), who.units(), Instant.EPOCH));
   }
 
   private Login entered(LoginResult result, String from, Optional<String> before) {
@@ -131,7 +128,10 @@ record HostPeople(community.cloudy.agent.people.People people, Optional<LdapConf
         case NOT_FOUND -> new Unwelcome(Unwelcome.Part.CODE);
         case EXISTS, FORBIDDEN -> new Unwelcome(Unwelcome.Part.NAME);
         case INVALID ->
-            new Unwelcome(LocalUsers.isName(name) ? Unwelcome.Part.PASSWORD : Unwelcome.Part.NAME);
+            new Unwelcome(
+                LocalUsers.isName(AccountNames.fold(name))
+                    ? Unwelcome.Part.PASSWORD
+                    : Unwelcome.Part.NAME);
         default -> new Unavailable(String.valueOf(e.getMessage()));
       };
     }
@@ -142,13 +142,81 @@ record HostPeople(community.cloudy.agent.people.People people, Optional<LdapConf
     return people
         .sessions()
         .find(Secret.of(session))
-        .map(
-            found ->
-                new Visitor(
-                    found.person().login(),
-                    found.person().display(),
-                    groups(found.person(), found.units()),
-                    found.opened()));
+        .flatMap(found -> visitor(found.person(), found.units(), found.opened()));
+  }
+
+  private Optional<Visitor> visitor(Person shown, Set<String> units, Instant since) {
+    return people
+        .accounts()
+        .current(shown)
+        .flatMap(
+            person ->
+                names()
+                    .owner(person.login())
+                    .map(
+                        account ->
+                            new Visitor(
+                                person.login(),
+                                person.display(),
+                                groups(person, units),
+                                since,
+                                id(account))));
+  }
+
+  private AccountId id(Account account) {
+    return new AccountId(
+        account.sharedId(),
+        account.origin() == Account.Origin.LOCAL,
+        names().ids(account),
+        account.aliases());
+  }
+
+  private AccountNames names() {
+    return people.accounts().names();
+  }
+
+  @Override
+  public String reference(String typed) {
+    String name = AccountNames.fold(typed);
+    return AccountReference.parse(name).isPresent()
+        ? name
+        : names().resolve(name).map(HostPeople::shortest).orElse(name);
+  }
+
+  @Override
+  public String display(String stored) {
+    return AccountReference.parse(stored)
+        .map(reference -> names().withId(reference.id()))
+        .orElseGet(() -> names().owner(stored))
+        .map(HostPeople::shortest)
+        .orElse(stored);
+  }
+
+  /** Returns the bare login if a rule can hold it and nobody else may be meant by it. */
+  private static String shortest(Account account) {
+    AccountReference reference = new AccountReference(account.login(), account.sharedId());
+    boolean isPlain =
+        reference.label().equals(account.login())
+            && AccountReference.parse(account.login()).isEmpty();
+    return isPlain && account.state() != Account.State.REMOVED ? account.login() : reference.text();
+  }
+
+  @Override
+  public String portable(String stored) {
+    if (AccountReference.parse(stored).isPresent()) {
+      return stored;
+    }
+    String id =
+        names()
+            .linkedOwner(stored)
+            .map(Account::sharedId)
+            .orElseGet(() -> names().idOfName(stored));
+    return new AccountReference(stored, id).text();
+  }
+
+  @Override
+  public Optional<String> directoryId() {
+    return names().directoryId();
   }
 
   @Override

@@ -1,6 +1,7 @@
 package community.cloudy.agent.people;
 
 import community.cloudy.agent.config.AuthConfig;
+import community.cloudy.auth.AccountService;
 import community.cloudy.auth.AuditLog;
 import community.cloudy.auth.Devices;
 import community.cloudy.auth.Directory;
@@ -39,6 +40,7 @@ import java.util.Optional;
  * @param rules their second factors
  * @param devices what lets their programs pass the front door
  * @param audit what people did
+ * @param accounts adds, changes and ends accounts with all that they hold
  */
 public record People(
     Path folder,
@@ -51,9 +53,39 @@ public record People(
     SignIn signIn,
     FactorRules rules,
     Devices devices,
-    AuditLog audit)
+    AuditLog audit,
+    AccountService accounts)
     implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofSeconds(10);
+
+  /** Puts the parts together, with the accounts that are in {@code folder}. */
+  public People(
+      Path folder,
+      LocalUsers users,
+      Optional<Directory> directory,
+      Login login,
+      Sessions sessions,
+      Tokens tokens,
+      Invites invites,
+      SignIn signIn,
+      FactorRules rules,
+      Devices devices,
+      AuditLog audit) {
+    this(
+        folder,
+        users,
+        directory,
+        login,
+        sessions,
+        tokens,
+        invites,
+        signIn,
+        rules,
+        devices,
+        audit,
+        AccountService.open(
+            folder.resolve("accounts"), directory, signIn, sessions, tokens, invites));
+  }
 
   /**
    * Opens what is in {@code folder}, which is made where there is none.
@@ -116,17 +148,16 @@ public record People(
    * Gives somebody the account that they were invited to, or another password for theirs, which
    * logs them out.
    *
-   * @throws community.cloudy.auth.AuthException as {@link Invites#accept}
+   * @throws community.cloudy.auth.AuthException as {@link AccountService#welcome}
    */
   public void welcome(Secret code, String name, Secret password) {
-    invites.accept(code, name, password);
-    int unused = sessions.closeAll(name);
-    FirstAdmin.forget(this, name);
+    FirstAdmin.forget(this, accounts.welcome(code, name, password));
   }
 
   /** Lets go of the directory's connections, and keeps who is logged in for the next start. */
   @Override
   public void close() {
+    accounts.close();
     sessions.close();
     directory.ifPresent(Directory::close);
   }

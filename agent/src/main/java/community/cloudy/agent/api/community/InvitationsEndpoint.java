@@ -64,7 +64,7 @@ final class InvitationsEndpoint {
   CompletableFuture<Reply> make(Call call) {
     Invite asked = call.body().as(Invite.class);
     Duration valid = Body.made("valid", () -> valid(asked.valid()));
-    return key().thenApply(key -> made(valid, key));
+    return key().thenApply(key -> made(valid, key, call.caller().known().login()));
   }
 
   /** Reads a time from a minute to thirty days. */
@@ -92,11 +92,14 @@ final class InvitationsEndpoint {
         .thenApply(most -> Secret.of(most.map(Map.Entry::getKey).orElse(first)));
   }
 
-  private Reply made(Duration valid, Secret key) {
+  private Reply made(Duration valid, Secret key, String issuer) {
     try {
       InetAddress listen = InetAddress.getByName(node.config().gossip().bind().host());
       String host = node.community().address().getHostAddress();
       Invitations.Made made = node.invitations().make(listen, host, valid, welcome(key));
+      node.people()
+          .accounts()
+          .noteIssued(issuer, () -> node.invitations().withdraw(made.invitation().id()));
       return Reply.json(new Invited(json(made.invitation()), made.code().text()));
     } catch (IOException e) {
       throw new ApiException(ProblemCode.CONFLICT, "Could not invite: " + e.getMessage() + ".");

@@ -62,12 +62,14 @@ final class DevicesEndpoint {
     String name = asked.name().strip();
     return Reply.now(
         new DeviceAdded(
-            owner.person().login(), name, people.devices().create(owner, name).revealText()));
+            owner.person().login(),
+            name,
+            people.devices().create(owner, name, call.caller().known().login()).revealText()));
   }
 
   private LoginResult.Accepted owner(Caller caller, Optional<String> named) {
     if (named.isPresent() && caller.known().role() == Role.ADMIN) {
-      String login = named.get();
+      String login = people.accounts().localLogin(named.get());
       return new LoginResult.Accepted(
           new Person(login, login, people.users().get(login).role(), Person.Means.LOCAL), Set.of());
     }

@@ -7,6 +7,7 @@ import community.cloudy.agent.api.call.Caller;
 import community.cloudy.agent.api.call.ProblemCode;
 import community.cloudy.agent.api.call.Reply;
 import community.cloudy.agent.people.People;
+import community.cloudy.auth.Account;
 import community.cloudy.auth.Factors;
 import community.cloudy.auth.LoginResult;
 import community.cloudy.auth.OneTimeCode;
@@ -88,6 +89,7 @@ final class FactorsEndpoint {
           }
           // Whoever else is in with the password alone is out.
           people.sessions().closeOthers(caller.session().orElseThrow());
+          people.tokens().revokeLogins(token -> token.owner().equals(owner.login()));
         });
   }
 
@@ -113,8 +115,7 @@ final class FactorsEndpoint {
     }
     return blocking.run(
         () -> {
-          LoginResult result =
-              people.login().attempt(caller.known().login(), password, caller.address());
+          LoginResult result = LoginEndpoint.confirmPassword(people, caller, password);
           if (!(result instanceof LoginResult.Accepted accepted)) {
             return LoginEndpoint.refusal(result, caller);
           }
@@ -126,13 +127,18 @@ final class FactorsEndpoint {
   CompletableFuture<Reply> require(Call call) {
     people.rules().require(call.body().as(FactorRule.class).required(), call.caller().known());
     people.sessions().close(session -> people.rules().isLacking(session.person()));
+    people.tokens().revokeLogins(token -> people.rules().isLacking(token.person()));
     return Reply.now(new FactorRule(people.rules().isRequired()));
   }
 
   CompletableFuture<Reply> reset(Call call) {
     String name = call.at("name");
-    people.rules().reset(name);
-    people.sessions().closeAll(name);
-    return Reply.now(new UsersEndpoint.UserName(name));
+    return blocking.run(
+        () -> {
+          String login = people.accounts().names().resolve(name).map(Account::login).orElse(name);
+          people.rules().reset(login);
+          people.accounts().logOut(login);
+          return Reply.json(new UsersEndpoint.UserName(login));
+        });
   }
 }

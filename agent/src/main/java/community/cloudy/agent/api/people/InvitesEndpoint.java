@@ -2,6 +2,7 @@ package community.cloudy.agent.api.people;
 
 import community.cloudy.agent.api.call.Call;
 import community.cloudy.agent.api.call.Reply;
+import community.cloudy.auth.AccountService;
 import community.cloudy.auth.Invites;
 import community.cloudy.auth.Invites.UserInvitation;
 import community.cloudy.auth.Role;
@@ -15,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 /** Manages the invitations by which people choose a login and a password of their own. */
 final class InvitesEndpoint {
   private final Invites invites;
+  private final AccountService accounts;
 
   record UserInvitations(
       @Doc("Those that nobody has used yet.") List<UserInvitation> invitations) {}
@@ -31,7 +33,8 @@ final class InvitesEndpoint {
 
   record UserInviteId(String id) {}
 
-  InvitesEndpoint(Invites invites) {
+  InvitesEndpoint(Invites invites, AccountService accounts) {
+    this.accounts = accounts;
     this.invites = invites;
   }
 
@@ -42,11 +45,12 @@ final class InvitesEndpoint {
   CompletableFuture<Reply> make(Call call) {
     UserInvite asked = call.body().as(UserInvite.class);
     Optional<Duration> life = asked.days().map(Duration::ofDays);
+    String issuer = call.caller().known().login();
     Invites.Made made =
         asked
             .login()
-            .map(login -> invites.create(login, life))
-            .orElseGet(() -> invites.create(asked.role().orElse(Role.VIEWER), life));
+            .map(login -> invites.create(accounts.localLogin(login), life, issuer))
+            .orElseGet(() -> invites.create(asked.role().orElse(Role.VIEWER), life, issuer));
     return Reply.now(new UserInvited(made.invite(), made.code().revealText()));
   }
 

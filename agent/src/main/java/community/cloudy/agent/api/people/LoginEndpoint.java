@@ -10,6 +10,7 @@ import community.cloudy.agent.api.call.ProblemCode;
 import community.cloudy.agent.api.call.Reply;
 import community.cloudy.agent.people.FirstAdmin;
 import community.cloudy.agent.people.People;
+import community.cloudy.auth.Account;
 import community.cloudy.auth.Factors;
 import community.cloudy.auth.LoginResult;
 import community.cloudy.auth.Person;
@@ -40,7 +41,7 @@ final class LoginEndpoint {
       @Doc("The invitation's, in any case, with dashes or without.") Secret code,
       @Doc(
               value = "The one they choose; that of their account, if the invitation is for one.",
-              pattern = "[a-z][a-z0-9._-]{0,31}")
+              pattern = "[A-Za-z][A-Za-z0-9._-]{0,31}")
           String login,
       @Doc(min = 10) Secret password) {}
 
@@ -152,7 +153,7 @@ final class LoginEndpoint {
     String login = caller.known().login();
     return blocking.run(
         () -> {
-          LoginResult result = people.login().attempt(login, asked.current(), caller.address());
+          LoginResult result = confirmPassword(people, caller, asked.current());
           if (result instanceof LoginResult.Accepted accepted) {
             if (accepted.person().means() != Person.Means.LOCAL) {
               throw new ApiException(
@@ -160,8 +161,7 @@ final class LoginEndpoint {
                   "Could not change the password: the community's directory keeps it. Change it"
                       + " there.");
             }
-            people.users().passwd(login, asked.password());
-            people.sessions().closeAll(login);
+            people.accounts().passwd(login, asked.password());
             FirstAdmin.forget(people, login);
             // A session has shown its second factor, and goes on with the role that it had.
             result =
@@ -171,6 +171,17 @@ final class LoginEndpoint {
           }
           return answer(result, caller);
         });
+  }
+
+  /** Checks the caller's own password; that of a namesake does not count. */
+  static LoginResult confirmPassword(People people, Caller caller, Secret password) {
+    String login = caller.known().login();
+    String typed = people.accounts().names().owner(login).map(Account::typed).orElse(login);
+    LoginResult result = people.login().attempt(typed, password, caller.address());
+    return result instanceof LoginResult.Accepted accepted
+            && !accepted.person().login().equals(login)
+        ? new LoginResult.Rejected()
+        : result;
   }
 
   private Reply answer(LoginResult result, Caller caller) {

@@ -1,7 +1,7 @@
 package community.cloudy.agent.api.people;
 
 import static community.cloudy.auth.Role.ADMIN;
-import static community.cloudy.auth.Role.VIEWER;
+import static community.cloudy.auth.Role.GUEST;
 
 import community.cloudy.agent.api.call.Blocking;
 import community.cloudy.agent.api.call.Node;
@@ -17,10 +17,10 @@ public final class PeopleRoutes {
   public static List<Route> of(Node node, Blocking blocking) {
     People people = node.people();
     LoginEndpoint login = new LoginEndpoint(node, blocking);
-    SessionsEndpoint sessions = new SessionsEndpoint(people.sessions());
+    SessionsEndpoint sessions = new SessionsEndpoint(people.sessions(), people.accounts());
     TokensEndpoint tokens = new TokensEndpoint(people.tokens(), node.clock());
     UsersEndpoint users = new UsersEndpoint(people, blocking);
-    InvitesEndpoint invites = new InvitesEndpoint(people.invites());
+    InvitesEndpoint invites = new InvitesEndpoint(people.invites(), people.accounts());
     FactorsEndpoint factors =
         new FactorsEndpoint(people, node.community().localMember().name(), blocking);
     DevicesEndpoint devices = new DevicesEndpoint(people);
@@ -32,36 +32,31 @@ public final class PeopleRoutes {
         Route.open("showSecondFactor", "POST", "/v1/login/second-factor", login::second),
         Route.open("passkeyChallenge", "POST", "/v1/login/challenge", login::challenge),
         Route.open("acceptInvitation", "POST", "/v1/welcome", login::welcome),
-        Route.post("logout", VIEWER, Route.LOGOUT, Deed.of("logout"), login::logout),
-        Route.get("whoami", VIEWER, "/v1/whoami", login::whoami),
+        Route.post("logout", GUEST, Route.LOGOUT, Deed.of("logout"), login::logout),
+        Route.get("whoami", GUEST, "/v1/whoami", login::whoami),
         Route.put(
             "setOwnPassword",
-            VIEWER,
+            GUEST,
             "/v1/whoami/password",
             Deed.of("password.change"),
             login::password),
         Route.get("sessions", ADMIN, "/v1/sessions", sessions::list),
         Route.delete(
             "endSessions", ADMIN, "/v1/sessions/{login}", Deed.of("session.end"), sessions::end),
-        Route.get("tokens", VIEWER, "/v1/tokens", tokens::list),
+        Route.get("tokens", GUEST, "/v1/tokens", tokens::list),
         Route.post(
-            "createToken", VIEWER, "/v1/tokens", new Deed("token.create", "name"), tokens::create),
+            "createToken", GUEST, "/v1/tokens", new Deed("token.create", "name"), tokens::create),
         Route.delete(
             "revokeToken",
-            VIEWER,
+            GUEST,
             "/v1/tokens/{owner}/{name}",
             Deed.of("token.revoke"),
             tokens::revoke),
-        Route.get("factors", VIEWER, "/v1/factors", factors::list),
-        Route.get("factorOffer", VIEWER, "/v1/factor-offer", factors::offer),
-        Route.post(
-            "addFactor", VIEWER, "/v1/factors", new Deed("factor.add", "name"), factors::add),
+        Route.get("factors", GUEST, "/v1/factors", factors::list),
+        Route.get("factorOffer", GUEST, "/v1/factor-offer", factors::offer),
+        Route.post("addFactor", GUEST, "/v1/factors", new Deed("factor.add", "name"), factors::add),
         Route.delete(
-            "removeFactor",
-            VIEWER,
-            "/v1/factors/{name}",
-            Deed.of("factor.remove"),
-            factors::remove),
+            "removeFactor", GUEST, "/v1/factors/{name}", Deed.of("factor.remove"), factors::remove),
         Route.put(
             "requireFactors",
             ADMIN,
@@ -74,12 +69,11 @@ public final class PeopleRoutes {
             "/v1/users/{name}/factors",
             Deed.of("factor.reset"),
             factors::reset),
-        Route.get("devices", VIEWER, "/v1/devices", devices::list),
-        Route.post(
-            "addDevice", VIEWER, "/v1/devices", new Deed("device.add", "name"), devices::add),
+        Route.get("devices", GUEST, "/v1/devices", devices::list),
+        Route.post("addDevice", GUEST, "/v1/devices", new Deed("device.add", "name"), devices::add),
         Route.delete(
             "revokeDevice",
-            VIEWER,
+            GUEST,
             "/v1/devices/{owner}/{name}",
             Deed.of("device.revoke"),
             devices::revoke),
@@ -99,6 +93,11 @@ public final class PeopleRoutes {
             "/v1/users/{name}/locked",
             new Deed("user.lock", "locked"),
             users::lock),
+        Route.put(
+            "setRole", ADMIN, "/v1/users/{name}/role", new Deed("user.role", "role"), users::role),
+        Route.post(
+            "relinkUser", ADMIN, "/v1/users/{name}/relink", Deed.of("user.relink"), users::relink),
+        Route.get("accounts", ADMIN, "/v1/accounts", users::accounts),
         Route.get("userInvitations", ADMIN, "/v1/user-invitations", invites::list),
         Route.post(
             "inviteUser",

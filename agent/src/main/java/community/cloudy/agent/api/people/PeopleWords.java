@@ -52,20 +52,7 @@ public final class PeopleWords {
         "revokeToken",
         "Ends a token: one of the caller's own, or any for admins.",
         TokensEndpoint.TokenName.class);
-    api.tells("users", "Lists the local users.", UsersEndpoint.Users.class);
-    api.tells("addUser", "Adds a local user.", LocalUser.class).asks(UsersEndpoint.UserAdd.class);
-    api.tells(
-        "removeUser",
-        "Removes a local user with their sessions and tokens.",
-        UsersEndpoint.UserName.class);
-    api.tells(
-            "setPassword",
-            "Gives a local user another password and logs them out.",
-            LocalUser.class)
-        .asks(UsersEndpoint.Password.class);
-    api.tells("lockUser", "Locks a local user out, or lets them in again.", LocalUser.class)
-        .asks(UsersEndpoint.Locked.class)
-        .more("Locking ends their sessions; their tokens grant nothing until they are unlocked.");
+    accounts(api);
     api.tells(
         "userInvitations",
         "Lists the invitations of people.",
@@ -90,6 +77,40 @@ public final class PeopleWords {
             "Asks every directory server for somebody and tells each step.",
             LdapEndpoint.LdapSteps.class)
         .asks(LdapEndpoint.LdapTest.class);
+  }
+
+  private static void accounts(Document api) {
+    api.tells(
+        "accounts",
+        "Lists all accounts: local, from LDAP, and removed.",
+        UsersEndpoint.AccountList.class);
+    api.tells("users", "Lists the local users.", UsersEndpoint.Users.class);
+    api.tells("addUser", "Adds a local user.", LocalUser.class)
+        .asks(UsersEndpoint.UserAdd.class)
+        .more("If the name is or was another account's, the new login gets a number.");
+    api.tells(
+            "removeUser",
+            "Removes a user with all that they hold or have issued.",
+            UsersEndpoint.UserName.class)
+        .more("An LDAP account stays, locked.");
+    api.tells(
+            "setPassword",
+            "Gives a local user another password and logs them out.",
+            LocalUser.class)
+        .asks(UsersEndpoint.Password.class)
+        .more(
+            "Tokens of `cloudy login` and reset codes end; other tokens and device passwords stay.");
+    api.tells("setRole", "Gives a local user another role and logs them out.", LocalUser.class)
+        .asks(UsersEndpoint.UserRole.class);
+    api.tells("lockUser", "Locks a local or LDAP user out, or lets them in again.", LocalUser.class)
+        .asks(UsersEndpoint.Locked.class)
+        .more(
+            "Locking ends their sessions and what they have issued; their tokens and device"
+                + " passwords grant nothing until they are unlocked.");
+    api.tells(
+        "relinkUser",
+        "Gives an LDAP account to the new entry that has its name.",
+        UsersEndpoint.AccountJson.class);
   }
 
   private static void factors(Document api) {

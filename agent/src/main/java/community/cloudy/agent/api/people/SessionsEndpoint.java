@@ -2,6 +2,8 @@ package community.cloudy.agent.api.people;
 
 import community.cloudy.agent.api.call.Call;
 import community.cloudy.agent.api.call.Reply;
+import community.cloudy.auth.Account;
+import community.cloudy.auth.AccountService;
 import community.cloudy.auth.Person;
 import community.cloudy.auth.Role;
 import community.cloudy.auth.Sessions;
@@ -13,8 +15,10 @@ import java.util.concurrent.CompletableFuture;
 /** Tells who is logged in, and logs people out. */
 final class SessionsEndpoint {
   private final Sessions sessions;
+  private final AccountService accounts;
 
-  SessionsEndpoint(Sessions sessions) {
+  SessionsEndpoint(Sessions sessions, AccountService accounts) {
+    this.accounts = accounts;
     this.sessions = sessions;
   }
 
@@ -46,6 +50,10 @@ final class SessionsEndpoint {
   }
 
   CompletableFuture<Reply> end(Call call) {
-    return Reply.now(new Ended(sessions.closeAll(call.at("login"))));
+    String login =
+        accounts.names().known(call.at("login")).map(Account::login).orElse(call.at("login"));
+    int ended = sessions.closeAll(login);
+    accounts.logOut(login);
+    return Reply.now(new Ended(ended));
   }
 }

@@ -1,12 +1,11 @@
 package community.cloudy.agent.api.people;
 
-import community.cloudy.agent.api.call.ApiException;
 import community.cloudy.agent.api.call.Blocking;
 import community.cloudy.agent.api.call.Call;
-import community.cloudy.agent.api.call.ProblemCode;
 import community.cloudy.agent.api.call.Reply;
 import community.cloudy.agent.people.FirstAdmin;
 import community.cloudy.agent.people.People;
+import community.cloudy.auth.Account;
 import community.cloudy.auth.LocalUsers.LocalUser;
 import community.cloudy.auth.Role;
 import community.cloudy.auth.Secret;
@@ -14,7 +13,7 @@ import community.cloudy.services.spi.json.Doc;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Manages the people the node knows by itself. Who is changed is logged out. */
+/** Manages accounts, local and from LDAP. Who is changed is logged out. */
 final class UsersEndpoint {
   private final People people;
   private final Blocking blocking;
@@ -22,7 +21,7 @@ final class UsersEndpoint {
   record Users(List<LocalUser> users) {}
 
   record UserAdd(
-      @Doc(pattern = "[a-z][a-z0-9._-]{0,31}") String name,
+      @Doc(pattern = "[A-Za-z][A-Za-z0-9._-]{0,31}") String name,
       Role role,
       @Doc(min = 10) Secret password) {}
 
@@ -31,6 +30,30 @@ final class UsersEndpoint {
   record Locked(Boolean locked) {}
 
   record UserName(String name) {}
+
+  record UserRole(Role role) {}
+
+  record AccountList(List<AccountJson> accounts) {}
+
+  record AccountJson(
+      @Doc("The login that rules and apps know; no other account ever gets it.") String name,
+      @Doc("Never reused; the same at every node for an LDAP entry with a UUID.") String id,
+      @Doc("What its owner types to log in.") String logsInAs,
+      @Doc("Whether it is an entry of the LDAP directory.") boolean ldap,
+      @Doc("For an LDAP account, as last seen.") Role role,
+      boolean locked,
+      boolean removed) {
+    static AccountJson of(Account account) {
+      return new AccountJson(
+          account.login(),
+          account.sharedId(),
+          account.typed(),
+          account.origin() == Account.Origin.LDAP,
+          account.role(),
+          account.state() == Account.State.LOCKED,
+          account.state() == Account.State.REMOVED);
+    }
+  }
 
   UsersEndpoint(People people, Blocking blocking) {
     this.people = people;
@@ -41,13 +64,15 @@ final class UsersEndpoint {
     return Reply.now(new Users(people.users().list()));
   }
 
+  CompletableFuture<Reply> accounts(Call call) {
+    return Reply.now(
+        new AccountList(people.accounts().list().stream().map(AccountJson::of).toList()));
+  }
+
   CompletableFuture<Reply> add(Call call) {
     UserAdd asked = call.body().as(UserAdd.class);
     return blocking.run(
-        () -> {
-          people.users().add(asked.name(), asked.role(), asked.password());
-          return one(asked.name());
-        });
+        () -> user(people.accounts().add(asked.name(), asked.role(), asked.password())));
   }
 
   CompletableFuture<Reply> passwd(Call call) {
@@ -55,41 +80,46 @@ final class UsersEndpoint {
     Secret password = call.body().as(Password.class).password();
     return blocking.run(
         () -> {
-          people.users().passwd(name, password);
-          people.sessions().closeAll(name);
-          FirstAdmin.forget(people, name);
-          return one(name);
+          Account account = people.accounts().passwd(name, password);
+          FirstAdmin.forget(people, account.login());
+          return user(account);
         });
+  }
+
+  CompletableFuture<Reply> role(Call call) {
+    String name = call.at("name");
+    Role role = call.body().as(UserRole.class).role();
+    return blocking.run(() -> user(people.accounts().setRole(name, role)));
   }
 
   CompletableFuture<Reply> lock(Call call) {
     String name = call.at("name");
     boolean locked = call.body().as(Locked.class).locked();
-    if (locked) {
-      people.users().lock(name);
-      people.sessions().closeAll(name);
-    } else {
-      people.users().unlock(name);
-    }
-    return CompletableFuture.completedFuture(one(name));
+    return blocking.run(
+        () -> user(locked ? people.accounts().lock(name) : people.accounts().unlock(name)));
   }
 
   CompletableFuture<Reply> remove(Call call) {
     String name = call.at("name");
-    people.users().remove(name);
-    people.sessions().closeAll(name);
-    people.tokens().revokeAll(name);
-    people.devices().revokeAll(name);
-    people.rules().forget(name);
-    FirstAdmin.forget(people, name);
-    return Reply.now(new UserName(name));
+    return blocking.run(
+        () -> {
+          String login = people.accounts().remove(name).login();
+          FirstAdmin.forget(people, login);
+          return Reply.json(new UserName(login));
+        });
   }
 
-  private Reply one(String name) {
-    return people.users().list().stream()
-        .filter(user -> user.name().equals(name))
-        .findFirst()
-        .map(Reply::json)
-        .orElseThrow(() -> new ApiException(ProblemCode.NOT_FOUND, "The user is gone again."));
+  CompletableFuture<Reply> relink(Call call) {
+    String name = call.at("name");
+    return blocking.run(() -> Reply.json(AccountJson.of(people.accounts().relink(name))));
+  }
+
+  private static Reply user(Account account) {
+    return Reply.json(
+        new LocalUser(
+            account.login(),
+            account.role(),
+            account.state() == Account.State.LOCKED,
+            account.created()));
   }
 }

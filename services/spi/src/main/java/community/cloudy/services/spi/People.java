@@ -40,7 +40,7 @@ public interface People {
   /**
    * It is them.
    *
-   * @param name as the directory spells it
+   * @param name their account's login, as that of {@link Visitor}
    * @param groups the distinguished names of the groups they are in and of the unit their entry
    *     lies in, as far as the directory tells, and the word for their role on this node
    * @param offline whether the directory was out of reach, and an earlier login had to do
@@ -102,18 +102,91 @@ public interface People {
   record Entered(String session) implements Login {}
 
   /**
+   * Identifies an account.
+   *
+   * @param id never reused; for an LDAP entry with a UUID, the same at every node. Empty if unknown
+   * @param local whether this node keeps its password, and not the LDAP directory
+   * @param ids all ids by which a rule may name it
+   * @param aliases the other bare logins by which a rule may name it
+   */
+  record AccountId(String id, boolean local, Set<String> ids, Set<String> aliases) {
+    /** Copies the sets. */
+    public AccountId {
+      ids = Set.copyOf(ids);
+      aliases = Set.copyOf(aliases);
+    }
+  }
+
+  /**
    * Somebody whose session goes on.
    *
-   * @param login the name they are known by here
+   * @param login the name they are known by here. No other account of this node ever has it: a
+   *     later namesake of {@code maria} is {@code maria-2}
    * @param name their full name; comes from outside
    * @param groups as those of {@link Known}
    * @param since when they logged in
+   * @param account its id and origin
    */
-  record Visitor(String login, String name, Set<String> groups, Instant since) {
+  record Visitor(String login, String name, Set<String> groups, Instant since, AccountId account) {
     /** Copies the groups. */
     public Visitor {
       groups = Set.copyOf(groups);
     }
+
+    /** Makes a local one without an id, whom only the bare login names. */
+    public Visitor(String login, String name, Set<String> groups, Instant since) {
+      this(login, name, groups, since, new AccountId("", true, Set.of(), Set.of()));
+    }
+
+    /** Tells whether a string of a rule, bare or {@link People#portable}, names this account. */
+    public boolean isNamedBy(String stored) {
+      return AccountReference.parse(stored)
+          .map(reference -> account.ids().contains(reference.id()))
+          .orElseGet(() -> login.equals(stored) || account.aliases().contains(stored));
+    }
+  }
+
+  /**
+   * Returns the string to store in a rule for a login as it is typed today; may block while the
+   * LDAP directory is asked. Usually that is a bare login, which at this node means one account for
+   * ever: the first that had it, or that gets it. An {@link AccountReference} is returned as it is.
+   *
+   * <p>Call it only for names that are being added. For the stored {@code maria} of a removed
+   * account it would return her namesake.
+   */
+  default String reference(String typed) {
+    return typed;
+  }
+
+  /**
+   * Returns a string of a rule as people should see it; never blocks. That is the account's login.
+   * For a removed account, or one unknown here, it is an {@link AccountReference}, so that passing
+   * the result to {@link #reference} does not admit a namesake.
+   */
+  default String display(String stored) {
+    return stored;
+  }
+
+  /**
+   * Returns a string of this node's rules as an {@link AccountReference}, which is safe at any
+   * node. Elsewhere it names the same LDAP entry, or nobody; back here it names the same account. A
+   * reference is returned as it is. Blocks only for a login whose LDAP entry is not known yet, at
+   * most twice a minute; until it is known, the result names nobody elsewhere.
+   */
+  default String portable(String stored) {
+    return AccountReference.parse(stored)
+        .orElseGet(() -> new AccountReference(stored, AccountReference.NOBODY))
+        .text();
+  }
+
+  /**
+   * Returns an id that two nodes share if their {@code auth.ldap.base} is the same entry of the
+   * same directory, so that a group's DN means the same at both. Empty without a directory, or if
+   * it has never shown that entry's UUID. Until a server has answered, it blocks at most twice a
+   * minute.
+   */
+  default Optional<String> directoryId() {
+    return Optional.empty();
   }
 
   /**

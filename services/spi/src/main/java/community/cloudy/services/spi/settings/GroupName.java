@@ -8,11 +8,11 @@ import java.util.regex.Pattern;
  * A group of the community's directory, or a role on this node.
  *
  * @param text a distinguished name, such as {@code cn=friends,ou=groups,dc=example,dc=org}, or
- *     {@code viewer}, {@code operator} or {@code admin}
+ *     {@code guest}, {@code viewer}, {@code operator} or {@code admin}
  */
 public record GroupName(String text) {
   /** The roles; each may do all that the ones before it may. */
-  public static final List<String> ROLES = List.of("viewer", "operator", "admin");
+  public static final List<String> ROLES = List.of("guest", "viewer", "operator", "admin");
 
   private static final Pattern FORM =
       Pattern.compile("[A-Za-z0-9][A-Za-z0-9. -]{0,63}=[^\\p{Cntrl}\\p{Zl}\\p{Zp}]{1,1024}");
@@ -25,7 +25,7 @@ public record GroupName(String text) {
       text = role;
     } else if (!FORM.matcher(text).matches()) {
       throw new IllegalArgumentException(
-          "must be a distinguished name such as cn=friends,ou=groups,dc=example,dc=org, or viewer,"
+          "must be a distinguished name such as cn=friends,ou=groups,dc=example,dc=org, or guest, viewer,"
               + " operator or admin");
     }
   }

@@ -43,7 +43,7 @@ public record Allowed(
   /** Tells whether somebody may open it. */
   public boolean admits(Visitor who) {
     return (logins.isEmpty() && groups.isEmpty())
-        || logins.stream().anyMatch(login -> login.equals(new PersonName(who.login())))
+        || logins.stream().anyMatch(login -> who.isNamedBy(login.text()))
         || groups.stream()
             .anyMatch(group -> who.groups().stream().anyMatch(had -> holds(group.text(), had)));
   }

@@ -1,0 +1,91 @@
+package community.cloudy.auth;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Everything that accounts hold or have issued, so that all of it can be ended in one place. */
+record AccountCredentials(
+    Sessions sessions,
+    Tokens tokens,
+    Invites invites,
+    SignIn signIn,
+    Map<String, List<Runnable>> issued) {
+  private static final int MAX_ISSUED = 1000;
+
+  /** Returns the logins of those who could get in, or let somebody in, without a password. */
+  Set<String> holders() {
+    Set<String> logins = new HashSet<>(issued.keySet());
+    sessions.list().forEach(session -> logins.add(session.person().login()));
+    tokens.list().forEach(token -> logins.add(token.owner()));
+    logins.addAll(signIn.devices().ownersAndIssuers());
+    logins.addAll(invites.issuers());
+    return logins;
+  }
+
+  void noteIssued(String login, Runnable withdraw) {
+    issued.merge(
+        login,
+        List.of(withdraw),
+        (old, added) -> Stream.concat(added.stream(), old.stream()).limit(MAX_ISSUED).toList());
+  }
+
+  /** Ends sessions, and logins that wait for a second factor. */
+  private void endSessions(String login) {
+    signIn.cancel(login);
+    sessions.closeAll(login);
+  }
+
+  /** Ends sessions and the tokens of {@code cloudy login}. */
+  void logOut(String login) {
+    endSessions(login);
+    tokens.revokeLogins(token -> token.owner().equals(login));
+  }
+
+  /** Ends what a locked account must not get back; its tokens and devices are only refused. */
+  void suspend(Account account) {
+    endSessions(account.login());
+    account.names().forEach(signIn.login().offline()::forgetAccount);
+    withdrawIssued(account);
+    invites.withdrawResets(account.login());
+  }
+
+  /** Ends everything but second factors, which must still guard an LDAP entry that comes back. */
+  void revoke(Account account) {
+    suspend(account);
+    tokens.revokeAll(account.login());
+    signIn.devices().revokeAll(account.login());
+  }
+
+  /** Applies another role to what the account holds. */
+  void changeRole(Account before, Role role) {
+    if (!role.includes(before.role())) {
+      endSessions(before.login());
+      before.names().forEach(signIn.login().offline()::forgetAccount);
+      withdrawIssued(before);
+      tokens.limit(before.login(), role);
+    }
+  }
+
+  private void withdrawIssued(Account account) {
+    Optional.ofNullable(issued.remove(account.login()))
+        .ifPresent(all -> all.forEach(Runnable::run));
+    invites.withdrawIssuedBy(account.login());
+    signIn.devices().revokeIssuedBy(account.login());
+    if (account.role() == Role.ADMIN) {
+      // Earlier releases did not record the issuer, so it may be this admin.
+      invites.withdrawIssuedBy("");
+    }
+  }
+
+  /** Moves credentials between two accounts that turned out to be one person. */
+  void transfer(Account from, String to) {
+    signIn.rules().factors().transfer(from.login(), to);
+    tokens.transfer(from.login(), to);
+    signIn.devices().transfer(from.login(), to);
+    suspend(from);
+  }
+}

@@ -1,0 +1,224 @@
+package community.cloudy.auth;
+
+import community.cloudy.base.Printable;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Every account that this node has ever had, in a private file of one line each. Removed accounts
+ * stay, so that their names are never given out again. {@link LocalUsers} decides the state and the
+ * role of local accounts. The line without a login holds the node's salt and the directory's id.
+ *
+ * <p>Thread-safe. Reads take no lock; hold this object's lock from choosing a name to storing it.
+ */
+final class AccountRegistry {
+  private static final Logger log = LoggerFactory.getLogger(AccountRegistry.class);
+  private static final String HEADER =
+      "Cloudy: login:id:origin:state:role:created:typed:aliases:uuids:visible";
+  private static final int MAX_STEM = 27;
+  private static final int MAX_BYTES = 32 << 20;
+
+  private final LineFile file;
+  private final LocalUsers users;
+  private final SecureRandom random = new SecureRandom();
+  private final Map<String, Account> byName = new ConcurrentHashMap<>();
+  private volatile String salt = newId();
+  private String directoryAddress = "";
+  private String directoryId = "";
+  private boolean unsaved;
+
+  AccountRegistry(Path path, LocalUsers users) {
+    this.users = users;
+    file = new LineFile(path, "the accounts", HEADER, 10, 0, MAX_BYTES);
+    file.read().forEach(this::read);
+    unsaved = !file.exists();
+    addLocalUsers();
+  }
+
+  boolean isStored() {
+    return file.exists();
+  }
+
+  private void read(List<String> fields) {
+    if (fields.get(0).isEmpty()) {
+      salt = fields.get(1);
+      directoryAddress = fields.get(2);
+      directoryId = fields.get(3);
+      return;
+    }
+    try {
+      put(
+          new Account(
+              fields.get(0),
+              fields.get(1),
+              Account.Origin.valueOf(fields.get(2)),
+              Account.State.valueOf(fields.get(3)),
+              file.role(fields.get(4)),
+              file.time(fields.get(5)),
+              fields.get(6),
+              fields.get(7).lines().collect(Collectors.toSet()),
+              fields.get(8).lines().collect(Collectors.toSet()),
+              Boolean.parseBoolean(fields.get(9))));
+    } catch (IllegalArgumentException e) {
+      throw file.damaged("the line of " + fields.get(0) + " has no origin or no state");
+    }
+  }
+
+  private static List<String> fields(Account account) {
+    return List.of(
+        account.login(),
+        account.id(),
+        account.origin().name(),
+        account.state().name(),
+        account.role().word(),
+        LineFile.text(account.created()),
+        account.typed(),
+        String.join("\n", new TreeSet<>(account.aliases())),
+        String.join("\n", new TreeSet<>(account.uuids())),
+        Boolean.toString(account.visible()));
+  }
+
+  /** Registers users who were made elsewhere: by an earlier release, or as the first admin. */
+  private synchronized void addLocalUsers() {
+    for (LocalUsers.LocalUser user : users.list()) {
+      if (!byName.containsKey(user.name())) {
+        put(draft(user.name(), user.name(), Account.Origin.LOCAL, user.role(), user.created()));
+      }
+    }
+  }
+
+  /** Returns the account that has or had {@code name} as its login or as an alias. */
+  Optional<Account> owner(String name) {
+    if (!byName.containsKey(name) && users.user(name).isPresent()) {
+      addLocalUsers();
+      saveIfPossible();
+    }
+    return Optional.ofNullable(byName.get(name)).map(this::current);
+  }
+
+  /** Returns all accounts, in no order. */
+  Stream<Account> all() {
+    return byName.entrySet().stream()
+        .filter(entry -> entry.getKey().equals(entry.getValue().login()))
+        .map(entry -> current(entry.getValue()));
+  }
+
+  private Account current(Account account) {
+    if (!account.isLocal()) {
+      return account;
+    }
+    return users
+        .user(account.login())
+        .map(
+            user ->
+                account.with(
+                    user.locked() ? Account.State.LOCKED : Account.State.ACTIVE, user.role()))
+        .orElseGet(() -> account.with(Account.State.REMOVED, account.role()));
+  }
+
+  /** Returns the local user who logs in by typing {@code name}. */
+  Optional<Account> local(String name) {
+    Predicate<Account> isUser = account -> account.isLocal() && account.exists();
+    return owner(name)
+        .filter(isUser)
+        .or(() -> all().filter(account -> account.typed().equals(name)).filter(isUser).findFirst());
+  }
+
+  /** Tells whether no new account may have that login. */
+  boolean isTaken(String name) {
+    // The mail address that apps are told has dots for blanks.
+    return UnixUsers.isAdmin(name)
+        || Stream.of(name, name.replace(' ', '.'), name.replace('.', ' '))
+            .anyMatch(same -> owner(same).isPresent());
+  }
+
+  /** Returns {@code wanted}, with a number if it is taken. */
+  String freeLogin(String wanted) {
+    String login = wanted;
+    for (int number = 2; isTaken(login); number++) {
+      login = Printable.cut(wanted, MAX_STEM) + "-" + number;
+    }
+    return login;
+  }
+
+  /** Returns an active account with a new id, which is not stored yet. */
+  Account draft(String login, String typed, Account.Origin origin, Role role, Instant created) {
+    return new Account(
+        login,
+        newId(),
+        origin,
+        Account.State.ACTIVE,
+        role,
+        created.truncatedTo(ChronoUnit.SECONDS),
+        typed,
+        Set.of(),
+        Set.of(),
+        false);
+  }
+
+  Instant now() {
+    return users.clock().instant();
+  }
+
+  private String newId() {
+    return HexFormat.of().formatHex(Opaque.key(random), 0, 12);
+  }
+
+  /** Returns an id for whoever has, or first gets, that name at this node. */
+  String idOfName(String name) {
+    return Account.idOf(salt + name);
+  }
+
+  /** Stores an account in memory. It replaces any account whose names it has. */
+  synchronized void put(Account account) {
+    unsaved |= !account.equals(byName.get(account.login()));
+    account.names().forEach(name -> byName.put(name, account));
+  }
+
+  synchronized Optional<String> directoryId(String address) {
+    return Optional.of(directoryId).filter(id -> address.equals(directoryAddress));
+  }
+
+  synchronized void setDirectoryId(String address, String id) {
+    unsaved |= !directoryId(address).equals(Optional.of(id));
+    directoryAddress = address;
+    directoryId = id;
+  }
+
+  /** Writes what has changed, or throws {@link AuthException}. */
+  synchronized void save() {
+    if (unsaved) {
+      List<String> head = List.of("", salt, directoryAddress, directoryId, "", "", "", "", "", "");
+      file.write(
+          Stream.concat(
+                  Stream.of(head),
+                  all().sorted(Comparator.comparing(Account::login)).map(AccountRegistry::fields))
+              .toList());
+      unsaved = false;
+    }
+  }
+
+  /** A full disk keeps nobody out: the next call tries again. */
+  void saveIfPossible() {
+    try {
+      save();
+    } catch (AuthException e) {
+      log.warn("Accounts are not saved yet reason={}", e.getMessage());
+    }
+  }
+}

@@ -1,0 +1,354 @@
+package community.cloudy.auth;
+
+import community.cloudy.base.RefusedException.Code;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Adds, changes, locks and removes accounts, together with all that they hold or have issued. Names
+ * are taken as people type them. Thread-safe; changes block while passwords are hashed or the LDAP
+ * directory is asked, and throw {@link AuthException} to refuse.
+ */
+public final class AccountService implements AutoCloseable {
+  private static final Logger log = LoggerFactory.getLogger(AccountService.class);
+  private static final Duration RECHECK_EVERY = Duration.ofSeconds(30);
+
+  private final LocalUsers users;
+  private final AccountRegistry registry;
+  private final AccountCredentials credentials;
+  private final Optional<LdapAccounts> ldap;
+  private final AccountNames names;
+  private final ScheduledExecutorService timer =
+      Executors.newSingleThreadScheduledExecutor(
+          work -> {
+            Thread thread = new Thread(work, "ldap-recheck");
+            thread.setDaemon(true);
+            return thread;
+          });
+
+  private AccountService(Path path, Optional<Directory> directory, AccountCredentials credentials) {
+    this.credentials = credentials;
+    users = credentials.signIn().login().locals();
+    registry = new AccountRegistry(path, users);
+    ldap = directory.map(found -> new LdapAccounts(found, registry, credentials));
+    names = new AccountNames(registry, ldap);
+  }
+
+  /**
+   * Reads {@code path}, or makes it from what an earlier release stored. From now on logins of
+   * {@code signIn} go to these accounts, and LDAP accounts are rechecked twice a minute.
+   */
+  public static AccountService open(
+      Path path,
+      Optional<Directory> directory,
+      SignIn signIn,
+      Sessions sessions,
+      Tokens tokens,
+      Invites invites) {
+    AccountCredentials credentials =
+        new AccountCredentials(sessions, tokens, invites, signIn, new ConcurrentHashMap<>());
+    AccountService service = new AccountService(path, directory, credentials);
+    if (!service.registry.isStored()) {
+      new AccountMigration(service.registry, credentials).run(directory.isPresent());
+    }
+    service.registry.saveIfPossible();
+    signIn.login().use(service);
+    if (directory.isPresent()) {
+      var unused =
+          service.timer.scheduleWithFixedDelay(
+              service::recheck, 0, RECHECK_EVERY.toSeconds(), TimeUnit.SECONDS);
+    }
+    return service;
+  }
+
+  /** Returns the lookup by name and id. */
+  public AccountNames names() {
+    return names;
+  }
+
+  /** Asks the directory now about everybody who holds something. An outage changes nothing. */
+  public void recheck() {
+    try {
+      ldap.ifPresent(LdapAccounts::recheckHolders);
+    } catch (RuntimeException e) {
+      // An exception would cancel all later runs.
+      log.warn("Could not recheck the LDAP accounts", e);
+    }
+  }
+
+  /** Returns all accounts by login, removed ones too. */
+  public List<Account> list() {
+    users.list().forEach(user -> registry.owner(user.name()));
+    return registry.all().sorted(Comparator.comparing(Account::login)).toList();
+  }
+
+  /**
+   * Returns who showed a credential, with no higher role than their account has now; empty if it is
+   * locked or removed. Never blocks.
+   */
+  public Optional<Person> current(Person person) {
+    Optional<Account> found = registry.owner(person.login());
+    if (found.isEmpty()) {
+      return Optional.of(person);
+    }
+    Account account = found.get();
+    if (person.means() == Person.Means.TOKEN) {
+      // It may be the token of a unix user of that name. An account's own were lowered or revoked.
+      return Optional.of(person)
+          .filter(
+              any ->
+                  account.exists()
+                      ? account.state() == Account.State.ACTIVE
+                      : UnixUsers.exists(person.login()));
+    }
+    Role role = account.role().includes(person.role()) ? person.role() : account.role();
+    return Optional.of(new Person(account.login(), person.display(), role, person.means()))
+        .filter(
+            any ->
+                account.state() == Account.State.ACTIVE
+                    && account.isLocal() == (person.means() == Person.Means.LOCAL));
+  }
+
+  /** Returns who the directory has just accepted, under their account's login; empty if locked. */
+  Optional<Person> admit(Verdict.Accepted accepted) {
+    Person person = accepted.person();
+    Account account = ldap.orElseThrow().link(accepted.entry(), Optional.of(person.role()));
+    registry.saveIfPossible();
+    return current(new Person(account.login(), person.display(), person.role(), person.means()));
+  }
+
+  /** Returns the login of the local user who types that name, or else the name. */
+  public String localLogin(String typed) {
+    String name = AccountNames.fold(typed);
+    return registry.local(name).map(Account::login).orElse(name);
+  }
+
+  /** Adds a local user. If the name is or was somebody else's, their login gets a number. */
+  public Account add(String typed, Role role, Secret password) {
+    String name = AccountNames.fold(typed);
+    if (LocalUsers.isName(name)) {
+      ldap.ifPresent(accounts -> accounts.findIfReachable(new LoginName(name)));
+    }
+    return create(name, role, password);
+  }
+
+  private Account create(String name, Role role, Secret password) {
+    synchronized (registry) {
+      // LocalUsers refuses a name that is in use or malformed.
+      String login =
+          registry
+              .local(name)
+              .map(Account::login)
+              .orElseGet(() -> LocalUsers.isName(name) ? registry.freeLogin(name) : name);
+      users.add(login, role, password);
+      Account account = registry.draft(login, name, Account.Origin.LOCAL, role, registry.now());
+      registry.put(account);
+      registry.saveIfPossible();
+      return account;
+    }
+  }
+
+  /**
+   * Accepts an invitation, as {@link Invites#accept} does. A newcomer cannot choose a name that is
+   * or was an account's, that is in the directory, or that a user of the machine has.
+   *
+   * @return the account's login
+   */
+  public String welcome(Secret code, String typed, Secret password) {
+    String login = localLogin(typed);
+    // The code comes first, so that strangers learn nothing about names.
+    boolean isNew = credentials.invites().find(code).login().isEmpty();
+    if (isNew
+        && LocalUsers.isName(login)
+        && (registry.isTaken(login)
+            || UnixUsers.exists(login)
+            || ldap.flatMap(accounts -> accounts.entry(new LoginName(login))).isPresent())) {
+      throw new AuthException(
+          Code.EXISTS,
+          "The name %s is or was somebody else's. Choose another name.".formatted(login));
+    }
+    credentials.invites().accept(code, login, password, role -> create(login, role, password));
+    if (!isNew) {
+      passwordChanged(login);
+    }
+    return localLogin(login);
+  }
+
+  /**
+   * Sets a local user's password. Ends their sessions, tokens of {@code cloudy login} and password
+   * reset codes; other tokens and device passwords stay.
+   */
+  public Account passwd(String typed, Secret password) {
+    Account account = local(typed);
+    users.passwd(account.login(), password);
+    passwordChanged(account.login());
+    return account;
+  }
+
+  private void passwordChanged(String login) {
+    credentials.logOut(login);
+    credentials.invites().withdrawResets(login);
+  }
+
+  /** Ends somebody's sessions and their tokens of {@code cloudy login}. */
+  public void logOut(String login) {
+    credentials.logOut(login);
+  }
+
+  /** Gives a local user another role and logs them out. Their tokens are lowered, never raised. */
+  public Account setRole(String typed, Role role) {
+    Account account = local(typed);
+    if (role != account.role()) {
+      users.checkRole(account.login(), role);
+      credentials.changeRole(account, role);
+      users.setRole(account.login(), role);
+      credentials.signIn().devices().setRole(account.login(), role);
+      credentials.logOut(account.login());
+      // A code for a guest's account must not become one for an admin's.
+      credentials.invites().withdrawResets(account.login());
+    }
+    return account.with(account.state(), role);
+  }
+
+  /**
+   * Shuts anybody out. Their sessions and what they issued end; their tokens and device passwords
+   * are refused until {@link #unlock}. If the directory cannot be asked, the name itself is locked.
+   */
+  public Account lock(String typed) {
+    Account account =
+        names
+            .resolve(typed)
+            .or(() -> removedFromLdap(typed))
+            .or(
+                () ->
+                    ldap.filter(LdapAccounts::mayHideEntries)
+                        .flatMap(
+                            accounts ->
+                                LoginName.parse(typed)
+                                    .map(name -> accounts.create(name.text(), Role.GUEST))))
+            .orElseThrow(() -> LocalUsers.notFound(typed));
+    Account locked = setState(account, Account.State.LOCKED);
+    credentials.suspend(locked);
+    registry.save();
+    return locked;
+  }
+
+  /** Lets a locked account in again. */
+  public Account unlock(String typed) {
+    Account account = setState(get(typed), Account.State.ACTIVE);
+    registry.save();
+    return account;
+  }
+
+  private Account setState(Account account, Account.State state) {
+    if (!account.isLocal()) {
+      // Under the same lock as logins, so that none of them writes the old state back.
+      synchronized (ldap.isPresent() ? ldap.get() : registry) {
+        Account now = registry.owner(account.login()).orElse(account);
+        // Without a UUID, a revived account would go to the next entry of that name.
+        if (now.exists() || !now.uuids().isEmpty()) {
+          registry.put(now.with(state, now.role()));
+        }
+      }
+    } else if (state == Account.State.LOCKED) {
+      users.lock(account.login());
+    } else {
+      users.unlock(account.login());
+    }
+    return account.with(state, account.role());
+  }
+
+  /** Deletes all credentials of an account. A local one is removed; an LDAP one stays locked. */
+  public Account remove(String typed) {
+    Account account = get(typed);
+    if (account.isLocal()) {
+      // The name must be on disk as taken before the user goes.
+      registry.save();
+      users.remove(account.login());
+    } else {
+      setState(account, Account.State.LOCKED);
+    }
+    credentials.revoke(account);
+    credentials.signIn().rules().forget(account.login());
+    registry.save();
+    return account;
+  }
+
+  /**
+   * Gives an LDAP account to the entry that has its name now: one made anew for the same person.
+   */
+  public Account relink(String login) {
+    Account old =
+        registry.owner(AccountNames.fold(login)).orElseThrow(() -> LocalUsers.notFound(login));
+    Account now =
+        ldap.filter(any -> !old.isLocal())
+            .flatMap(
+                accounts ->
+                    accounts
+                        .find(new LoginName(old.typed()))
+                        .or(
+                            () ->
+                                registry
+                                    .all()
+                                    .filter(
+                                        other ->
+                                            !other.isLocal()
+                                                && other.exists()
+                                                && other.typed().equals(old.typed())
+                                                && !other.id().equals(old.id()))
+                                    .max(Comparator.comparing(Account::created))))
+            .orElseThrow(
+                () ->
+                    new AuthException(
+                        Code.CONFLICT,
+                        "Could not relink %s: it takes an LDAP account, and an entry with its name."
+                            .formatted(old.login())));
+    Account linked = now.id().equals(old.id()) ? now : ldap.orElseThrow().merge(now, old);
+    registry.save();
+    return linked;
+  }
+
+  /** Runs {@code withdraw} if that account is locked, removed or demoted before the agent stops. */
+  public void noteIssued(String login, Runnable withdraw) {
+    credentials.noteIssued(login, withdraw);
+  }
+
+  private Optional<Account> removedFromLdap(String typed) {
+    return registry.owner(AccountNames.fold(typed)).filter(account -> !account.isLocal());
+  }
+
+  private Account get(String typed) {
+    return names
+        .resolve(typed)
+        .or(() -> removedFromLdap(typed))
+        .orElseThrow(() -> LocalUsers.notFound(typed));
+  }
+
+  private Account local(String typed) {
+    Account account = registry.local(AccountNames.fold(typed)).orElseGet(() -> get(typed));
+    if (!account.isLocal()) {
+      throw new AuthException(
+          Code.CONFLICT,
+          "The LDAP directory decides the password and the role of %s. Change them there."
+              .formatted(account.login()));
+    }
+    return account;
+  }
+
+  /** Stops rechecking. */
+  @Override
+  public void close() {
+    timer.shutdown();
+    ldap.ifPresent(LdapAccounts::close);
+    registry.saveIfPossible();
+  }
+}

@@ -1,0 +1,159 @@
+package community.cloudy.auth;
+
+import com.unboundid.ldap.sdk.DN;
+import com.unboundid.ldap.sdk.Filter;
+import com.unboundid.ldap.sdk.LDAPException;
+import com.unboundid.ldap.sdk.SearchResultEntry;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Finds and identifies people's LDAP entries without their passwords. Thread-safe. */
+final class EntryLookup {
+  private static final int MAX_LOGINS = 16;
+
+  private final LdapConfig config;
+  private final Accounts accounts;
+
+  EntryLookup(LdapConfig config, Accounts accounts) {
+    this.config = config;
+    this.accounts = accounts;
+  }
+
+  /** What the directory says about an account. */
+  sealed interface Presence {}
+
+  /** The entry is there; {@code role} is empty if its groups give it none or are not seen. */
+  record Present(LdapEntry entry, Optional<Role> role) implements Presence {}
+
+  /** Why there is no entry to return. */
+  enum Missing implements Presence {
+    /** There is no such entry, or {@code user_filter} no longer matches it. */
+    GONE,
+    /** The answer proves nothing. */
+    UNKNOWN
+  }
+
+  /** An anonymous search may miss groups that people see at login, so it decides no role. */
+  boolean seesGroups() {
+    return config.account().isPresent();
+  }
+
+  /** Tells whether only those can log in whom a search finds. */
+  boolean searchesAtLogin() {
+    return config.users() instanceof UserMatch.ByFilter;
+  }
+
+  /** Returns the one entry that {@code name} logs in to. */
+  Optional<Present> find(Lease lease, LoginName name) throws LDAPException {
+    List<SearchResultEntry> found = search(lease, name);
+    if (found.size() != 1) {
+      return Optional.empty();
+    }
+    return Optional.of(present(lease, found.get(0), name));
+  }
+
+  /** Looks for an account's entry, under a new name if it was renamed. */
+  Presence recheck(Lease lease, Account account) throws LDAPException {
+    Presence usual = recheck(lease, account, new LoginName(account.typed()));
+    if (usual != Missing.GONE) {
+      return usual;
+    } else if (!searchesAtLogin() && !account.visible()) {
+      // A server answers "no such entry" for what it hides, too.
+      return Missing.UNKNOWN;
+    }
+    for (SearchResultEntry entry :
+        lease.below(config.base(), identifying(account), 2, accounts.attributes())) {
+      if (account.uuids().isEmpty()) {
+        return Missing.UNKNOWN;
+      }
+      for (LoginName name : logins(entry)) {
+        Presence renamed = recheck(lease, account, name);
+        if (renamed != Missing.GONE) {
+          return renamed;
+        }
+      }
+    }
+    return Missing.GONE;
+  }
+
+  private Presence recheck(Lease lease, Account account, LoginName name) throws LDAPException {
+    List<SearchResultEntry> found = search(lease, name);
+    if (found.size() != 1) {
+      return found.isEmpty() ? Missing.GONE : Missing.UNKNOWN;
+    }
+    Present present = present(lease, found.get(0), name);
+    return present.entry().belongsTo(account) ? present : Missing.GONE;
+  }
+
+  private Filter identifying(Account account) throws LDAPException {
+    return account.uuids().isEmpty()
+        ? Filter.createEqualityFilter(config.users().attribute(), account.typed())
+        : Filter.create("(|" + String.join("", account.uuids()) + ")");
+  }
+
+  private Present present(Lease lease, SearchResultEntry entry, LoginName name)
+      throws LDAPException {
+    Accounts.Found person = accounts.found(entry.getParsedDN(), entry, name);
+    Optional<Role> role = seesGroups() ? accounts.role(lease, person) : Optional.empty();
+    return new Present(identify(lease, entry, person.login(), name, true), role);
+  }
+
+  /**
+   * Identifies an entry. Its other logins count only if they find it alone, because people can
+   * often edit their own entry and could add somebody else's name.
+   */
+  LdapEntry identify(
+      Lease lease, SearchResultEntry entry, String login, LoginName typed, boolean visible)
+      throws LDAPException {
+    Set<String> logins = new HashSet<>(Set.of(login));
+    for (LoginName other : logins(entry)) {
+      if (!other.text().equals(login)) {
+        List<SearchResultEntry> found = search(lease, other);
+        if (found.size() == 1 && found.get(0).getParsedDN().equals(entry.getParsedDN())) {
+          logins.add(other.text());
+        }
+      }
+    }
+    return new LdapEntry(login, typed.text(), logins, LdapEntry.uuidsOf(entry), visible);
+  }
+
+  /** Tells whether an entry that its owner has just read can be read without their password. */
+  boolean isVisible(Lease lease, DN dn) throws LDAPException {
+    try {
+      lease.revert();
+      return config.account().isPresent() || lease.entry(dn, "1.1").isPresent();
+    } catch (LDAPException e) {
+      if (Diagnosis.isUnreachable(e)) {
+        throw e;
+      }
+      return false;
+    }
+  }
+
+  /** Returns the id of the entry at {@code base}, which tells one directory from another. */
+  Optional<String> directoryId(Lease lease) throws LDAPException {
+    return lease
+        .entry(new DN(config.base()), accounts.attributes())
+        .flatMap(base -> LdapEntry.uuidsOf(base).stream().sorted().findFirst())
+        .map(Account::idOf);
+  }
+
+  private List<LoginName> logins(SearchResultEntry entry) {
+    return Accounts.values(entry, config.users().attribute())
+        .flatMap(value -> LoginName.parse(value).stream())
+        .limit(MAX_LOGINS)
+        .toList();
+  }
+
+  private List<SearchResultEntry> search(Lease lease, LoginName name) throws LDAPException {
+    return config.users() instanceof UserMatch.ByDn direct
+        ? lease.entry(direct.dn(name), accounts.attributes()).stream().toList()
+        : lease.below(
+            config.base(),
+            ((UserMatch.ByFilter) config.users()).filter(name),
+            2,
+            accounts.attributes());
+  }
+}

@@ -1,0 +1,251 @@
+package community.cloudy.auth;
+
+import community.cloudy.base.RefusedException.Code;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps one account for each LDAP entry, and ends the credentials of those whose entry is gone.
+ * Thread-safe; no lock is held while the directory is asked.
+ */
+final class LdapAccounts {
+  private static final Logger log = LoggerFactory.getLogger(LdapAccounts.class);
+  private static final Duration RETRY = Duration.ofSeconds(30);
+  private static final int MAX_ALIASES = 32;
+
+  private final Directory directory;
+  private final AccountRegistry registry;
+  private final AccountCredentials credentials;
+  private final Map<String, Instant> asked = new ConcurrentHashMap<>();
+  private volatile Instant failed = Instant.MIN;
+  private volatile boolean checkedOnce;
+  private volatile boolean idRead;
+  private boolean closed;
+
+  LdapAccounts(Directory directory, AccountRegistry registry, AccountCredentials credentials) {
+    this.directory = directory;
+    this.registry = registry;
+    this.credentials = credentials;
+  }
+
+  /** Returns the entry's account, which is made or brought up to date. Does not save. */
+  synchronized Account link(LdapEntry entry, Optional<Role> role) {
+    // Earlier releases had an account for each login of an entry: the one used last goes on.
+    List<Account> same =
+        registry
+            .all()
+            .filter(entry::belongsTo)
+            .sorted(
+                Comparator.comparing((Account one) -> !one.uuids().isEmpty())
+                    .thenComparing(Account::created)
+                    .thenComparing(Account::login)
+                    .reversed())
+            .toList();
+    Account account = same.isEmpty() ? create(entry.login(), role.orElse(Role.GUEST)) : same.get(0);
+    for (Account other : same.stream().skip(1).filter(one -> one.uuids().isEmpty()).toList()) {
+      account = merge(other, account);
+    }
+    Account before = account;
+    synchronized (registry) {
+      account =
+          account.linked(
+              entry,
+              entry.logins().stream()
+                  .filter(name -> !registry.isTaken(name))
+                  .limit(Math.max(0, MAX_ALIASES - account.aliases().size())));
+      registry.put(account);
+    }
+    if (role.isEmpty()) {
+      return end(account, "none of its groups has a role");
+    }
+    credentials.changeRole(before, role.get());
+    account = account.with(account.exists() ? account.state() : Account.State.ACTIVE, role.get());
+    registry.put(account);
+    return account;
+  }
+
+  private synchronized Account link(EntryLookup.Present found) {
+    if (directory.lookup().seesGroups()) {
+      return link(found.entry(), found.role());
+    }
+    Role known =
+        registry
+            .all()
+            .filter(found.entry()::belongsTo)
+            .map(Account::role)
+            .max(Comparator.naturalOrder())
+            .orElse(Role.GUEST);
+    return link(found.entry(), Optional.of(known));
+  }
+
+  Account create(String name, Role role) {
+    synchronized (registry) {
+      Account account =
+          registry.draft(registry.freeLogin(name), name, Account.Origin.LDAP, role, registry.now());
+      registry.put(account);
+      return account;
+    }
+  }
+
+  /** Makes {@code from} a part of {@code into}; a lock on either holds for both. */
+  synchronized Account merge(Account from, Account into) {
+    credentials.transfer(from, into.login());
+    boolean locked = from.state() == Account.State.LOCKED || into.state() == Account.State.LOCKED;
+    Account merged =
+        into.linked(
+                new LdapEntry(from.login(), from.typed(), Set.of(), from.uuids(), from.visible()),
+                from.names())
+            .with(
+                locked ? Account.State.LOCKED : Account.State.ACTIVE,
+                into.role().includes(from.role()) ? into.role() : from.role());
+    registry.put(merged);
+    log.info(
+        "Two accounts of one LDAP entry are merged from={} into={}", from.login(), into.login());
+    return merged;
+  }
+
+  private synchronized Account end(Account asked, String why) {
+    Account account = registry.owner(asked.login()).orElse(asked);
+    if (account.state() == Account.State.ACTIVE) {
+      account = account.with(Account.State.REMOVED, account.role());
+      registry.put(account);
+      log.info("LDAP account ended login={} reason={}", account.login(), why);
+      credentials
+          .signIn()
+          .login()
+          .audit()
+          .recordUnknown("", "ldap", "user.end", account.login(), AuditEntry.Outcome.DONE, why);
+    }
+    credentials.revoke(account);
+    return account;
+  }
+
+  /**
+   * Returns the account of the entry that {@code name} logs in to today.
+   *
+   * @throws AuthException {@link Code#UNAVAILABLE} if no server answers
+   */
+  Optional<Account> find(LoginName name) {
+    Optional<Account> account = entry(name).map(this::link);
+    registry.saveIfPossible();
+    return account;
+  }
+
+  /** Looks as {@link #find} does, but makes no account. */
+  Optional<EntryLookup.Present> entry(LoginName name) {
+    return search(lease -> directory.lookup().find(lease, name))
+        .orElseThrow(
+            () ->
+                new AuthException(
+                    Code.UNAVAILABLE,
+                    "Could not check the name: the LDAP directory does not answer. Try again later."));
+  }
+
+  /** Looks as {@link #find} does, but does not wait again for a directory that has just failed. */
+  Optional<Account> findIfReachable(LoginName name) {
+    try {
+      return isDown() ? Optional.empty() : find(name);
+    } catch (AuthException e) {
+      log.debug("A login was not looked up reason={}", e.getMessage());
+      return Optional.empty();
+    }
+  }
+
+  /** Tells whether somebody who was not found may have an entry all the same. */
+  boolean mayHideEntries() {
+    return isDown() || !directory.lookup().searchesAtLogin();
+  }
+
+  /** Makes a recheck that is still under way change nothing. */
+  synchronized void close() {
+    closed = true;
+  }
+
+  boolean isDown() {
+    return directory.clock().instant().isBefore(failed.plus(RETRY));
+  }
+
+  /** Tells whether a question that callers repeat may be put to the directory again. */
+  boolean isDue(String question) {
+    Instant now = directory.clock().instant();
+    asked.values().removeIf(time -> !now.isBefore(time.plus(RETRY)));
+    return !isDown() && asked.putIfAbsent(question, now) == null;
+  }
+
+  private <T> Optional<T> search(LdapServer.Work<T> work) {
+    Optional<T> answer = directory.search(work);
+    failed = answer.isPresent() ? Instant.MIN : directory.clock().instant();
+    return answer;
+  }
+
+  /** Rechecks everybody who holds something and, once, the accounts that lack a UUID. */
+  void recheckHolders() {
+    Set<String> holders = credentials.holders();
+    checkedOnce |=
+        recheck(
+            registry
+                .all()
+                .filter(account -> !account.isLocal())
+                .filter(
+                    account ->
+                        holders.contains(account.login())
+                            || (!checkedOnce && account.exists() && account.uuids().isEmpty()))
+                .toList());
+  }
+
+  /** Asks the directory about these accounts; tells whether it answered. */
+  boolean recheck(List<Account> accounts) {
+    Map<Account, EntryLookup.Presence> answers = new HashMap<>();
+    boolean answered =
+        accounts.isEmpty()
+            || search(
+                    lease -> {
+                      for (Account account : accounts) {
+                        answers.put(account, directory.lookup().recheck(lease, account));
+                      }
+                      return answers;
+                    })
+                .isPresent();
+    answers.forEach(this::apply);
+    registry.saveIfPossible();
+    return answered;
+  }
+
+  private synchronized void apply(Account account, EntryLookup.Presence answer) {
+    try {
+      if (closed || !registry.owner(account.login()).equals(Optional.of(account))) {
+        log.debug("A recheck is out of date login={}", account.login());
+      } else if (answer instanceof EntryLookup.Present present) {
+        link(present);
+      } else if (answer == EntryLookup.Missing.GONE) {
+        end(account, "no such entry");
+      }
+    } catch (AuthException e) {
+      log.warn(
+          "Could not update an LDAP account login={} reason={}", account.login(), e.getMessage());
+    }
+  }
+
+  /** Returns the directory's id, as last read if no server answers. */
+  Optional<String> directoryId() {
+    if (!idRead && isDue("")) {
+      search(directory.lookup()::directoryId)
+          .ifPresent(
+              id -> {
+                idRead = true;
+                id.ifPresent(known -> registry.setDirectoryId(directory.address(), known));
+                registry.saveIfPossible();
+              });
+    }
+    return registry.directoryId(directory.address());
+  }
+}
