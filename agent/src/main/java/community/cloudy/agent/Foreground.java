@@ -13,10 +13,12 @@ import community.cloudy.agent.config.NodeDropIn;
 import community.cloudy.agent.identity.StateException;
 import community.cloudy.agent.identity.StateFolder;
 import community.cloudy.agent.log.Logging;
+import community.cloudy.agent.revocation.Revocations;
 import community.cloudy.auth.AuthException;
 import community.cloudy.gossip.discovery.DiscoveryConfig;
 import community.cloudy.gossip.discovery.DiscoveryException;
 import community.cloudy.gossip.serf.SerfException;
+import java.security.KeyPair;
 import java.util.HashMap;
 import java.util.Map;
 import org.slf4j.Logger;
@@ -44,27 +46,38 @@ final class Foreground implements AgentRunner {
 
   /** Returns how a node gossips for real. */
   static Agent.CommunityStarter serf(String version, AgentConfig config) {
-    return (identity, state, news, left) ->
-        SerfCommunity.start(
-            gossip(config, state),
-            about(version, config),
-            state.file("serf.snapshot"),
-            new DiscoveryConfig(
-                identity.name(),
-                config.node().community(),
-                config.gossip().profile(),
-                identity.privateKey(),
-                identity.publicKey(),
-                config.discovery().trustedKeys(),
-                config.discovery().mdns(),
-                version,
-                config.discovery().legacyTag(),
-                config.discovery().hideAfter(),
-                config.discovery().witness(),
-                state.file("discovery")),
-            config.discovery().lists(),
-            news,
-            left);
+    return (identity, state, news, left) -> {
+      SerfCommunity community =
+          SerfCommunity.start(
+              gossip(config, state),
+              about(version, config),
+              state.file("serf.snapshot"),
+              new DiscoveryConfig(
+                  identity.name(),
+                  config.node().community(),
+                  config.gossip().profile(),
+                  identity.privateKey(),
+                  identity.publicKey(),
+                  config.discovery().trustedKeys(),
+                  config.discovery().mdns(),
+                  version,
+                  config.discovery().legacyTag(),
+                  config.discovery().hideAfter(),
+                  config.discovery().witness(),
+                  state.file("discovery")),
+              config.discovery().lists(),
+              news,
+              left);
+      GossipConfig gossip = config.gossip();
+      if (!gossip.keys().isEmpty() && gossip.verifyIncoming() && gossip.verifyOutgoing()) {
+        KeyPair keys = new KeyPair(identity.publicKey(), identity.privateKey());
+        community.followRevocations(
+            new Revocations.Settings(
+                identity.name(), keys, config.discovery().revokers(), state.file("identity")),
+            news.clock());
+      }
+      return community;
+    };
   }
 
   private static GossipConfig gossip(AgentConfig config, StateFolder state) {

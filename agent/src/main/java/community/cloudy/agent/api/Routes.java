@@ -104,6 +104,7 @@ final class Routes {
     AddressCheck address = new AddressCheck(node.community(), node.config().gossip());
     return Stream.of(
             CommunityRoutes.of(node, waiting, address::text),
+            CommunityRoutes.revocations(node, blocking),
             NodeRoutes.of(node, waiting, blocking, jobs),
             ContainerRoutes.of(calls, jobs, streams),
             StackRoutes.of(calls, jobs, streams, node.modules()),

@@ -115,6 +115,7 @@ final class Commands {
         new WithdrawCommand(cloudy),
         new WhyCommand(cloudy),
         new TrustCommand(cloudy),
+        new RevokeCommand(cloudy),
         new InviteCommand(cloudy),
         new JoinCommand(cloudy),
         new LeaveCommand(cloudy),

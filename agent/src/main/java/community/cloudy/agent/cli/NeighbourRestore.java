@@ -66,22 +66,24 @@ final class NeighbourRestore {
     Instant until =
         asOf.map(date -> AsOf.read(date, Instant.now(), ZoneId.systemDefault()))
             .orElse(Instant.MAX);
-    Recovery.Found found =
-        Plugins.load(Optional.empty()).modules().values().stream()
-            .flatMap(module -> module.recovery().stream())
-            .findFirst()
-            .orElseThrow(
-                () ->
-                    new CliException(
-                        Cloudy.FAILED,
-                        "This Cloudy was built without the module that makes copies."))
-            .ask(neighbour, sheetFile, at, questions);
+    Recovery.Found found = recovery().ask(neighbour, sheetFile, at, questions);
     if (!isOff && !questions.agree("--yes", "Is the old box off, and will it stay off?", false)) {
       throw new CliException(
           Cloudy.FAILED, "Two boxes must never run as one node. Nothing was changed.");
     }
     Question question = () -> isOff || questions.agree("--yes", "Go on all the same?", false);
     restore(found, new Wish(asOf.orElse(""), until), question);
+  }
+
+  /** Returns what finds a node's copies by its recovery sheet. */
+  static Recovery recovery() {
+    return Plugins.load(Optional.empty()).modules().values().stream()
+        .flatMap(module -> module.recovery().stream())
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new CliException(
+                    Cloudy.FAILED, "This Cloudy was built without the module that makes copies."));
   }
 
   /** What is asked where this box lacks something. */

@@ -28,9 +28,10 @@ final class TrustCommand implements Runnable {
     JsonNode answer = cloudy.client().get(PATH);
     Table table = cloudy.table(answer, "NODE", "TRUSTED", "KEY", "CLAIMED BY");
     for (JsonNode node : answer.path("nodes")) {
+      String trusted = node.path("trusted").asBoolean() ? "yes" : "first seen";
       table.add(
           node.path("node").asText(),
-          node.path("trusted").asBoolean() ? "yes" : "first seen",
+          node.path("revoked").asBoolean() ? "revoked" : trusted,
           node.path("key_fingerprint").asText(),
           node.path("claimed_fingerprint").asText());
     }

@@ -1,5 +1,7 @@
 package community.cloudy.agent.community;
 
+import community.cloudy.agent.revocation.Revocations;
+import community.cloudy.gossip.discovery.NodeKey;
 import community.cloudy.gossip.serf.KeyReport;
 import community.cloudy.gossip.serf.Member;
 import community.cloudy.gossip.serf.OwnAddress;
@@ -108,6 +110,16 @@ public interface Community extends AutoCloseable {
 
   /** Has all members forget {@code key}. */
   CompletableFuture<KeyReport> removeKey(Bytes key);
+
+  /** Returns the revocations of node keys; empty where gossip does not require a key. */
+  default Optional<Revocations> revocations() {
+    return Optional.empty();
+  }
+
+  /** Returns the revoked node keys, each with the name that it had here or an empty one. */
+  default Map<NodeKey, String> revoked() {
+    return revocations().map(Revocations::revoked).orElse(Map.of());
+  }
 
   /** Returns what the members offer each other. */
   Services services();

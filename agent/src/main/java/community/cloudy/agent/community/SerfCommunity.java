@@ -2,6 +2,7 @@ package community.cloudy.agent.community;
 
 import community.cloudy.agent.config.GossipConfig;
 import community.cloudy.agent.events.EventLog;
+import community.cloudy.agent.revocation.Revocations;
 import community.cloudy.auth.Secret;
 import community.cloudy.gossip.discovery.Discovery;
 import community.cloudy.gossip.discovery.DiscoveryConfig;
@@ -38,6 +39,7 @@ public final class SerfCommunity implements Community {
   private final Discovery discovery;
   private final Optional<RpcServer> rpc;
   private final OtherNetworks others;
+  private volatile Optional<SerfRevocations> revocations = Optional.empty();
 
   private SerfCommunity(
       Serf serf,
@@ -169,6 +171,21 @@ public final class SerfCommunity implements Community {
     return tags;
   }
 
+  /** Begins to follow revocations, which takes a gossip key; closes this if it cannot. */
+  public void followRevocations(Revocations.Settings settings, InstantSource clock) {
+    try {
+      revocations = Optional.of(new SerfRevocations(serf, discovery, settings, clock));
+    } catch (RuntimeException e) {
+      close();
+      throw e;
+    }
+  }
+
+  @Override
+  public Optional<Revocations> revocations() {
+    return revocations.map(SerfRevocations::revocations);
+  }
+
   @Override
   public Services services() {
     return new DiscoveredServices(discovery, others);
@@ -284,6 +301,7 @@ public final class SerfCommunity implements Community {
   @Override
   public void close() {
     rpc.ifPresent(RpcServer::close);
+    revocations.ifPresent(SerfRevocations::close);
     discovery.close();
     serf.close();
   }

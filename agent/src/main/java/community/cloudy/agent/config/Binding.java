@@ -122,7 +122,11 @@ final class Binding {
             discovery.flag("witness", true),
             discovery.flag("tell_runs", true),
             discovery.listOr(
-                "lists", List.of("/var/run/services_olsr", DiscoveryConfig.AREDN), Binding::list));
+                "lists", List.of("/var/run/services_olsr", DiscoveryConfig.AREDN), Binding::list),
+            Set.copyOf(discovery.list("revokers", Binding::fingerprint)));
+    if (config.revokers().size() == 1) {
+      discovery.problem("revokers", "must list two nodes or more: no member revokes another alone");
+    }
     discovery.end();
     return config;
   }

@@ -15,6 +15,7 @@ import java.util.Set;
  * @param witness whether this node looks at services of others, to tell whether it reaches them
  * @param tellRuns whether it tells how long its versions of Cloudy and of apps have run
  * @param lists what routers of other networks list: URLs, and files that need not be there
+ * @param revokers fingerprints of the node keys that may vote to revoke a node
  */
 public record DiscoveryConfig(
     boolean legacyTag,
@@ -23,7 +24,8 @@ public record DiscoveryConfig(
     Duration hideAfter,
     boolean witness,
     boolean tellRuns,
-    List<String> lists) {
+    List<String> lists,
+    Set<String> revokers) {
   /** The list of an AREDN router, which is read only behind one. */
   public static final String AREDN =
       "http://localnode.local.mesh/cgi-bin/sysinfo.json?services=1&hosts=1";
@@ -32,5 +34,18 @@ public record DiscoveryConfig(
   public DiscoveryConfig {
     trustedKeys = Set.copyOf(trustedKeys);
     lists = List.copyOf(lists);
+    revokers = Set.copyOf(revokers);
+  }
+
+  /** Makes one without revokers. */
+  public DiscoveryConfig(
+      boolean legacyTag,
+      boolean mdns,
+      Set<String> trustedKeys,
+      Duration hideAfter,
+      boolean witness,
+      boolean tellRuns,
+      List<String> lists) {
+    this(legacyTag, mdns, trustedKeys, hideAfter, witness, tellRuns, lists, Set.of());
   }
 }

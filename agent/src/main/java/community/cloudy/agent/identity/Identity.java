@@ -95,21 +95,30 @@ public record Identity(String name, PrivateKey privateKey, PublicKey publicKey) 
 
   private static Identity read(String name, Path keyFile, Path publicFile) throws IOException {
     try {
-      KeyFactory factory = KeyFactory.getInstance(ALGORITHM);
-      PrivateKey key =
-          factory.generatePrivate(new PKCS8EncodedKeySpec(der("PRIVATE KEY", read(keyFile))));
-      PublicKey pub =
-          factory.generatePublic(new X509EncodedKeySpec(der("PUBLIC KEY", read(publicFile))));
-      if (!belongTogether(key, pub)) {
-        throw new GeneralSecurityException("the two keys do not belong together");
-      }
-      return new Identity(name, key, pub);
+      return parse(name, read(keyFile), read(publicFile));
     } catch (GeneralSecurityException | IllegalArgumentException e) {
       throw new StateException(
           "Could not use the node's key in %s: %s. Put back a copy of node.key and node.pub."
               .formatted(keyFile, e.getMessage()),
           e);
     }
+  }
+
+  /**
+   * Reads the contents of {@code node.key} and {@code node.pub}.
+   *
+   * @throws IllegalArgumentException if one is not PEM
+   */
+  public static Identity parse(String name, String privatePem, String publicPem)
+      throws GeneralSecurityException {
+    KeyFactory factory = KeyFactory.getInstance(ALGORITHM);
+    PrivateKey key =
+        factory.generatePrivate(new PKCS8EncodedKeySpec(der("PRIVATE KEY", privatePem)));
+    PublicKey pub = factory.generatePublic(new X509EncodedKeySpec(der("PUBLIC KEY", publicPem)));
+    if (!belongTogether(key, pub)) {
+      throw new GeneralSecurityException("the two keys do not belong together");
+    }
+    return new Identity(name, key, pub);
   }
 
   private static boolean belongTogether(PrivateKey key, PublicKey pub)

@@ -4,6 +4,7 @@ import static community.cloudy.auth.Role.ADMIN;
 import static community.cloudy.auth.Role.OPERATOR;
 import static community.cloudy.auth.Role.VIEWER;
 
+import community.cloudy.agent.api.call.Blocking;
 import community.cloudy.agent.api.call.Node;
 import community.cloudy.agent.api.call.Route;
 import community.cloudy.agent.api.call.Route.Deed;
@@ -41,7 +42,7 @@ public final class CommunityRoutes {
     AnnouncementsEndpoint own =
         new AnnouncementsEndpoint(
             node.community().services(), node.containers().map(ContainerHost::shared));
-    TrustEndpoint trust = new TrustEndpoint(node.community().services());
+    TrustEndpoint trust = new TrustEndpoint(node.community());
     return List.of(
         Route.get("members", VIEWER, "/v1/members", MembersEndpoint.PARAMETERS, members::answer),
         Route.post(
@@ -128,5 +129,19 @@ public final class CommunityRoutes {
             "/v1/agent/tags",
             call -> CompletableFuture.completedFuture(tags.answer())),
         Route.put("changeTags", OPERATOR, "/v1/agent/tags", Deed.of("tags.change"), tags::change));
+  }
+
+  /** Returns the routes of revocations, which write to the disk on {@code blocking}. */
+  public static List<Route> revocations(Node node, Blocking blocking) {
+    RevocationsEndpoint revocations = new RevocationsEndpoint(node.community(), blocking);
+    return List.of(
+        Route.get("revocations", VIEWER, "/v1/revocations", revocations::status),
+        Route.get("revocationPlan", ADMIN, "/v1/revocations/{node}/plan", revocations::plan),
+        Route.post(
+            "revokeNode",
+            ADMIN,
+            "/v1/revocations",
+            new Deed("node.revoke", "node"),
+            revocations::revoke));
   }
 }

@@ -1,6 +1,8 @@
 package community.cloudy.agent.api.community;
 
 import community.cloudy.agent.api.document.Document;
+import community.cloudy.agent.revocation.RevocationPlan;
+import community.cloudy.agent.revocation.RevocationStatus;
 
 /** What the API's document says of the community, its services and events, and of jobs. */
 public final class CommunityWords {
@@ -133,5 +135,18 @@ public final class CommunityWords {
             "Gives a node's name to the key that claims it.",
             TrustEndpoint.TrustAccept.class)
         .asks(TrustEndpoint.TrustAccept.class);
+    api.tells(
+        "revocations",
+        "Tells which node keys are revoked, and which votes are open.",
+        RevocationStatus.class);
+    api.tells(
+        "revocationPlan",
+        "Tells which nodes would follow if a node were revoked.",
+        RevocationPlan.class);
+    api.tells(
+            "revokeNode",
+            "Revokes a node's key or votes for that, and then changes the gossip key.",
+            RevocationStatus.class)
+        .asks(RevocationsEndpoint.RevokeNode.class);
   }
 }

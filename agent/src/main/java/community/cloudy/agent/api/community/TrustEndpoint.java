@@ -2,6 +2,7 @@ package community.cloudy.agent.api.community;
 
 import community.cloudy.agent.api.call.Call;
 import community.cloudy.agent.api.call.Reply;
+import community.cloudy.agent.community.Community;
 import community.cloudy.agent.community.Services;
 import community.cloudy.gossip.discovery.Discovery;
 import community.cloudy.gossip.discovery.NodeKey;
@@ -14,8 +15,11 @@ import java.util.concurrent.CompletableFuture;
 final class TrustEndpoint {
   private final Services services;
 
-  TrustEndpoint(Services services) {
-    this.services = services;
+  private final Community community;
+
+  TrustEndpoint(Community community) {
+    this.community = community;
+    services = community.services();
   }
 
   record Trust(List<TrustedNode> nodes, List<RefusedSource> refused) {}
@@ -24,12 +28,14 @@ final class TrustEndpoint {
       String node,
       String keyFingerprint,
       boolean trusted,
+      boolean revoked,
       @Doc("Of another key that signs with this name.") Optional<String> claimedFingerprint) {
-    static TrustedNode of(Discovery.Pin pin) {
+    static TrustedNode of(Discovery.Pin pin, boolean revoked) {
       return new TrustedNode(
           pin.node(),
           pin.key().fingerprint(),
-          pin.trusted(),
+          pin.trusted() && !revoked,
+          revoked,
           pin.claimed().map(NodeKey::fingerprint));
     }
   }
@@ -41,7 +47,9 @@ final class TrustEndpoint {
   Reply answer() {
     return Reply.json(
         new Trust(
-            services.pins().stream().map(TrustedNode::of).toList(),
+            services.pins().stream()
+                .map(pin -> TrustedNode.of(pin, community.revoked().containsKey(pin.key())))
+                .toList(),
             services.refusedSources().entrySet().stream()
                 .map(source -> new RefusedSource(source.getKey(), source.getValue()))
                 .toList()));
@@ -49,7 +57,8 @@ final class TrustEndpoint {
 
   CompletableFuture<Reply> accept(Call call) {
     TrustAccept asked = call.body().as(TrustAccept.class);
-    services.accept(asked.node(), asked.keyFingerprint());
+    Runnable accept = () -> services.accept(asked.node(), asked.keyFingerprint());
+    community.revocations().ifPresentOrElse(it -> it.accept(asked.node(), accept), accept);
     return Reply.now(asked);
   }
 }

@@ -52,6 +52,10 @@ enum Diagnosis {
       State.FAILING,
       "the community uses a different gossip key",
       "Put the community's key into gossip.encrypt_key_file."),
+  GOSSIP_EXPOSED(
+      State.FAILING,
+      "{node} is revoked, but may still have the gossip key",
+      "Change the key: cloudy revoke {node}"),
   GOSSIP_SIZE(
       State.FAILING,
       "{address} answers small messages, but large ones are lost on the way",

@@ -9,6 +9,7 @@ import community.cloudy.agent.identity.NodeClock;
 import community.cloudy.agent.identity.StateFolder;
 import community.cloudy.agent.modules.ModuleState;
 import community.cloudy.agent.people.FirstAdmin;
+import community.cloudy.agent.revocation.Revocations;
 import community.cloudy.agent.updates.Trial;
 import community.cloudy.auth.Directory;
 import community.cloudy.auth.LdapConfig;
@@ -208,6 +209,11 @@ public final class Doctor {
     }
     if (own != MemberStatus.ALIVE) {
       return new Finding("gossip", Diagnosis.GOSSIP_LEFT, Map.of("status", own.text()));
+    }
+    List<String> exposed =
+        node.community().revocations().map(Revocations::exposedTo).orElse(List.of());
+    if (!exposed.isEmpty()) {
+      return new Finding("gossip", Diagnosis.GOSSIP_EXPOSED, Map.of("node", exposed.get(0)));
     }
     long others = members.size() - 1L;
     long alive =

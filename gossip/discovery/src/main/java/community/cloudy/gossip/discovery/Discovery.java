@@ -268,21 +268,49 @@ public final class Discovery implements AutoCloseable {
    * @throws DiscoveryException if there is no room for it
    */
   public void tellRuns(Map<String, String> lines) {
+    state(Statements.RUNS, "Versions that run here", lines);
+  }
+
+  /** Tells the community in the same way how a new gossip key is sealed to this node. */
+  public void tellKeys(Map<String, String> lines) {
+    state(Statements.KEYS, "Public keys of this node", lines);
+  }
+
+  /** Returns what nodes say by {@link #tellKeys}. */
+  public List<Announcement> keys() {
+    return call(() -> dads.known(Statements.KEYS)).stream().map(Dads.Known::announcement).toList();
+  }
+
+  /** Drops what {@code key} has announced, and takes no more of it until the next start. */
+  public void revoke(NodeKey key) {
+    call(
+        () -> {
+          dads.revoke(key);
+          return true;
+        });
+  }
+
+  /** Gives {@code node}'s name to {@code key}, whether that has claimed it or not. */
+  public void pin(String node, NodeKey key) {
+    call(
+        () -> {
+          dads.pin(node, key);
+          return true;
+        });
+  }
+
+  private void state(String id, String title, Map<String, String> lines) {
     TreeMap<String, String> attributes = new TreeMap<>(lines);
     attributes.put("guests", "no");
     Announcement.Offer offer =
         new Announcement.Offer(
-            Statements.RUNS,
-            "Versions that run here",
+            id,
+            title,
             "",
             List.of(new ServiceEndpoint("tcp", "", 7946, "")),
             attributes,
             Health.unchecked());
-    call(
-        () ->
-            lines.isEmpty()
-                ? dads.withdraw(Statements.RUNS)
-                : dads.announce(Statements.RUNS, offer));
+    call(() -> lines.isEmpty() ? dads.withdraw(id) : dads.announce(id, offer));
   }
 
   /** Returns what each other node tells so. */
@@ -315,8 +343,10 @@ public final class Discovery implements AutoCloseable {
     }
     call(
         () -> {
-          if (!specs.containsKey(spec.id()) && dads.own().size() >= Dads.PER_NODE) {
-            dads.withdraw(Statements.RUNS); // A service comes first.
+          for (String statement : List.of(Statements.RUNS, Statements.KEYS)) {
+            if (!specs.containsKey(spec.id()) && dads.own().size() >= Dads.PER_NODE) {
+              dads.withdraw(statement); // A service comes first.
+            }
           }
           dads.check(spec.id(), spec.offer());
           return true;

@@ -56,7 +56,7 @@ record Listing(
 
   private Optional<Service> signed(Announcement said, long heardAt) {
     return said.offer()
-        .filter(offer -> !Statements.isOne(said) && !Statements.isRuns(said))
+        .filter(offer -> !Statements.isOne(said) && !Statements.isAboutNode(said))
         .map(offer -> signed(said, CheckNote.without(offer), heardAt));
   }
 

@@ -109,7 +109,7 @@ final class Witnessing implements AutoCloseable {
             : event instanceof DiscoveryEvent.Gone gone
                 ? Optional.of(gone.announcement())
                 : Optional.empty();
-    if (said.filter(Statements::isRuns).isPresent()) {
+    if (said.filter(Statements::isAboutNode).isPresent()) {
       return new DiscoveryEvent.Witnessed(said.get().node());
     } else if (said.filter(Statements::isOne).isEmpty()) {
       watcher.changed();
@@ -219,7 +219,7 @@ final class Witnessing implements AutoCloseable {
     Map<String, History.State> states = new HashMap<>();
     for (Dads.Known known : dads.knownOf(self::equals)) {
       Announcement said = known.announcement();
-      if (!Statements.isOne(said) && !Statements.isRuns(said)) {
+      if (!Statements.isOne(said) && !Statements.isAboutNode(said)) {
         states.put(said.id(), sightings.state(said, known.heardAt()));
       }
     }

@@ -59,6 +59,7 @@ public final class Serf implements AutoCloseable {
   private final Optional<Memory> memory;
   private final Listeners listeners;
   private final AddressWatch watch;
+  private final PlainStreams plain;
 
   private Serf(
       EventLoop loop,
@@ -67,7 +68,9 @@ public final class Serf implements AutoCloseable {
       Cluster cluster,
       Optional<Memory> memory,
       Listeners listeners,
-      AddressWatch watch) {
+      AddressWatch watch,
+      PlainStreams plain) {
+    this.plain = plain;
     this.watch = watch;
     this.listeners = listeners;
     this.loop = loop;
@@ -145,10 +148,11 @@ public final class Serf implements AutoCloseable {
                     listeners.tell(LoopResponder.of(loop, event));
                   }));
       AddressWatch watch = new AddressWatch(loop, cluster, own);
-      Serf serf = new Serf(loop, transport, resolver, cluster, memory, listeners, watch);
+      PlainStreams plain = new PlainStreams(parts, label);
+      Serf serf = new Serf(loop, transport, resolver, cluster, memory, listeners, watch, plain);
       serf.call(
           () -> {
-            inbound.connect(cluster.inbound());
+            inbound.connect(plain.before(cluster.inbound()));
             cluster.start(tags, memory.map(Memory::clocks).orElse(Clocks.Times.NONE), previous);
             memory.ifPresent(open -> open.watch(loop, cluster));
             watch.start();
@@ -326,6 +330,40 @@ public final class Serf implements AutoCloseable {
   /** Asks all members which keys they have. */
   public CompletableFuture<KeyReport> listKeys() {
     return later(done -> cluster.listKeys(done::complete));
+  }
+
+  /** Returns this node's keys, the primary one first; none without encryption. */
+  public List<Bytes> keys() {
+    return call(cluster::keys);
+  }
+
+  /**
+   * Makes {@code key} this node's only key, and tells nobody. Does nothing without encryption.
+   *
+   * @throws SerfException if the keyring cannot be written; the key is in use all the same
+   */
+  public void replaceKeys(Bytes key) {
+    call(
+        () -> {
+          cluster.replaceKeys(key);
+          return true;
+        });
+  }
+
+  /**
+   * Sends {@code message} unencrypted to {@link #onPlain} of a node; completes whether it arrived
+   * or not.
+   */
+  public CompletableFuture<Void> sendPlain(Endpoint to, Bytes message) {
+    return later(done -> plain.send(to, message, () -> done.complete(null)));
+  }
+
+  /**
+   * Names who gets such messages, on the event loop. Anybody can send them: it must authenticate
+   * each.
+   */
+  public void onPlain(Consumer<Bytes> receiver) {
+    loop.execute(() -> plain.receiveBy(receiver));
   }
 
   /** Returns where {@code node} is in the space of round trips, if that is known. */

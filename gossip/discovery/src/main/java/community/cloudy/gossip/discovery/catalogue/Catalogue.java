@@ -31,6 +31,7 @@ final class Catalogue {
   private final Map<NodeKey, Owner> owners = new HashMap<>();
   private int size;
   private int statements;
+  private int keys;
   private int withdrawn;
   private long digest;
 
@@ -141,6 +142,9 @@ final class Catalogue {
 
   /** What neighbours see is wanted most where there is much to see. */
   private boolean hasRoomForOneMore(Announcement said) {
+    if (said.id().equals(Statements.KEYS)) {
+      return keys < MAX;
+    }
     return Statements.isOne(said) ? statements < Statements.MOST : size < MAX;
   }
 
@@ -199,6 +203,8 @@ final class Catalogue {
     } else {
       if (entry.id().equals(Statements.ID)) {
         statements += change;
+      } else if (entry.id().equals(Statements.KEYS)) {
+        keys += change;
       } else {
         size += change;
       }

@@ -413,6 +413,11 @@ public final class Dads {
     laggards.recheck(node);
   }
 
+  /** Drops what {@code key} has signed, and takes no more. Its name stays pinned to it. */
+  public void revoke(NodeKey key) {
+    intake.revoke(key);
+  }
+
   /** Returns the records to keep over a restart, with the seconds each still stands. */
   public Collection<Stored> stored() {
     long now = scheduler.nanoTime();

@@ -38,6 +38,7 @@ final class Intake {
   private final Refusals refusals;
   private final Surroundings around;
   private final Set<Head> pending = new HashSet<>();
+  private final Set<NodeKey> revoked = new HashSet<>();
   private long accepted;
   private long lookedInVain;
   private boolean foundNone;
@@ -82,6 +83,7 @@ final class Intake {
     try {
       Head head = SignedAnnouncement.head(encoded);
       if (!catalogue.has(head.key(), head.id(), head.sequence())
+          && !revoked.contains(head.key())
           && pending.size() < MAX_PENDING
           && !pending.contains(head)) {
         SignedAnnouncement record = SignedAnnouncement.read(encoded);
@@ -122,7 +124,9 @@ final class Intake {
 
   private boolean admit(Endpoint from, SignedAnnouncement record, int seconds) {
     Announcement said = record.announcement();
-    if (catalogue.has(said.key(), said.id(), said.sequence()) || !mayUseName(from, said)) {
+    if (catalogue.has(said.key(), said.id(), said.sequence())
+        || revoked.contains(said.key())
+        || !mayUseName(from, said)) {
       return false;
     }
     if (!catalogue.hasRoomFor(record) && !makeRoomFor(record)) {
@@ -188,6 +192,15 @@ final class Intake {
       around.events.accept(new DiscoveryEvent.Announced(said, before));
     } else {
       before.ifPresent(old -> around.events.accept(new DiscoveryEvent.Gone(old)));
+    }
+  }
+
+  /**
+   * Ignores {@code key} from now on. Who passes its records on is not blamed: it may not know yet.
+   */
+  void revoke(NodeKey key) {
+    if (revoked.add(key)) {
+      drop(key);
     }
   }
 

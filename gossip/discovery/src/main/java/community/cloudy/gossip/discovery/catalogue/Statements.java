@@ -13,6 +13,9 @@ public final class Statements {
   /** The id and type under which a node announces how its programs run. */
   public static final String RUNS = "cloudy-runs";
 
+  /** The id and type under which a node announces how a new gossip key is sealed to it. */
+  public static final String KEYS = "cloudy-keys";
+
   /** Nodes whose statements are kept, beside as many services as there may be. */
   static final int MOST = 1000;
 
@@ -22,6 +25,13 @@ public final class Statements {
   public static boolean isRuns(Announcement said) {
     return said.id().equals(RUNS)
         && said.offer().map(offer -> offer.type().equals(RUNS)).orElse(true);
+  }
+
+  /** Tells whether {@code said} is about its node rather than a service: versions, or keys. */
+  public static boolean isAboutNode(Announcement said) {
+    return isRuns(said)
+        || (said.id().equals(KEYS)
+            && said.offer().map(offer -> offer.type().equals(KEYS)).orElse(true));
   }
 
   /** Tells whether {@code said} is one, or withdraws one. */

@@ -403,6 +403,16 @@ public final class Cluster {
     keys.list(queries, members.count(MemberStatus.ALIVE), done);
   }
 
+  /** Returns this node's keys, the primary one first. */
+  public List<Bytes> keys() {
+    return keys.own();
+  }
+
+  /** Makes {@code key} this node's only key. */
+  public void replaceKeys(Bytes key) {
+    keys.replace(key);
+  }
+
   /** Returns the network coordinate of {@code node}, if it is known. */
   public Optional<Coordinate> coordinate(Bytes node) {
     return node.equals(name) ? Optional.of(distances.own()) : distances.of(node);

@@ -51,6 +51,20 @@ final class Keys {
     return keyring.isPresent();
   }
 
+  List<Bytes> own() {
+    return keyring.map(Keyring::list).orElse(List.of());
+  }
+
+  void replace(Bytes key) {
+    keyring.ifPresent(
+        ring -> {
+          ring.add(key);
+          ring.use(key);
+          ring.list().stream().skip(1).forEach(ring::remove);
+          changed.accept(ring.list());
+        });
+  }
+
   void asked(String name, Bytes payload, QueryResponder answer) {
     if (name.equals(LIST)) {
       answer.respond(list());
