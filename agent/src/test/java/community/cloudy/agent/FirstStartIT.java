@@ -179,6 +179,8 @@ final class FirstStartIT {
     assertThat(invitation.find()).isTrue();
     Path second = start("b");
     String invited = "invitation=" + invitation.group(1);
+    assertThat(send("b", code(second), "name=attic", "how=join", invited))
+        .contains("has this name");
     assertThat(send("b", code(second), "name=loft", "how=new", "community=Another", invited))
         .contains("role=\"alert\"");
     assertThat(send("b", code(second), "name=loft", "how=new", invited)).contains("/wait.js");

@@ -2,6 +2,7 @@ package community.cloudy.agent.cli;
 
 import community.cloudy.agent.invite.Guest;
 import community.cloudy.agent.invite.InviteCode;
+import community.cloudy.agent.invite.TakenName;
 import community.cloudy.agent.invite.Welcome;
 import community.cloudy.services.spi.cli.CliException;
 import community.cloudy.settings.TextFile;
@@ -38,6 +39,27 @@ record Invited(Guest guest, Welcome welcome) {
     return welcome.key().length() > 0
         && !(Files.exists(own)
             && TextFile.read(own, MOST).strip().equals(welcome.key().revealText()));
+  }
+
+  /**
+   * Returns {@code name} unless another node has it.
+   *
+   * @param fingerprint of this node's key
+   * @param force whether the name of a node that is away may be taken, as after a reinstallation
+   */
+  String checked(String name, String fingerprint, boolean force) {
+    Optional<TakenName> other = welcome.clash(name, fingerprint).filter(it -> it.alive() || !force);
+    if (other.isPresent()) {
+      throw new CliException(
+          Cloudy.WRONG_USE,
+          "Another node of the community is called %s. Choose another name.%s"
+              .formatted(
+                  name,
+                  other.get().alive()
+                      ? ""
+                      : " If this box replaces that node, restore it, or use --force and then cloudy trust accept on the others."));
+    }
+    return name;
   }
 
   /** Returns {@code text} unless there is none. */

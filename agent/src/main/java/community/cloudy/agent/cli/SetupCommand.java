@@ -1,5 +1,7 @@
 package community.cloudy.agent.cli;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import community.cloudy.agent.invite.SharedSettings;
 import community.cloudy.agent.invite.Welcome;
 import community.cloudy.agent.setup.Answers;
 import community.cloudy.agent.setup.FirstConfig;
@@ -13,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -108,6 +111,8 @@ final class SetupCommand implements Callable<Integer> {
 
   private String label = "";
   private boolean replacesKey;
+  private SharedSettings shared = SharedSettings.NONE;
+  private Optional<Invited> invited = Optional.empty();
 
   @Option(
       names = "--invitation",
@@ -127,7 +132,7 @@ final class SetupCommand implements Callable<Integer> {
     Questions questions = new Questions(cloudy, yes);
     mayReplace(questions);
     tell(around);
-    Optional<Invited> invited = invitation.map(Invited::by);
+    invited = invitation.map(Invited::by);
     invited.ifPresent(this::take);
     Answers answers = ask(questions, around);
     boolean renamed = around.nodeName().filter(kept -> !kept.equals(answers.name())).isPresent();
@@ -135,9 +140,9 @@ final class SetupCommand implements Callable<Integer> {
       mayRename(around.nodeName().orElseThrow());
     }
     if (replacesKey || answers.keyFile().filter(Files::notExists).isPresent()) {
-      makeKey(invited);
+      makeKey();
     }
-    write(answers.yaml());
+    write(answers.yaml(shared));
     say("Written: " + file);
     invited.ifPresent(guest -> guest.done(cloudy));
     return file.equals(FILE) ? new SetupEnd(cloudy).start(answers, renamed) : 0;
@@ -157,10 +162,36 @@ final class SetupCommand implements Callable<Integer> {
     if (key.isEmpty()) {
       takeKey(invited);
     }
-    if (ldap.isEmpty()) {
-      ldap = welcome.ldap();
-      ldapBase = ldapBase.or(() -> Invited.some(welcome.ldapBase()));
+    // How to reach the inviter's directory says nothing of another.
+    shared =
+        ldap.isEmpty()
+            ? welcome.shared()
+            : new SharedSettings(Map.of(), welcome.shared().revokers());
+    if (ldap.isEmpty() && !welcome.ldap().isEmpty()) {
+      takeDirectory(welcome);
     }
+  }
+
+  private void takeDirectory(Welcome welcome) {
+    try {
+      ldap = SetupReadings.directory(welcome.ldap(), shared);
+      ldapBase = ldapBase.or(() -> Invited.some(welcome.ldapBase()));
+      if (shared.ldap().containsKey("allow_plain")) {
+        say("The community's LDAP directory allows passwords without TLS (auth.ldap.allow_plain).");
+      }
+    } catch (CliException e) {
+      // Older releases name the servers without saying how they are protected.
+      say(
+          "The community's LDAP directory is left out; copy auth.ldap from another node. "
+              + e.getMessage());
+    }
+  }
+
+  private String nodeName(String text) {
+    String valid = SetupReadings.nodeName(text);
+    return invited
+        .map(it -> it.checked(valid, Surroundings.fingerprint(root, file), force))
+        .orElse(valid);
   }
 
   private void takeKey(Invited invited) {
@@ -177,9 +208,18 @@ final class SetupCommand implements Callable<Integer> {
     key = Optional.of(isNew ? "new" : unchanged);
   }
 
-  /** A node that a package has just started knows nobody, so it may still get another name. */
+  /** A node may get another name while it knows nobody, or when it has lost its name to another. */
   private void mayRename(String kept) {
-    if (cloudy.client().get("/v1/members").path("total").asInt() > 1) {
+    JsonNode members = cloudy.client().get("/v1/members");
+    boolean isNameless =
+        members
+            .path("members")
+            .valueStream()
+            .anyMatch(
+                it ->
+                    it.path("name").asText().equals(kept)
+                        && it.path("status").asText().equals("failed"));
+    if (members.path("total").asInt() > 1 && !isNameless) {
       throw new CliException(
           Cloudy.FAILED,
           "This node is %1$s to others, who keep its key by that name. Use --name %1$s."
@@ -219,7 +259,7 @@ final class SetupCommand implements Callable<Integer> {
 
   private Answers ask(Questions ask, Surroundings around) {
     String usual = around.usualName();
-    String node = ask.text("--name", name, "Name of this node", usual, SetupReadings::nodeName);
+    String node = ask.text("--name", name, "Name of this node", usual, this::nodeName);
     String with =
         ask.text(
             "--community",
@@ -276,7 +316,7 @@ final class SetupCommand implements Callable<Integer> {
 
   private List<String> directory(Questions ask) {
     String question = "Servers of the directory (ldaps://HOST), or none";
-    return ask.list("--ldap", ldap, question, SetupReadings::directory);
+    return ask.list("--ldap", ldap, question, servers -> SetupReadings.directory(servers, shared));
   }
 
   private String base(Questions ask, List<String> servers) {
@@ -287,7 +327,7 @@ final class SetupCommand implements Callable<Integer> {
             ldapBase,
             "Base of its people, such as dc=example",
             "",
-            text -> SetupReadings.directoryBase(servers, text));
+            text -> SetupReadings.directoryBase(servers, text, shared));
   }
 
   private Optional<Path> engine(Questions ask, Surroundings around) {
@@ -329,7 +369,7 @@ final class SetupCommand implements Callable<Integer> {
     return Optional.of(own);
   }
 
-  private void makeKey(Optional<Invited> invited) {
+  private void makeKey() {
     FirstConfig config = new FirstConfig(file);
     try {
       config.writeKey(

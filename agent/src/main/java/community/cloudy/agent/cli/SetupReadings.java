@@ -1,5 +1,6 @@
 package community.cloudy.agent.cli;
 
+import community.cloudy.agent.invite.SharedSettings;
 import community.cloudy.agent.setup.Surroundings;
 import community.cloudy.agent.setup.Trial;
 import community.cloudy.services.spi.cli.CliException;
@@ -68,17 +69,23 @@ final class SetupReadings {
     }
   }
 
-  static List<String> directory(List<String> servers) {
+  static List<String> directory(List<String> servers, SharedSettings shared) {
     // The base is asked for next.
-    return servers.isEmpty() ? servers : directory(servers, "dc=example", servers);
+    return servers.isEmpty() ? servers : directory(servers, "dc=example", shared, servers);
   }
 
-  static String directoryBase(List<String> servers, String base) {
-    return directory(servers, base, base);
+  static String directoryBase(List<String> servers, String base, SharedSettings shared) {
+    return directory(servers, base, shared, base);
   }
 
-  private static <T> T directory(List<String> servers, String base, T answer) {
+  private static <T> T directory(
+      List<String> servers, String base, SharedSettings shared, T answer) {
     Map<String, Object> settings = new HashMap<>(Map.of("auth.ldap.servers", servers));
+    shared
+        .ldap()
+        .forEach(
+            (key, value) ->
+                settings.put("auth.ldap." + key, value.equals("true") ? Boolean.TRUE : value));
     if (!base.isEmpty()) {
       settings.put("auth.ldap.base", base);
     }

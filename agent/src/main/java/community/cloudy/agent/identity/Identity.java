@@ -156,6 +156,15 @@ public record Identity(String name, PrivateKey privateKey, PublicKey publicKey) 
     return Base64.getMimeDecoder().decode(pem.substring(from + begin.length(), to));
   }
 
+  /** Returns the fingerprint of the node whose state is in a folder; empty if it cannot be read. */
+  public static Optional<String> fingerprintIn(Path state) {
+    try {
+      return Optional.of(Sha256.of(der("PUBLIC KEY", read(state.resolve("identity/node.pub")))));
+    } catch (IOException | IllegalArgumentException e) {
+      return Optional.empty();
+    }
+  }
+
   /** Returns SHA-256 of the public key's X.509 encoding, in lower-case hexadecimal. */
   public String fingerprint() {
     return Sha256.of(publicKey.getEncoded());

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -65,11 +66,11 @@ public final class Invitations implements AutoCloseable {
   private static final class Open {
     private final String id;
     private final InviteCode code;
-    private final byte[] sealed;
+    private final Supplier<byte[]> sealed;
     private final Instant until;
     private Optional<InetAddress> guest = Optional.empty();
 
-    Open(String id, InviteCode code, byte[] sealed, Instant until) {
+    Open(String id, InviteCode code, Supplier<byte[]> sealed, Instant until) {
       this.id = id;
       this.code = code;
       this.sealed = sealed;
@@ -88,7 +89,14 @@ public final class Invitations implements AutoCloseable {
    * @param host at which others reach it
    * @throws IOException if no door can be opened
    */
-  public synchronized Made make(InetAddress listen, String host, Duration valid, Welcome welcome)
+  public Made make(InetAddress listen, String host, Duration valid, Welcome welcome)
+      throws IOException {
+    return make(listen, host, valid, () -> welcome);
+  }
+
+  /** Lets one node in, and tells it what holds when it asks, which may be days later. */
+  public synchronized Made make(
+      InetAddress listen, String host, Duration valid, Supplier<Welcome> welcome)
       throws IOException {
     forgetOld();
     if (open.size() == MOST) {
@@ -103,7 +111,7 @@ public final class Invitations implements AutoCloseable {
         new Open(
             String.valueOf(++made),
             code,
-            code.seal(welcome.json(), random),
+            () -> code.seal(welcome.get().json(), random),
             clock.instant().plus(valid));
     open.add(one);
     return new Made(told(one), code);
@@ -135,7 +143,7 @@ public final class Invitations implements AutoCloseable {
         out.write(answer);
       } catch (SocketTimeoutException e) {
         log.trace("Nobody came, or somebody said nothing", e);
-      } catch (IOException e) {
+      } catch (IOException | RuntimeException e) {
         log.debug("A guest was not heard reason={}", e.toString());
       }
     }
@@ -156,11 +164,11 @@ public final class Invitations implements AutoCloseable {
       Open one = each.next();
       if (one.isProvedBy(proof, Guest.KNOCK) && one.guest.map(from::equals).orElse(true)) {
         one.guest = Optional.of(from);
-        return one.sealed;
+        return one.sealed.get();
       } else if (one.isProvedBy(proof, Guest.DONE)) {
         each.remove();
         log.info("A node came by invitation id={} from={}", one.id, from.getHostAddress());
-        return one.sealed;
+        return one.sealed.get();
       }
     }
     log.debug("A guest had no invitation from={}", from.getHostAddress());

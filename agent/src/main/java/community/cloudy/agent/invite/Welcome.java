@@ -1,11 +1,17 @@
 package community.cloudy.agent.invite;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.auth.Secret;
 import community.cloudy.services.spi.json.Json;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * What a new node must know of its community.
@@ -17,6 +23,8 @@ import java.util.List;
  * @param key the gossip key in base64; empty where there is none
  * @param ldap servers of its directory; none where there is none, or where it needs an account
  * @param ldapBase the DN below which its people are
+ * @param shared further settings that all nodes have alike
+ * @param taken the names that its nodes have
  */
 public record Welcome(
     String community,
@@ -25,11 +33,36 @@ public record Welcome(
     String label,
     Secret key,
     List<String> ldap,
-    String ldapBase) {
+    String ldapBase,
+    SharedSettings shared,
+    List<TakenName> taken) {
+  /** A guest reads 64 KiB at most. */
+  private static final int NAMES_BYTES = 48 * 1024;
+
+  private static final int BYTES_BESIDE_NAME = 32;
+
   /** Copies the lists. */
   public Welcome {
     join = List.copyOf(join);
     ldap = List.copyOf(ldap);
+    taken = List.copyOf(taken);
+  }
+
+  /** Makes one without further settings and names. */
+  public Welcome(
+      String community,
+      List<String> join,
+      String profile,
+      String label,
+      Secret key,
+      List<String> ldap,
+      String ldapBase) {
+    this(community, join, profile, label, key, ldap, ldapBase, SharedSettings.NONE, List.of());
+  }
+
+  /** Returns the node from which the one with this fingerprint would take {@code name}. */
+  public Optional<TakenName> clash(String name, String fingerprint) {
+    return taken.stream().filter(it -> it.clashesWith(name, fingerprint)).findFirst();
   }
 
   byte[] json() {
@@ -42,12 +75,24 @@ public record Welcome(
             .put("ldap_base", ldapBase);
     join.forEach(json.putArray("join")::add);
     ldap.forEach(json.putArray("ldap")::add);
+    shared.ldap().forEach(json.putObject("ldap_settings")::put);
+    shared.revokers().forEach(json.putArray("revokers")::add);
+    ArrayNode names = json.putArray("taken");
+    int room = NAMES_BYTES;
+    for (TakenName it : taken) {
+      room -= it.node().getBytes(UTF_8).length + BYTES_BESIDE_NAME;
+      if (room >= 0) {
+        names.addArray().add(it.node()).add(it.key()).add(it.alive());
+      }
+    }
     return Json.write(json);
   }
 
   /** Reads what {@link #json} wrote, also one of a later version, which may say more. */
   static Welcome parse(byte[] bytes) {
     JsonNode json = Json.read(bytes);
+    Map<String, String> ldap = new TreeMap<>();
+    json.path("ldap_settings").forEachEntry((key, value) -> ldap.put(key, value.asText()));
     return new Welcome(
         json.path("community").asText(),
         texts(json.path("join")),
@@ -55,7 +100,14 @@ public record Welcome(
         json.path("label").asText(),
         Secret.of(json.path("key").asText()),
         texts(json.path("ldap")),
-        json.path("ldap_base").asText());
+        json.path("ldap_base").asText(),
+        new SharedSettings(ldap, texts(json.path("revokers"))),
+        json.path("taken")
+            .valueStream()
+            .map(
+                it ->
+                    new TakenName(it.path(0).asText(), it.path(1).asText(), it.path(2).asBoolean()))
+            .toList());
   }
 
   private static List<String> texts(JsonNode list) {

@@ -1,6 +1,7 @@
 package community.cloudy.agent.pages;
 
 import community.cloudy.agent.config.ConfigException;
+import community.cloudy.agent.identity.Identity;
 import community.cloudy.agent.identity.StateFolder;
 import community.cloudy.agent.invite.Guest;
 import community.cloudy.agent.invite.InviteCode;
@@ -57,6 +58,12 @@ public record FirstSetup(String node, People people, StateFolder state, FirstCon
     }
     try {
       Entry entry = entry(form);
+      if (entry
+          .welcome()
+          .clash(form.text("name"), Identity.fingerprintIn(state.path()).orElse(""))
+          .isPresent()) {
+        return List.of(words.text("first.wrong.taken"));
+      }
       carryOut(form, entry.welcome());
       entry.guest().ifPresent(FirstSetup::thank);
       log.info("Set up in a browser from={} name={}", from.getHostAddress(), form.text("name"));
@@ -120,7 +127,7 @@ public record FirstSetup(String node, People people, StateFolder state, FirstCon
             welcome.ldap(),
             welcome.ldapBase(),
             Optional.of(ENGINE).filter(Files::isWritable));
-    config.write(answers.yaml() + doors(form));
+    config.write(answers.yaml(welcome.shared()) + doors(form));
     try {
       people.users().passwd(ADMIN, Secret.of(form.raw("password")));
     } catch (AuthException e) {

@@ -1,7 +1,9 @@
 package community.cloudy.agent.setup;
 
+import community.cloudy.agent.invite.SharedSettings;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -39,6 +41,11 @@ public record Answers(
 
   /** Returns the configuration, for a person to read and change. */
   public String yaml() {
+    return yaml(SharedSettings.NONE);
+  }
+
+  /** Returns the same with what an invitation has brought. */
+  public String yaml(SharedSettings shared) {
     return """
     # The configuration of this node, as "cloudy setup" wrote it. Change it by hand: keys that
     # are not here have their defaults (/usr/share/doc/cloudy/reference/configuration.md). Then:
@@ -73,8 +80,8 @@ public record Answers(
             quoted(join),
             quoted(profile),
             apart() + key(),
-            mdns,
-            directory(),
+            mdns + revokers(shared.revokers()),
+            directory(shared.ldap()),
             engine.map(socket -> quoted("unix://" + socket)).orElse(""));
   }
 
@@ -104,7 +111,19 @@ public record Answers(
             """);
   }
 
-  private String directory() {
+  private static String revokers(List<String> keys) {
+    return keys.isEmpty()
+        ? ""
+        : "\n  # Most of these nodes together can revoke another. The same on all nodes.\n  revokers: "
+            + quoted(keys);
+  }
+
+  private String directory(Map<String, String> settings) {
+    StringBuilder more = new StringBuilder();
+    settings.forEach(
+        (key, value) ->
+            more.append(
+                "\n    %s: %s".formatted(key, value.equals("true") ? value : quoted(value))));
     return ldap.isEmpty()
         ? ""
         : """
@@ -115,7 +134,7 @@ public record Answers(
             servers: %s
             base: %s
         """
-            .formatted(quoted(ldap), quoted(ldapBase));
+            .formatted(quoted(ldap), quoted(ldapBase) + more);
   }
 
   private static String quoted(List<String> texts) {

@@ -1,5 +1,7 @@
 package community.cloudy.agent.setup;
 
+import community.cloudy.agent.config.ConfigFiles;
+import community.cloudy.agent.identity.Identity;
 import community.cloudy.agent.identity.MachineName;
 import community.cloudy.gossip.serf.HostAddress;
 import community.cloudy.gossip.serf.HostAddress.Use;
@@ -99,5 +101,15 @@ public record Surroundings(
   /** Returns the name to offer: the one the node has, else the machine's. */
   public String usualName() {
     return nodeName.orElseGet(MachineName::get);
+  }
+
+  /**
+   * Returns the fingerprint of the node that {@code config} describes; empty before its first
+   * start.
+   */
+  public static String fingerprint(Path root, Path config) {
+    Path data =
+        new ConfigFiles(Optional.of(config), List.of()).glance().node().data().toAbsolutePath();
+    return Identity.fingerprintIn(root.resolve(Path.of("/").relativize(data))).orElse("");
   }
 }

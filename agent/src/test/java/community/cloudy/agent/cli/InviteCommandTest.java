@@ -40,7 +40,8 @@ final class InviteCommandTest {
             "",
             "gossip: {bind: 127.0.0.1, profile: mesh, label: vall, encrypt_key_file: %s}"
                 .formatted(key),
-            "auth: {ldap: {servers: [ldaps://people.example], base: dc=example}}");
+            "discovery: {revokers: [%s, %s]}".formatted("a".repeat(64), "1".repeat(64)),
+            "auth: {ldap: {servers: [ldap://people.example], base: dc=example, allow_plain: true, user_filter: '(mail={user})'}}");
     shell = new Shell(rig.socket());
   }
 
@@ -75,6 +76,9 @@ final class InviteCommandTest {
     assertThat(config.gossip().profile().name()).isEqualTo("MESH");
     assertThat(config.gossip().label()).isEqualTo("vall");
     assertThat(config.auth().ldap().orElseThrow().base()).isEqualTo("dc=example");
+    assertThat(config.auth().ldap().orElseThrow().security().allowPlain()).isTrue();
+    assertThat(config.auth().ldap().orElseThrow().users().attribute()).isEqualTo("mail");
+    assertThat(config.discovery().revokers()).containsOnly("a".repeat(64), "1".repeat(64));
     assertThat(file.resolveSibling("gossip.key")).hasSameTextualContentAs(key);
     assertThat(shell.out()).doesNotContain(Files.readString(key).strip());
 
@@ -114,6 +118,23 @@ final class InviteCommandTest {
 
     assertThat(own).hasSameTextualContentAs(key);
     assertThat(file.resolveSibling("gossip.key.old")).hasContent(before);
+  }
+
+  @Test
+  void aMembersNameIsRefusedAndTheInvitationStaysGood() {
+    String code = invited();
+    String taken = rig.community().localMember().name();
+
+    assertThat(setup("--force", "--invitation", code, "--name", taken)).isEqualTo(2);
+    assertThat(shell.err()).contains("Another node of the community is called " + taken);
+    assertThat(file).doesNotExist();
+    assertThat(setup("--invitation", code, "--name", "den")).as(shell.err()).isZero();
+  }
+
+  @Test
+  void plainLdapIsNotAllowedForAnotherDirectory() {
+    assertThat(setup("--invitation", invited(), "--ldap", "ldap://other.example")).isEqualTo(2);
+    assertThat(shell.err()).contains("would send passwords readable");
   }
 
   @Test

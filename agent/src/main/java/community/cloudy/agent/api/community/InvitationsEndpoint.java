@@ -9,9 +9,13 @@ import community.cloudy.agent.api.call.Reply;
 import community.cloudy.agent.config.AgentConfig;
 import community.cloudy.agent.config.GossipConfig;
 import community.cloudy.agent.invite.Invitations;
+import community.cloudy.agent.invite.SharedSettings;
+import community.cloudy.agent.invite.TakenName;
 import community.cloudy.agent.invite.Welcome;
+import community.cloudy.agent.revocation.Revocations;
 import community.cloudy.auth.LdapConfig;
 import community.cloudy.auth.Secret;
+import community.cloudy.gossip.discovery.Discovery;
 import community.cloudy.gossip.serf.KeyReport;
 import community.cloudy.gossip.serf.Member;
 import community.cloudy.gossip.serf.MemberStatus;
@@ -24,10 +28,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Base64;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
@@ -36,6 +42,7 @@ final class InvitationsEndpoint {
   private static final Duration SHORTEST = Duration.ofMinutes(1);
   private static final Duration LONGEST = Duration.ofDays(30);
   private static final int MEMBERS = 5;
+  private static final int KEY_DIGITS = 16;
 
   private final Node node;
 
@@ -96,7 +103,7 @@ final class InvitationsEndpoint {
     try {
       InetAddress listen = InetAddress.getByName(node.config().gossip().bind().host());
       String host = node.community().address().getHostAddress();
-      Invitations.Made made = node.invitations().make(listen, host, valid, welcome(key));
+      Invitations.Made made = node.invitations().make(listen, host, valid, () -> welcome(key));
       node.people()
           .accounts()
           .noteIssued(issuer, () -> node.invitations().withdraw(made.invitation().id()));
@@ -109,7 +116,7 @@ final class InvitationsEndpoint {
   private Welcome welcome(Secret key) {
     AgentConfig config = node.config();
     GossipConfig gossip = config.gossip();
-    // One with an account or a filter of its own takes more than a new node can be told.
+    // One with an account of its own takes more than a new node can be told.
     Optional<LdapConfig> ldap =
         config.auth().ldap().filter(directory -> directory.account().isEmpty());
     return new Welcome(
@@ -120,7 +127,32 @@ final class InvitationsEndpoint {
         key,
         ldap.map(directory -> directory.servers().stream().map(String::valueOf).toList())
             .orElse(List.of()),
-        ldap.map(LdapConfig::base).orElse(""));
+        ldap.map(LdapConfig::base).orElse(""),
+        SharedSettings.of(ldap, config.discovery().revokers()),
+        taken());
+  }
+
+  /** Returns the names in use, those of running nodes first. That of a revoked key is free. */
+  private List<TakenName> taken() {
+    List<String> exposed =
+        node.community().revocations().map(Revocations::exposedTo).orElse(List.of());
+    Map<String, TakenName> names = new TreeMap<>();
+    for (Member member : node.community().members()) {
+      names.put(
+          member.name(), new TakenName(member.name(), "", member.status() == MemberStatus.ALIVE));
+    }
+    for (Discovery.Pin pin : node.community().services().pins()) {
+      TakenName member = names.remove(pin.node());
+      if (!node.community().revoked().containsKey(pin.key()) || exposed.contains(pin.node())) {
+        names.put(
+            pin.node(),
+            new TakenName(
+                pin.node(),
+                pin.key().fingerprint().substring(0, KEY_DIGITS),
+                member != null && member.alive()));
+      }
+    }
+    return names.values().stream().sorted(Comparator.comparing(it -> !it.alive())).toList();
   }
 
   /** Returns this node and some others, for the day it is off. */

@@ -124,8 +124,12 @@ public final class Discovery implements AutoCloseable {
   }
 
   private boolean begin() {
-    files.pins().forEach(dads::pin);
-    dads.pin(config.node(), NodeKey.of(config.publicKey()));
+    NodeKey own = NodeKey.of(config.publicKey());
+    // A node that was renamed must not keep its former name from the node that has it.
+    files.pins().entrySet().stream()
+        .filter(pin -> !pin.getValue().equals(own))
+        .forEach(pin -> dads.pin(pin.getKey(), pin.getValue()));
+    dads.pin(config.node(), own);
     dads.takePinsChanged();
     files.catalogue().forEach(dads::restore);
     witnessing.start();
