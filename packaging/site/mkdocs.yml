@@ -19,6 +19,7 @@ nav:
       - Installing: docs/install.md
       - From an older Cloudy: docs/migrate.md
       - Running a node: docs/running-a-node.md
+      - Revoke a node: docs/revocation.md
       - People: docs/people.md
       - Directories: docs/directories.md
       - Services: docs/services.md

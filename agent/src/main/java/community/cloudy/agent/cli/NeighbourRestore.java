@@ -41,9 +41,12 @@ final class NeighbourRestore {
   private final Path data;
   private final AgentService service;
   private final Table outcome;
+  private final Optional<KeyRenewal> renewal;
   private boolean failed;
 
-  NeighbourRestore(Cloudy cloudy, String neighbour, Path config, Path data) {
+  NeighbourRestore(
+      Cloudy cloudy, String neighbour, Path config, Path data, Optional<KeyRenewal> renewal) {
+    this.renewal = renewal;
     this.cloudy = cloudy;
     this.neighbour = neighbour;
     this.config = config;
@@ -67,7 +70,9 @@ final class NeighbourRestore {
         asOf.map(date -> AsOf.read(date, Instant.now(), ZoneId.systemDefault()))
             .orElse(Instant.MAX);
     Recovery.Found found = recovery().ask(neighbour, sheetFile, at, questions);
-    if (!isOff && !questions.agree("--yes", "Is the old box off, and will it stay off?", false)) {
+    if (!isOff
+        && renewal.isEmpty()
+        && !questions.agree("--yes", "Is the old box off, and will it stay off?", false)) {
       throw new CliException(
           Cloudy.FAILED, "Two boxes must never run as one node. Nothing was changed.");
     }
@@ -136,9 +141,11 @@ final class NeighbourRestore {
   /** Has all here that comes: from an earlier run, or from the neighbour. */
   private RestorePlan fetched(Recovery.Found found, Wish wish, Question question, Path work)
       throws IOException {
+    // A restore that has kept the old keys must not be continued as one that renews them.
+    String owner = found.key() + (renewal.isPresent() ? " stolen" : "");
     Optional<RestorePlan> before =
         RestorePlan.read(work)
-            .filter(plan -> plan.isOf(found.key()))
+            .filter(plan -> plan.isOf(owner))
             .filter(plan -> wish.asOf().isEmpty() || wish.asOf().equals(plan.asOf()));
     before.ifPresent(
         plan ->
@@ -151,7 +158,7 @@ final class NeighbourRestore {
     try (Copies session = found.open(work)) {
       return new NeighbourFetch(session, work, config, data, new Told())
           .fetch(
-              before.orElseGet(() -> RestorePlan.begin(found.key(), wish.asOf())),
+              before.orElseGet(() -> RestorePlan.begin(owner, wish.asOf())),
               wish.until(),
               (node, box) -> check(node, box, question));
     }
@@ -204,9 +211,14 @@ final class NeighbourRestore {
     Saved saved = restore.read();
     RestorePlan[] placed = {plan};
     try {
+      renewal.ifPresent(it -> it.check(saved.node()));
       service.without(
           () -> {
-            restore.place(saved);
+            if (renewal.isPresent()) {
+              renewal.get().place(restore, saved);
+            } else {
+              restore.place(saved);
+            }
             NeighbourFetch.settle(load(), work, restore, data).ifPresent(this::said);
             placed[0] = plan.asPlaced().write(work);
             boolean unused = joinsEngine();

@@ -63,6 +63,13 @@ final class RestoreCommand implements Runnable {
   private boolean yes;
 
   @Option(
+      names = "--stolen",
+      paramLabel = "INVITATION",
+      description =
+          "The old box was stolen and is revoked: makes new keys, and joins by this code of cloudy invite.")
+  private Optional<String> stolen = Optional.empty();
+
+  @Option(
       names = "--config",
       paramLabel = "FILE",
       description = "Where the node's configuration is (default: ${DEFAULT-VALUE}).",
@@ -93,9 +100,13 @@ final class RestoreCommand implements Runnable {
     }
     from.ifPresent(
         node ->
-            new NeighbourRestore(cloudy, node, config, data)
+            new NeighbourRestore(cloudy, node, config, data, renewal())
                 .run(sheet, at, asOf, new Questions(cloudy, false), yes));
     file.ifPresent(this::restore);
+  }
+
+  private Optional<KeyRenewal> renewal() {
+    return stolen.map(code -> new KeyRenewal(cloudy, code, config, data));
   }
 
   private static String places(List<Path> aside) {
@@ -130,7 +141,11 @@ final class RestoreCommand implements Runnable {
       Saved saved = restore.read();
       try {
         lacks(restore).forEach(lack -> cloudy.err().println(Printable.of(lack)));
-        restore.place(saved);
+        if (stolen.isPresent()) {
+          renewal().orElseThrow().place(restore, saved);
+        } else {
+          restore.place(saved);
+        }
       } finally {
         restore.discard();
       }
@@ -142,7 +157,8 @@ final class RestoreCommand implements Runnable {
           answer,
           "This box is the node %s as of %s. What was here is in %s."
                   .formatted(saved.node(), saved.made(), places(restore.aside()))
-              + " Start it: systemctl start cloudy. Never start it while the old box runs.");
+              + " Start it: systemctl start cloudy."
+              + (stolen.isPresent() ? "" : " Never start it while the old box runs."));
     } catch (IOException e) {
       throw new CliException(
           Cloudy.FAILED,

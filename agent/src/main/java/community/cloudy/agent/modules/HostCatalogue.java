@@ -107,6 +107,11 @@ final class HostCatalogue implements Catalogue {
   }
 
   @Override
+  public Map<NodeKey, String> revoked() {
+    return community.revoked();
+  }
+
+  @Override
   public Cancellable onChange(Runnable listener) {
     listeners.add(listener);
     return () -> listeners.remove(listener);

@@ -47,6 +47,6 @@ public final class OwnerSignature {
   static String sign(String node, KeyPair keys) {
     return Vote.sign(keys, new Vote.Motion(node, NodeKey.of(keys.getPublic()), Optional.empty()))
         .signed()
-        .text();
+        .signature();
   }
 }

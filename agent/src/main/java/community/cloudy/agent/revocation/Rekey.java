@@ -83,11 +83,12 @@ record Rekey(long epoch, Set<NodeKey> excluded, Map<NodeKey, String> sealed, Sig
    * Tells whether this one wins over another; nodes that know the same revocations agree on that.
    */
   boolean outranks(Rekey other, Set<NodeKey> revoked) {
-    return Comparator.comparingLong(
-                (Rekey it) -> it.excluded.stream().filter(revoked::contains).count())
-            .thenComparingLong(Rekey::epoch)
-            .thenComparing(it -> it.signed.signature())
-            .compare(this, other)
-        > 0;
+    return other.excluded.stream().filter(revoked::contains).allMatch(excluded::contains)
+        && Comparator.comparingLong(
+                    (Rekey it) -> it.excluded.stream().filter(revoked::contains).count())
+                .thenComparingLong(Rekey::epoch)
+                .thenComparing(it -> it.signed.signature())
+                .compare(this, other)
+            > 0;
   }
 }

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,6 +48,10 @@ final class RevocationProtocol {
   private final GossipAccess gossip;
   private final InstantSource clock;
   private final RandomGenerator random;
+
+  /** Revoked keys for which this node need not issue a gossip key. */
+  private final Set<NodeKey> covered = new HashSet<>();
+
   private Set<NodeKey> approved = Set.of();
   private long approvedUntil;
   private long round;
@@ -135,24 +140,36 @@ final class RevocationProtocol {
     return left;
   }
 
+  /** Tells every node of a vote, with a new gossip key if one is due. */
+  void publish() {
+    if (!rekeyIfDue()) {
+      broadcast(gossip.keys().get(0));
+    }
+  }
+
   /** Tells every node, those that are alive first. */
-  void broadcast() {
+  private void broadcast(Bytes proven) {
     Set<String> alive = alive().keySet();
     send(
         state.roster.holding(gossip.keys()).stream()
             .sorted(Comparator.comparing(it -> !alive.contains(it.node())))
             .flatMap(it -> it.at().stream())
             .toList(),
-        true);
+        true,
+        proven);
   }
 
   private void send(List<Endpoint> to, boolean wantsAnswer) {
+    send(to, wantsAnswer, gossip.keys().get(0));
+  }
+
+  private void send(List<Endpoint> to, boolean wantsAnswer, Bytes proven) {
     if (!to.isEmpty()) {
       ObjectNode json = state.shared().put("answer", wantsAnswer);
       gossip.members().stream()
           .filter(it -> it.name().equals(name))
           .forEach(it -> Roster.put(json, it.endpoint()));
-      String proof = SignedText.proof(gossip.keys().get(0), self);
+      String proof = SignedText.proof(proven, self);
       gossip.send(to, Bytes.utf8(SignedText.sign(pair, PURPOSE, proof, Json.text(json)).text()));
     }
   }
@@ -176,9 +193,7 @@ final class RevocationProtocol {
     if (offered.filter(this::isNewer).isPresent()) {
       take(offered.get(), message, from);
     }
-    if (rekeyIfDue()) {
-      broadcast();
-    }
+    rekeyIfDue();
     synced |= message.proves(gossip.keys().get(0));
     if (json.path("answer").asBoolean()) {
       send(from.stream().toList(), false);
@@ -226,7 +241,8 @@ final class RevocationProtocol {
   /** It must exclude every member that is revoked here, and no member that is not. */
   private boolean isNewer(Rekey offered) {
     Set<NodeKey> revoked = state.revoked.keySet();
-    return state.rekey.map(own -> offered.outranks(own, revoked)).orElse(true)
+    boolean replacesOwnKey = gossip.keys().stream().anyMatch(offered.signed()::proves);
+    return (replacesOwnKey || state.rekey.map(own -> offered.outranks(own, revoked)).orElse(true))
         && !offered.excluded().isEmpty()
         && offered.excluded().containsAll(state.toExclude)
         && gossip.pins().values().stream()
@@ -240,7 +256,7 @@ final class RevocationProtocol {
     List<Bytes> keys = gossip.keys();
     if (message.proves(keys.get(0)) && keys.stream().noneMatch(offered.signed()::proves)) {
       // This node was invited after that change, and its key may be a still later one.
-      state.rekey = Optional.of(offered);
+      state.setRekey(offered);
       state.save();
     } else if (isByMember(offered.signed()) && offered.open(self, state.seal).isPresent()) {
       adopt(offered);
@@ -248,15 +264,19 @@ final class RevocationProtocol {
     }
   }
 
-  /** Lets this node issue a gossip key to these nodes, once a revocation calls for one. */
-  void approve(Set<NodeKey> recipients) {
+  /**
+   * Lets this node issue a gossip key to these nodes, once {@code target} or another is revoked.
+   */
+  void approve(Set<NodeKey> recipients, NodeKey target) {
+    covered.addAll(state.revoked.keySet());
+    covered.remove(target);
     approved = Set.copyOf(recipients);
     approvedUntil = round + APPROVAL;
   }
 
   /** Issues a gossip key if a revoked node may have the current one; tells whether it did. */
-  boolean rekeyIfDue() {
-    if (round >= approvedUntil || state.excludes(state.revoked.keySet())) {
+  private boolean rekeyIfDue() {
+    if (round >= approvedUntil || covered.containsAll(state.revoked.keySet())) {
       return false;
     }
     Map<NodeKey, String> seals = new HashMap<>(Map.of(self, state.seal.open()));
@@ -264,7 +284,10 @@ final class RevocationProtocol {
         .filter(it -> approved.contains(it.key()))
         .forEach(it -> seals.put(it.key(), it.seal()));
     long epoch = state.rekey.map(Rekey::epoch).orElse(0L) + 1;
-    adopt(Rekey.issue(pair, gossip.keys().get(0), epoch, state.revoked.keySet(), seals));
+    Bytes replaced = gossip.keys().get(0);
+    adopt(Rekey.issue(pair, replaced, epoch, state.revoked.keySet(), seals));
+    // The others still have the old key, and may not have this node in their roster yet.
+    broadcast(replaced);
     return true;
   }
 
@@ -272,7 +295,8 @@ final class RevocationProtocol {
     // Records under the old key count only until it is replaced.
     refresh();
     state.roster.rekeyed(rekey.sealed().keySet(), rekey.open(self, state.seal).orElseThrow());
-    state.rekey = Optional.of(rekey);
+    state.setRekey(rekey);
+    covered.addAll(rekey.excluded());
     state.installing = true;
     // Saved first: after a power cut the issuer must not have a key that it cannot hand on.
     state.save();

@@ -31,7 +31,7 @@ final class RevocationState {
   /** Revoked keys, each with the name that was pinned to it here; empty if none was. */
   final Map<NodeKey, String> revoked = new TreeMap<>();
 
-  /** The revoked keys that were members here, which the gossip key must therefore exclude. */
+  /** The revoked keys that were members here and may still have the gossip key. */
   final Set<NodeKey> toExclude = new TreeSet<>();
 
   Optional<Rekey> rekey = Optional.empty();
@@ -73,9 +73,9 @@ final class RevocationState {
     return new Seal(json.required("seal").asText(), json.required("secret").asText());
   }
 
-  /** Tells whether the gossip key was made after all these keys were revoked. */
-  boolean excludes(Set<NodeKey> keys) {
-    return rekey.map(Rekey::excluded).orElse(Set.of()).containsAll(keys);
+  void setRekey(Rekey newer) {
+    rekey = Optional.of(newer);
+    toExclude.removeAll(newer.excluded());
   }
 
   /** Returns the part that other nodes are told. */

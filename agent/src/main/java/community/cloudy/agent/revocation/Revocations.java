@@ -167,11 +167,13 @@ public final class Revocations {
             Code.CONFLICT, "There is no room for more revocations of this kind.");
       }
     }
+    // The node itself stays a recipient until enough have voted.
     protocol.approve(
         state.roster.holding(gossip.keys()).stream()
-            .filter(it -> recipients.contains(it.node()))
+            .filter(it -> recipients.contains(it.node()) || it.key().equals(key))
             .map(Roster.Entry::key)
-            .collect(Collectors.toSet()));
+            .collect(Collectors.toSet()),
+        key);
     publish();
     return status();
   }
@@ -179,8 +181,7 @@ public final class Revocations {
   private void publish() {
     protocol.decide();
     revoked = Map.copyOf(state.revoked);
-    protocol.rekeyIfDue();
-    protocol.broadcast();
+    protocol.publish();
   }
 
   /** Otherwise any member could revoke a spare box of their own to cut somebody else off. */
@@ -203,16 +204,14 @@ public final class Revocations {
     }
   }
 
-  private static Vote ownersVote(String text, Vote.Motion motion) {
-    String refusal =
-        "That is not a revocation of %s signed with its own key.".formatted(motion.node());
-    try {
-      return Optional.of(Vote.parse(text))
-          .filter(it -> it.motion().equals(motion) && it.isByOwner() && it.isGenuine())
-          .orElseThrow(() -> new ServiceException(Code.INVALID, refusal));
-    } catch (IllegalArgumentException e) {
-      throw new ServiceException(Code.INVALID, refusal, e);
+  private static Vote ownersVote(String signature, Vote.Motion motion) {
+    Vote vote = Vote.byOwner(motion, signature);
+    if (!signature.matches("[0-9a-f]{128}") || !vote.isGenuine()) {
+      throw new ServiceException(
+          Code.INVALID,
+          "That is not a revocation of %s signed with its own key.".formatted(motion.node()));
     }
+    return vote;
   }
 
   private Vote ownVote(Vote.Motion motion) {
@@ -241,11 +240,7 @@ public final class Revocations {
 
   /** Returns the revoked nodes that may still have the gossip key. */
   public synchronized List<String> exposedTo() {
-    return state.toExclude.stream()
-        .filter(key -> !state.excludes(Set.of(key)))
-        .map(key -> revoked.getOrDefault(key, ""))
-        .sorted()
-        .toList();
+    return state.toExclude.stream().map(key -> revoked.getOrDefault(key, "")).sorted().toList();
   }
 
   /** Returns what is revoked, what is voted on, and who has yet to follow. */

@@ -23,13 +23,20 @@ record Vote(Motion motion, SignedText signed) {
   }
 
   static Vote sign(KeyPair keys, Motion motion) {
-    String body =
-        String.join(
-            "\n",
-            SignedText.hex(motion.key()),
-            motion.successor().map(SignedText::hex).orElse(""),
-            motion.node());
-    return new Vote(motion, SignedText.sign(keys, PURPOSE, "", body));
+    return new Vote(motion, SignedText.sign(keys, PURPOSE, "", body(motion)));
+  }
+
+  /** Puts together, unverified, the vote that a key has signed about itself. */
+  static Vote byOwner(Motion motion, String signature) {
+    return new Vote(motion, new SignedText(motion.key(), signature, "", body(motion)));
+  }
+
+  private static String body(Motion motion) {
+    return String.join(
+        "\n",
+        SignedText.hex(motion.key()),
+        motion.successor().map(SignedText::hex).orElse(""),
+        motion.node());
   }
 
   /** Reads one without verifying it; throws {@code IllegalArgumentException} if it is none. */

@@ -19,8 +19,10 @@ record RevocationsEndpoint(Community community, Blocking blocking) {
   record RevokeNode(
       String node,
       @Doc(value = "As the plan tells it.", pattern = "[0-9a-f]{64}") String keyFingerprint,
-      @Doc("Names of the nodes in the plan that get the new gossip key.") List<String> recipients,
-      @Doc("A vote signed with the key to revoke. Without it, this node votes as a revoker.")
+      @Doc(value = "Names of the nodes in the plan that get the new gossip key.", max = 20_000)
+          List<String> recipients,
+      @Doc(
+              "The signature of a vote by the key to revoke, in hexadecimal. Without it, this node votes as a revoker.")
           Optional<String> ownerSignature) {}
 
   CompletableFuture<Reply> status(Call call) {

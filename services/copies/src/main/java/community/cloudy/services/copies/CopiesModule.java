@@ -66,4 +66,9 @@ public final class CopiesModule implements ServiceModule<CopiesSettings, Copies>
   public List<Object> commands(Terminal cloudy) {
     return List.of(new CopiesCommand(cloudy));
   }
+
+  @Override
+  public List<String> renewedAfterTheft() {
+    return List.of("recovery.key", "copies.json");
+  }
 }

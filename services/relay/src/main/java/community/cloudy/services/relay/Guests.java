@@ -72,6 +72,11 @@ final class Guests {
         .toList();
   }
 
+  private boolean isRevoked(Word word) {
+    return context.catalogue().revoked().keySet().stream()
+        .anyMatch(key -> key.fingerprint().equals(word.key()));
+  }
+
   private String month() {
     return YearMonth.from(context.clock().instant().atZone(ZoneOffset.UTC)).toString();
   }
@@ -116,6 +121,7 @@ final class Guests {
     List<Word> led = ways(monthly).stream().map(way -> Word.of(way.wish())).toList();
     Stream<RelayedName> allowed =
         now.allowed().stream()
+            .filter(it -> !isRevoked(it))
             .map(
                 it ->
                     new RelayedName(
@@ -161,7 +167,8 @@ final class Guests {
         now -> {
           List<Word> allowed =
               Stream.concat(
-                      now.allowed().stream().filter(it -> !it.name().equals(word.name())),
+                      now.allowed().stream()
+                          .filter(it -> !it.name().equals(word.name()) && !isRevoked(it)),
                       Stream.of(word))
                   .toList();
           if (allowed.size() > Relays.MOST_LED) {

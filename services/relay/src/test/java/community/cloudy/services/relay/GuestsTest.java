@@ -2,6 +2,10 @@ package community.cloudy.services.relay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import community.cloudy.gossip.discovery.NodeKey;
+import community.cloudy.gossip.serf.wire.Bytes;
+import community.cloudy.services.spi.RunMode;
+import community.cloudy.services.spi.TestCatalogue;
 import community.cloudy.services.spi.TestContext;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,6 +25,25 @@ final class GuestsTest {
       new Guests(context).count(Map.of("photos.example.org", 70L, "gone.example.org", 5L));
 
       assertThat(context.noted()).containsExactly("gave BYTES barn 70");
+    }
+  }
+
+  @Test
+  void aRevokedNodeLosesItsName(@TempDir Path folder) throws IOException {
+    TestCatalogue catalogue = new TestCatalogue();
+    NodeKey barn = new NodeKey(Bytes.wrap(new byte[NodeKey.LENGTH]));
+    try (TestContext context =
+        new TestContext("mill", "relay", folder, RunMode.PROCESS, catalogue)) {
+      Files.writeString(
+          context.folder().resolve("guests.json"),
+          "{\"allowed\": [{\"name\": \"photos.example.org\", \"node\": \"barn\", \"key\": \"%s\"}]}"
+              .formatted(barn.fingerprint()));
+      Guests guests = new Guests(context);
+      assertThat(guests.names(1).names()).hasSize(1);
+
+      catalogue.revoke("barn", barn);
+
+      assertThat(guests.names(1).names()).isEmpty();
     }
   }
 }

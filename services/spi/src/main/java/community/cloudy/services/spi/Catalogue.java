@@ -28,6 +28,14 @@ public interface Catalogue {
     return Optional.empty();
   }
 
+  /**
+   * Returns the revoked node keys, each with the name that it had here or an empty one. Their
+   * services are not listed; a module that keeps agreements with nodes must stop honouring theirs.
+   */
+  default Map<NodeKey, String> revoked() {
+    return Map.of();
+  }
+
   /** Returns the node that is alive and gossips at an address; empty if there is none. */
   default Optional<String> node(InetAddress address) {
     return Optional.empty();

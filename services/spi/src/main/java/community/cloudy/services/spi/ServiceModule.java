@@ -84,4 +84,12 @@ public interface ServiceModule<C extends Record, I extends ServiceInstance<C>> {
   default List<String> leftOut() {
     return List.of();
   }
+
+  /**
+   * Returns what a restore after theft deletes from this module's folder, as paths relative to it:
+   * secrets that the module makes anew, and what is of no use without them.
+   */
+  default List<String> renewedAfterTheft() {
+    return List.of();
+  }
 }

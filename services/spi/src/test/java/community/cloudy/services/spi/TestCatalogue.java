@@ -19,6 +19,18 @@ public final class TestCatalogue implements Catalogue {
   private final Map<String, Map<String, String>> tags = new ConcurrentHashMap<>();
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
+  private final Map<NodeKey, String> revoked = new ConcurrentHashMap<>();
+
+  /** Revokes a node's key. */
+  public void revoke(String node, NodeKey key) {
+    revoked.put(key, node);
+  }
+
+  @Override
+  public Map<NodeKey, String> revoked() {
+    return Map.copyOf(revoked);
+  }
+
   /** Sets what there is. */
   public void set(List<Service> now) {
     services.clear();

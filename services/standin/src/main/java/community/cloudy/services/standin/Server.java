@@ -67,6 +67,7 @@ record Server(ModuleContext context, Seats seats) implements Listener.Handler {
         seats
             .find(id)
             .filter(it -> it.pact().place().consent() == Pact.Consent.YES)
+            .filter(it -> !it.pact().terms().isRevokedIn(context.catalogue()))
             .filter(
                 it -> Wire.same(Wire.ticket(it.pact().terms()), asked.getOrDefault("ticket", "")));
     try {

@@ -205,4 +205,9 @@ public final class StandInModule implements ServiceModule<StandInSettings, Stand
   public List<Object> commands(Terminal cloudy) {
     return List.of(new StandInCommand(cloudy));
   }
+
+  @Override
+  public List<String> renewedAfterTheft() {
+    return List.of("seal.json");
+  }
 }

@@ -36,10 +36,15 @@ final class Talk {
 
   /** Counts a look. */
   void look() {
-    seat.look(context.catalogue().address(seat.other()).isPresent());
+    // The silence of a revoked node is no reason to stand in for it.
+    seat.look(isRevoked() || context.catalogue().address(seat.other()).isPresent());
     if (unasked.incrementAndGet() >= AT_REST) {
       stir();
     }
+  }
+
+  private boolean isRevoked() {
+    return seat.pact().terms().isRevokedIn(context.catalogue());
   }
 
   /** Has the other asked at the next turn. */
@@ -49,6 +54,11 @@ final class Talk {
 
   /** Hears the other node, if it is time. */
   void hear() {
+    if (isRevoked()) {
+      seat.hear(Optional.empty());
+      note("A node key of this agreement is revoked. End the agreement, and make a new one.");
+      return;
+    }
     boolean isThere = context.catalogue().address(seat.other()).isPresent();
     if (isThere && !hasNews.getAndSet(false) && !seat.isAsking()) {
       return;

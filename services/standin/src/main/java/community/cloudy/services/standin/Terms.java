@@ -4,6 +4,7 @@ import community.cloudy.base.Printable;
 import community.cloudy.gossip.discovery.Announcement;
 import community.cloudy.gossip.discovery.NodeKey;
 import community.cloudy.gossip.discovery.store.Sha256;
+import community.cloudy.services.spi.Catalogue;
 import community.cloudy.services.spi.Labels;
 import community.cloudy.services.spi.carry.Delegation;
 import community.cloudy.services.spi.carry.Doorway;
@@ -112,6 +113,13 @@ record Terms(
   String file() {
     String mark = Sha256.of((id() + password).getBytes(StandardCharsets.UTF_8));
     return app + "-" + mark.substring(0, 12);
+  }
+
+  /** Tells whether either node's key is revoked: whoever has that box has the password. */
+  boolean isRevokedIn(Catalogue catalogue) {
+    return catalogue.revoked().keySet().stream()
+        .map(Delegation::text)
+        .anyMatch(key -> key.equals(home.key()) || key.equals(neighbour.key()));
   }
 
   Delegation delegation() {

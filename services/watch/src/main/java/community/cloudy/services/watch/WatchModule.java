@@ -77,4 +77,9 @@ public final class WatchModule implements ServiceModule<WatchSettings, Watch> {
   public List<Object> commands(Terminal cloudy) {
     return List.of(new WatchCommand(cloudy));
   }
+
+  @Override
+  public List<String> renewedAfterTheft() {
+    return List.of("seal.json");
+  }
 }

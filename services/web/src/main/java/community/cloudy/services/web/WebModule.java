@@ -94,4 +94,15 @@ public final class WebModule implements ServiceModule<WebSettings, WebInstance> 
   public List<Object> commands(Terminal cloudy) {
     return List.of(new WebCommand(cloudy));
   }
+
+  @Override
+  public List<String> renewedAfterTheft() {
+    return List.of(
+        "own/login.key",
+        "own/openid.keys",
+        "own/key.pem",
+        "own/chain.pem",
+        "own/shown",
+        "own/lodgers.pem");
+  }
 }

@@ -86,6 +86,13 @@ public final class OwnCopies implements AutoCloseable {
     if (neighbour.place().isOwn()) {
       return own(neighbour);
     }
+    if (context
+        .catalogue()
+        .key(neighbour.node())
+        .filter(context.catalogue().revoked()::containsKey)
+        .isPresent()) {
+      throw new IOException("its node key is revoked");
+    }
     // One that is not heard of for a moment has not moved.
     AtomicReference<InetSocketAddress> last =
         new AtomicReference<>(new InetSocketAddress(neighbour.host(), neighbour.port()));

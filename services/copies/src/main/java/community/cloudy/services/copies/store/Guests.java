@@ -117,7 +117,8 @@ final class Guests {
 
   private Guest guest(Request asks) {
     String folder = Labels.of(asks.node()).orElse("node") + "-" + asks.access().substring(0, 8);
-    return new Guest(asks.node(), asks.access(), folder, 0, clock.instant(), Instant.EPOCH);
+    return new Guest(
+        asks.node(), asks.access(), folder, 0, clock.instant(), Instant.EPOCH, asks.key());
   }
 
   /** Returns the one that is meant; whoever is meant by two is not guessed. */
@@ -169,6 +170,17 @@ final class Guests {
     return one(guests(), node, Guest::node, Guest::access)
         .orElseThrow(
             () -> new ServiceException(Code.NOT_FOUND, "The node " + node + " has no room here."));
+  }
+
+  /** Takes from some guests the room that they do not use; their copies stay. */
+  void shrink(Predicate<Guest> which) {
+    book.change(
+        before ->
+            new Book(
+                before.guests().stream()
+                    .map(it -> which.test(it) ? it.room(blobs(it).used()) : it)
+                    .toList(),
+                before.requests()));
   }
 
   /** Notes that a guest was here. */

@@ -135,6 +135,9 @@ public final class Store implements AutoCloseable {
     if (target.equals(Wire.STATE)) {
       byte[] state = RecordJson.of(state(guest, blobs)).toString().getBytes(StandardCharsets.UTF_8);
       exchange.answer(200, "application/json", state);
+    } else if (isRevoked(guest) && !List.of("GET", "HEAD").contains(exchange.method())) {
+      // The owner's sheet has the same key as the stolen box, and must still read.
+      exchange.answer(403, "this node is revoked: its copies can only be read");
     } else if (target.startsWith(Wire.COPIES + "/")) {
       if (exchange.method().equals("POST") && target.contains("/snapshots/")) {
         guests.seen(guest);
@@ -148,6 +151,10 @@ public final class Store implements AutoCloseable {
     } else {
       exchange.answer(404, "There is no such thing here.");
     }
+  }
+
+  private boolean isRevoked(Guest guest) {
+    return guest.isAmong(context.catalogue().revoked());
   }
 
   private State state(Guest guest, Blobs blobs) throws IOException {
@@ -197,6 +204,7 @@ public final class Store implements AutoCloseable {
               && words[0].equals(context.node())
               && words[2].matches("[^\\p{Cntrl}]{1,128}")
               && words[3].matches("[0-9a-f]{64}")
+              && !context.catalogue().revoked().containsKey(key)
               && ModuleSignature.isGenuine(key, MODULE, content, signature);
       if (!sound || offered() == 0) {
         exchange.answer(400, sound ? "offers no room" : "could not read the request");
@@ -254,6 +262,7 @@ public final class Store implements AutoCloseable {
 
   /** Gives a node so much room; throws {@link ServiceException} if it has not asked. */
   public void allow(String node, long room) {
+    guests.shrink(this::isRevoked);
     Guest unused = guests.allow(node, room, offered());
   }
 
@@ -273,6 +282,7 @@ public final class Store implements AutoCloseable {
 
   /** Deletes for good what was removed long ago; to be called now and then. */
   public void tidy() {
+    guests.shrink(this::isRevoked);
     guests.forgetOld(today());
   }
 

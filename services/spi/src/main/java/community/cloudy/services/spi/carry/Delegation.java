@@ -96,6 +96,7 @@ public record Delegation(String node, String to, List<String> labels) {
       // A node that never met the other would believe the first who comes with its name, too.
       return service
           .key()
+          .filter(key -> !catalogue.revoked().containsKey(signer))
           .filter(key -> catalogue.key(one.node()).orElse(signer).equals(signer))
           .filter(key -> ModuleSignature.isGenuine(signer, MODULE, one.permit(key), signature))
           .map(key -> one);

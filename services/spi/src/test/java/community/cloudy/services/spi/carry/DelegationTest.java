@@ -126,4 +126,11 @@ final class DelegationTest {
       }
     }
   }
+
+  @Test
+  void thePermitOfARevokedKeyLeadsNoName() {
+    catalogue.revoke("attic", attic.key());
+
+    assertThat(among(answers())).isEmpty();
+  }
 }
