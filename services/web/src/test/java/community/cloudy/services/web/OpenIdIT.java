@@ -369,6 +369,27 @@ final class OpenIdIT {
     assertThat(joan.logIn(page, "joan", "another one")).contains("error=access_denied");
   }
 
+  @Test
+  void tokensEndWhenTheirOwnerIsTakenOffTheSitesList() throws Exception {
+    String settings = Visit.settings(folder);
+    web.reload(bed.settings(settings + ", 'allow': {'notes': {'logins': ['maria', 'joan']}}"));
+    marias();
+    String tokens = traded(code(), VERIFIER);
+    String bearer = "Authorization: Bearer " + value("access_token", tokens);
+    String userinfo = maria.url("", OPENID + "userinfo");
+    assertThat(maria.once(userinfo, "-H", bearer)).contains("\"sub\":\"maria\"");
+
+    web.reload(bed.settings(settings + ", 'allow': {'notes': {'logins': ['joan']}}"));
+
+    assertThat(maria.once(userinfo, "-H", bearer)).contains("invalid_token");
+    assertThat(
+            token(
+                secret,
+                "grant_type=refresh_token",
+                "refresh_token=" + value("refresh_token", tokens)))
+        .contains("invalid_grant");
+  }
+
   /** Asks as an app on somebody's device does, which comes back to {@code redirect}. */
   private String device(String client, String redirect) throws Exception {
     return maria.once(

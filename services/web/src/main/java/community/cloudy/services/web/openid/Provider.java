@@ -90,8 +90,8 @@ public final class Provider {
           shared(asked, () -> Answer.json(200, Discovery.of(issuer)));
       case "keys" -> shared(asked, () -> Answer.json(200, keys().shown()));
       case "authorize" -> authorize(asked, places, issuer);
-      case "token" -> shared(asked, () -> token(asked, issuer));
-      case "userinfo" -> shared(asked, () -> userinfo(asked));
+      case "token" -> shared(asked, () -> token(asked, places, issuer));
+      case "userinfo" -> shared(asked, () -> userinfo(asked, places));
       case "logout" -> logout(asked);
       default -> Pages.of(asked).says(404, "gone");
     };
@@ -219,7 +219,7 @@ public final class Provider {
     return url + (url.contains("?") ? "&" : "?") + query;
   }
 
-  private Answer token(Asked asked, String issuer) {
+  private Answer token(Asked asked, Places places, String issuer) {
     Optional<Client> client = client(asked);
     if (!asked.isPost()) {
       return refused(400, "invalid_request");
@@ -238,11 +238,13 @@ public final class Provider {
             grant -> grant.client().equals(name) && (!isCode || isProven(grant, asked)));
     return issued
         .flatMap(
-            given ->
-                people
-                    .visitor(given.grant().session())
-                    .map(who -> tokens(given, who, issuer, isCode)))
+            given -> holder(given.grant(), places).map(who -> tokens(given, who, issuer, isCode)))
         .orElseGet(() -> refused(400, "invalid_grant"));
+  }
+
+  /** Returns whose grant that is, while they are logged in and may still open the app's site. */
+  private Optional<Visitor> holder(Grant grant, Places places) {
+    return people.visitor(grant.session()).filter(who -> mayOpen(who, grant.redirect(), places));
   }
 
   private static Answer refused(int status, String error) {
@@ -309,7 +311,7 @@ public final class Provider {
     return claims;
   }
 
-  private Answer userinfo(Asked asked) {
+  private Answer userinfo(Asked asked, Places places) {
     String authorization = asked.header("Authorization");
     String token =
         authorization.regionMatches(true, 0, BEARER, 0, BEARER.length())
@@ -317,8 +319,7 @@ public final class Provider {
             : asked.isPost() ? asked.field("access_token") : "";
     return grants
         .access(token)
-        .flatMap(
-            grant -> people.visitor(grant.session()).map(who -> claims(who, grant, asked.host())))
+        .flatMap(grant -> holder(grant, places).map(who -> claims(who, grant, asked.host())))
         .map(claims -> Answer.json(200, claims))
         .orElseGet(
             () ->
