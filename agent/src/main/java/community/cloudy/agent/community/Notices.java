@@ -33,6 +33,7 @@ public record Notices(Services services, boolean listedOnly, InstantSource clock
   private static final Duration LONGEST = Duration.ofDays(30);
   private static final String ID = "cloudy-notice";
   private static final String UNTIL = "until";
+  private static final String JOINERS = "joiners";
   private static final int MOST = 5;
   private static final Logger log = LoggerFactory.getLogger(Notices.class);
 
@@ -62,13 +63,17 @@ public record Notices(Services services, boolean listedOnly, InstantSource clock
                         until ->
                             new Notice(
                                 service.node(),
-                                service.offer().description(),
+                                text(service.offer()),
                                 until,
                                 service.trust() == Service.Trust.OWN))
                     .stream())
         .sorted(Comparator.comparing((Notice it) -> !it.own()).thenComparing(Notice::until))
         .limit(MOST)
         .toList();
+  }
+
+  private static String text(Announcement.Offer offer) {
+    return new JoinedText(offer.description(), offer.attributes().getOrDefault(JOINERS, "")).text();
   }
 
   private boolean may(Service.Trust trust) {
@@ -94,14 +99,22 @@ public record Notices(Services services, boolean listedOnly, InstantSource clock
    */
   public void post(String text, Duration stands) {
     Instant until = clock.instant().plus(stands).truncatedTo(ChronoUnit.SECONDS);
+    JoinedText parts = JoinedText.of(text);
+    if (parts.bare().isBlank()) {
+      throw new IllegalArgumentException("it is blank");
+    }
+    TreeMap<String, String> attributes = new TreeMap<>(Map.of(UNTIL, until.toString()));
+    if (!parts.joiners().isEmpty()) {
+      attributes.put(JOINERS, parts.joiners());
+    }
     Announcement.Offer offer =
         new Announcement.Offer(
             "notice",
             "Notice",
-            text,
+            parts.bare(),
             // An announcement must have one; nothing is asked there.
             List.of(new ServiceEndpoint("udp", "", 7946, "")),
-            new TreeMap<>(Map.of(UNTIL, until.toString())),
+            attributes,
             Health.unchecked());
     services.announce(new ServiceSpec(ID, offer, Optional.empty()), true);
   }

@@ -3,6 +3,7 @@ package community.cloudy.agent.community;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import community.cloudy.agent.FakeServices;
+import community.cloudy.base.Printable;
 import community.cloudy.gossip.discovery.Service;
 import community.cloudy.gossip.discovery.ServiceSpec;
 import java.time.Duration;
@@ -51,6 +52,31 @@ final class NoticesTest {
     notices(false).removeIfOver();
     assertThat(notices(false).all()).isEmpty();
     assertThat(services.own()).isEmpty();
+  }
+
+  @Test
+  void keepsJoinersAndSendsReleasedNodesTheTextWithoutThem() {
+    String text = "می\u200cخواهم 👨\u200d👩\u200d👧";
+    notices(false).post(text, Duration.ofHours(1));
+    ServiceSpec spec = services.own().get(0);
+    services.add(
+        new Service(
+            "mill",
+            Optional.empty(),
+            spec.id(),
+            spec.offer(),
+            Duration.ZERO,
+            1,
+            Service.Trust.PINNED,
+            false,
+            false,
+            List.of()));
+
+    assertThat(spec.offer().description()).isEqualTo("میخواهم 👨👩👧");
+    assertThat(notices(false).all()).extracting(Notices.Notice::text).containsExactly(text);
+    assertThat(Printable.joined(text + " a\u200db")).isEqualTo(text + " a\ufffdb");
+    assertThat(new JoinedText("abc", "1n999j1j").text()).isEqualTo("a\u200cbc");
+    assertThat(new JoinedText("abc", "-1j").text()).isEqualTo("abc");
   }
 
   @Test

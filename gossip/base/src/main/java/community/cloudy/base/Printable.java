@@ -24,6 +24,19 @@ public final class Printable {
     return text.lines().map(Printable::of).collect(Collectors.joining("\n"));
   }
 
+  /** Returns it as {@link #of} does, but keeps the joiners that other scripts and emoji need. */
+  public static String joined(String text) {
+    int[] points = text.codePoints().toArray();
+    for (int i = 0; i < points.length; i++) {
+      boolean joins =
+          (points[i] == 0x200c || points[i] == 0x200d) && i > 0 && points[i - 1] > 0x5ff;
+      if (unsafe(points[i]) && !joins) {
+        points[i] = REPLACEMENT;
+      }
+    }
+    return new String(points, 0, points.length);
+  }
+
   /** Cuts {@code text} after {@code limit} characters, never within one. */
   public static String cut(String text, int limit) {
     if (text.length() <= limit) {

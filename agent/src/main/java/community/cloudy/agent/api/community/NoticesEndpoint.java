@@ -37,9 +37,6 @@ final class NoticesEndpoint {
     String text = asked.text().strip();
     Duration valid = Body.made("valid", () -> InvitationsEndpoint.valid(asked.valid()));
     try {
-      if (text.isEmpty()) {
-        throw new IllegalArgumentException("it is blank");
-      }
       notices.post(text, valid);
     } catch (IllegalArgumentException e) {
       String detail =

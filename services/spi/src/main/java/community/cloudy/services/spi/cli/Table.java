@@ -22,7 +22,7 @@ public final class Table {
 
   /** Adds a row. */
   public Table add(String... cells) {
-    rows.add(Stream.of(cells).map(Printable::of).toList());
+    rows.add(Stream.of(cells).map(Printable::joined).toList());
     return this;
   }
 
