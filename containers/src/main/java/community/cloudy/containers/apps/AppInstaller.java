@@ -127,6 +127,11 @@ public final class AppInstaller {
     return app.openid().map(it -> it.fill(made, door.get().login(stack), before)).orElse(made);
   }
 
+  /** Returns the name of the stack that {@link #install} would make now. */
+  public String name(Order order) {
+    return name(shelf.get(order.catalogue(), order.id()).app(), order.name());
+  }
+
   private String name(App app, Optional<String> wanted) {
     List<String> taken = stacks.list().stream().map(stack -> stack.name()).toList();
     String id = app.id().value();

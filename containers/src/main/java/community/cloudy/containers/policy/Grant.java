@@ -105,6 +105,11 @@ public record Grant(Kind kind, String value) {
     return kind == Kind.BIND;
   }
 
+  /** Tells whether whoever decides what a stack with it runs can become root on the node. */
+  public boolean isRootEquivalent() {
+    return RootGrants.includes(this);
+  }
+
   /** Returns what it lets a stack do, as a part of a sentence that an admin can judge. */
   public String allows() {
     return Rights.of(this);

@@ -32,6 +32,7 @@ final class RunEndpoint {
         name,
         progress -> {
           Exceptions exceptions = host.stacks().granted(name);
+          RootGrantGuard.check(host.stacks(), call.caller(), name);
           // What is refused needs no image.
           host.containers().judge(request, exceptions);
           if (host.engine().images().nameOf(request.image().toString()).isEmpty()) {

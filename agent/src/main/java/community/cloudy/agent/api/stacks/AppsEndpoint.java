@@ -6,6 +6,7 @@ import community.cloudy.agent.api.call.ProblemCode;
 import community.cloudy.agent.api.call.Query;
 import community.cloudy.agent.api.call.Reply;
 import community.cloudy.agent.api.containers.EngineCalls;
+import community.cloudy.agent.api.containers.RootGrantGuard;
 import community.cloudy.agent.api.jobs.Jobs;
 import community.cloudy.agent.api.stacks.AppJson.AppSummary;
 import community.cloudy.agent.containers.AppsHost;
@@ -196,6 +197,7 @@ final class AppsEndpoint {
         asked.name().orElse(id.value()),
         progress -> {
           apps.sticks().load(order.catalogue(), id, progress);
+          RootGrantGuard.check(calls.host().stacks(), call.caller(), apps.installer().name(order));
           String stack = apps.installer().install(order, by, progress);
           return new InstalledApp(stack, apps.schedules().cover(stack).map(Schedule::at));
         });

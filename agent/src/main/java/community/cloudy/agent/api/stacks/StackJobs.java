@@ -2,8 +2,10 @@ package community.cloudy.agent.api.stacks;
 
 import community.cloudy.agent.api.call.Caller;
 import community.cloudy.agent.api.call.Reply;
+import community.cloudy.agent.api.containers.RootGrantGuard;
 import community.cloudy.agent.api.jobs.Jobs;
 import community.cloudy.containers.stacks.Stacks;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -12,6 +14,10 @@ import java.util.concurrent.CompletableFuture;
 record StackJobs(Jobs jobs) {
   /** Those that wait for a backup keep no others waiting. */
   private static final String LANE = "after-backup";
+
+  /** What leaves a stack's programs and data as they are. */
+  private static final Set<String> UNCHANGING =
+      Set.of("stack.up", "stack.down", "stack.restart", "backup.create", "backup.check");
 
   /** Begins a job as {@link Jobs#start} does. */
   CompletableFuture<Reply> start(
@@ -22,13 +28,22 @@ record StackJobs(Jobs jobs) {
   /** Begins one that is done to something else, for the sake of the stack. */
   CompletableFuture<Reply> start(
       Stacks stacks, Caller caller, String action, String object, String stack, Jobs.Work work) {
+    check(stacks, caller, action, stack);
     Jobs.Work afterBackup =
         progress -> {
           stacks.afterBackup(stack, progress);
+          // A grant may have come while the job waited.
+          check(stacks, caller, action, stack);
           return work.run(progress);
         };
     return stacks.isBackedUp(stack)
         ? jobs.startIn(LANE, caller, action, object, afterBackup)
         : jobs.start(caller, action, object, afterBackup);
+  }
+
+  private static void check(Stacks stacks, Caller caller, String action, String stack) {
+    if (!UNCHANGING.contains(action)) {
+      RootGrantGuard.check(stacks, caller, stack);
+    }
   }
 }
