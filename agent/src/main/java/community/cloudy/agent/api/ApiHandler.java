@@ -9,6 +9,7 @@ import community.cloudy.agent.api.call.Node;
 import community.cloudy.agent.api.call.Problem;
 import community.cloudy.agent.api.call.ProblemCode;
 import community.cloudy.agent.api.call.Query;
+import community.cloudy.agent.api.call.Redaction;
 import community.cloudy.agent.api.call.Reply;
 import community.cloudy.agent.api.stream.Download;
 import community.cloudy.agent.api.stream.EventStream;
@@ -153,7 +154,7 @@ final class ApiHandler extends Handler.Abstract {
   private CompletableFuture<Answer> answer(Routes.Found found, Call call) {
     return CompletableFuture.completedFuture(call)
         .thenCompose(asked -> found.route().endpoint().answer(asked))
-        .<Answer>thenApply(answer -> answer)
+        .<Answer>thenApply(Redaction.of(call.caller())::answer)
         .whenComplete((answer, failure) -> note(found, call, Optional.ofNullable(answer), failure));
   }
 

@@ -1,5 +1,6 @@
 package community.cloudy.agent.api.community;
 
+import community.cloudy.agent.api.call.Redaction;
 import community.cloudy.agent.api.stream.EventStream;
 import community.cloudy.agent.api.stream.StreamSource;
 import community.cloudy.agent.events.EventId;
@@ -15,10 +16,12 @@ final class EventFeed implements StreamSource {
 
   private final EventLog log;
   private final Set<EventType> types;
+  private final Redaction redaction;
   private EventId place;
   private boolean begun;
 
-  EventFeed(EventLog log, EventId place, Set<EventType> types) {
+  EventFeed(EventLog log, EventId place, Set<EventType> types, Redaction redaction) {
+    this.redaction = redaction;
     this.log = log;
     this.place = place;
     this.types = types;
@@ -44,7 +47,8 @@ final class EventFeed implements StreamSource {
           .forEach(
               event ->
                   text.append(id(event.id()))
-                      .append(EventStream.event(event.type().text(), event.json())));
+                      .append(
+                          EventStream.event(event.type().text(), redaction.json(event.json()))));
       place = batch.next();
       more = !batch.events().isEmpty();
     }

@@ -4,6 +4,7 @@ import community.cloudy.agent.api.call.Answer;
 import community.cloudy.agent.api.call.Call;
 import community.cloudy.agent.api.call.Node;
 import community.cloudy.agent.api.call.PayloadBody;
+import community.cloudy.agent.api.call.Redaction;
 import community.cloudy.agent.api.call.Reply;
 import community.cloudy.agent.api.stream.Listed;
 import community.cloudy.agent.api.stream.Waiting;
@@ -83,7 +84,7 @@ final class EventsEndpoint {
       EventId place =
           call.lastEventId().map(EventsEndpoint::heard).or(asked::after).orElse(log.last());
       return CompletableFuture.completedFuture(
-          waiting.streams().admit(new EventFeed(log, place, types)));
+          waiting.streams().admit(new EventFeed(log, place, types, Redaction.of(call.caller()))));
     }
     EventId place = asked.after().orElse(log.first());
     return waiting

@@ -1,5 +1,6 @@
 package community.cloudy.agent.api.containers;
 
+import community.cloudy.agent.api.call.Redaction;
 import community.cloudy.containers.engine.ContainerDetail;
 import community.cloudy.containers.engine.Mount;
 import community.cloudy.services.spi.json.Doc;
@@ -30,7 +31,8 @@ record ContainerDetailJson(
     Optional<String> error,
     List<ContainerMount> mounts,
     @Doc("By network.") Map<String, String> addresses,
-    @Doc("Everything it may do, by the engine's own keys.") Map<String, Object> hostConfig,
+    @Doc("Everything it may do, by the engine's own keys; empty for viewers.")
+        Map<String, Object> hostConfig,
     @Flat ContainerJson.Ownership ownership,
     @Doc(
             "What the policy refuses of a single container of others: with none it can be taken"
@@ -45,13 +47,16 @@ record ContainerDetailJson(
   static ContainerDetailJson of(
       ContainerDetail detail,
       ContainerJson.Ownership ownership,
-      Optional<List<RefusalJson>> refusals) {
+      Optional<List<RefusalJson>> refusals,
+      Redaction redaction) {
     return new ContainerDetailJson(
-        ContainerJson.About.of(detail.summary()),
+        ContainerJson.About.of(detail.summary(), redaction),
         detail.summary().imageId(),
-        Optional.of(detail.summary().health().output()).filter(text -> !text.isEmpty()),
-        detail.program().entrypoint(),
-        detail.program().command(),
+        Optional.of(detail.summary().health().output())
+            .filter(text -> !text.isEmpty())
+            .map(redaction::text),
+        redaction.arguments(detail.program().entrypoint()),
+        redaction.arguments(detail.program().command()),
         new TreeSet<>(detail.program().environment().keySet()),
         detail.program().user(),
         detail.program().tty(),
@@ -60,11 +65,11 @@ record ContainerDetailJson(
         detail.exitCode(),
         detail.oomKilled(),
         detail.restarts(),
-        Optional.of(detail.error()).filter(text -> !text.isEmpty()),
+        Optional.of(detail.error()).filter(text -> !text.isEmpty()).map(redaction::text),
         detail.mounts().stream().map(ContainerMount::of).toList(),
         new TreeMap<>(detail.addresses()),
-        detail.hostConfig(),
+        redaction.applies() ? Map.of() : detail.hostConfig(),
         ownership,
-        refusals);
+        refusals.filter(any -> !redaction.applies()));
   }
 }

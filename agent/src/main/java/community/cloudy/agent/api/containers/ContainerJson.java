@@ -1,5 +1,6 @@
 package community.cloudy.agent.api.containers;
 
+import community.cloudy.agent.api.call.Redaction;
 import community.cloudy.containers.engine.Container;
 import community.cloudy.containers.engine.ContainerHealth;
 import community.cloudy.containers.engine.ContainerState;
@@ -10,7 +11,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /** A container as lists of the API tell of it. */
 @Doc(name = "Container")
@@ -30,8 +30,13 @@ public record ContainerJson(
       Instant created,
       List<PublishedPort> ports,
       List<String> networks,
-      @Doc("Anybody may have written them.") Map<String, String> labels) {
+      @Doc("Anybody may have written them. Most values are hidden from viewers.")
+          Map<String, String> labels) {
     public static About of(Container container) {
+      return of(container, new Redaction(false));
+    }
+
+    static About of(Container container, Redaction redaction) {
       return new About(
           container.id(),
           container.name(),
@@ -43,7 +48,7 @@ public record ContainerJson(
           container.created(),
           container.ports(),
           container.networks(),
-          new TreeMap<>(container.labels()));
+          redaction.labels(container.labels()));
     }
   }
 

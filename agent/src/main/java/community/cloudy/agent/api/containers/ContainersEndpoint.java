@@ -1,7 +1,10 @@
 package community.cloudy.agent.api.containers;
 
+import community.cloudy.agent.api.call.ApiException;
 import community.cloudy.agent.api.call.Body;
 import community.cloudy.agent.api.call.Call;
+import community.cloudy.agent.api.call.ProblemCode;
+import community.cloudy.agent.api.call.Redaction;
 import community.cloudy.agent.api.call.Reply;
 import community.cloudy.agent.containers.ContainerHost;
 import community.cloudy.containers.engine.ContainerApi;
@@ -52,9 +55,15 @@ final class ContainersEndpoint {
   }
 
   CompletableFuture<Reply> list(Call call) {
+    Redaction redaction = Redaction.of(call.caller());
     Map<String, String> labels = new HashMap<>();
     for (String label : call.query().as(Asked.class).label()) {
       String[] parts = label.split("=", 2);
+      if (parts.length == 2 && !redaction.showsLabel(parts[0])) {
+        throw new ApiException(
+            ProblemCode.FORBIDDEN,
+            "Only operators may filter by the value of this label. Give its name alone.");
+      }
       labels.put(parts[0], parts.length < 2 ? "" : parts[1]);
     }
     return engine.answer(
@@ -66,7 +75,7 @@ final class ContainersEndpoint {
                   .map(
                       container ->
                           new ContainerJson(
-                              ContainerJson.About.of(container),
+                              ContainerJson.About.of(container, redaction),
                               owners.of(container),
                               Optional.ofNullable(problems.get(container.name()))))
                   .toList());
@@ -74,18 +83,19 @@ final class ContainersEndpoint {
   }
 
   CompletableFuture<Reply> one(Call call) {
-    return engine.answer(host -> detail(host, call.at("id")));
+    return engine.answer(host -> detail(call, host, call.at("id")));
   }
 
-  private static ContainerDetailJson detail(ContainerHost host, String id) {
-    return new Owners(host).tell(host.engine().containers().inspect(id));
+  private static ContainerDetailJson detail(Call call, ContainerHost host, String id) {
+    return new Owners(host)
+        .tell(host.engine().containers().inspect(id), Redaction.of(call.caller()));
   }
 
   /** Takes over a container that others made. */
   CompletableFuture<Reply> adopt(Call call) {
     call.body().end();
     String by = call.caller().signature();
-    return engine.answer(host -> detail(host, host.adopted().adopt(call.at("id"), by).id()));
+    return engine.answer(host -> detail(call, host, host.adopted().adopt(call.at("id"), by).id()));
   }
 
   CompletableFuture<Reply> start(Call call) {
@@ -144,7 +154,7 @@ final class ContainersEndpoint {
           String id = containers.inspect(call.at("id")).id();
           up.ifPresent(now -> host.adopted().want(id, now));
           deed.accept(containers, id);
-          return detail(host, id);
+          return detail(call, host, id);
         });
   }
 

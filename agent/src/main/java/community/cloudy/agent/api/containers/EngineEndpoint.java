@@ -1,6 +1,7 @@
 package community.cloudy.agent.api.containers;
 
 import community.cloudy.agent.api.call.Call;
+import community.cloudy.agent.api.call.Redaction;
 import community.cloudy.agent.api.call.Reply;
 import community.cloudy.agent.containers.ContainerHost;
 import community.cloudy.containers.data.Sizes;
@@ -74,12 +75,12 @@ final class EngineEndpoint {
 
   record VolumeJson(
       String name, String driver, Map<String, String> labels, Map<String, String> options) {
-    static VolumeJson of(Volume volume) {
+    static VolumeJson of(Volume volume, Redaction redaction) {
       return new VolumeJson(
           volume.name(),
           volume.driver(),
-          new TreeMap<>(volume.labels()),
-          new TreeMap<>(volume.options()));
+          redaction.labels(volume.labels()),
+          redaction.labels(volume.options()));
     }
   }
 
@@ -92,14 +93,14 @@ final class EngineEndpoint {
       boolean internal,
       List<String> subnets,
       Map<String, String> labels) {
-    static ContainerNetwork of(Network network) {
+    static ContainerNetwork of(Network network, Redaction redaction) {
       return new ContainerNetwork(
           network.id(),
           network.name(),
           network.driver(),
           network.internal(),
           network.subnets(),
-          new TreeMap<>(network.labels()));
+          redaction.labels(network.labels()));
     }
   }
 
@@ -135,7 +136,11 @@ final class EngineEndpoint {
 
   CompletableFuture<Reply> volumes(Call call) {
     return engine.answer(
-        host -> new Volumes(host.engine().volumes().list().stream().map(VolumeJson::of).toList()));
+        host ->
+            new Volumes(
+                host.engine().volumes().list().stream()
+                    .map(volume -> VolumeJson.of(volume, Redaction.of(call.caller())))
+                    .toList()));
   }
 
   CompletableFuture<Reply> removeVolume(Call call) {
@@ -151,7 +156,9 @@ final class EngineEndpoint {
     return engine.answer(
         host ->
             new ContainerNetworks(
-                host.engine().networks().list().stream().map(ContainerNetwork::of).toList()));
+                host.engine().networks().list().stream()
+                    .map(network -> ContainerNetwork.of(network, Redaction.of(call.caller())))
+                    .toList()));
   }
 
   CompletableFuture<Reply> removeNetwork(Call call) {

@@ -1,5 +1,6 @@
 package community.cloudy.agent.api.containers;
 
+import community.cloudy.agent.api.call.Redaction;
 import community.cloudy.agent.containers.ContainerHost;
 import community.cloudy.containers.Adopted;
 import community.cloudy.containers.Containers;
@@ -27,7 +28,7 @@ final class Owners {
   }
 
   /** Tells all of one, and what the policy refuses of a single container of others. */
-  ContainerDetailJson tell(ContainerDetail detail) {
+  ContainerDetailJson tell(ContainerDetail detail, Redaction redaction) {
     ContainerJson.Ownership ownership = of(detail.summary());
     boolean single = !detail.summary().labels().containsKey(ComposeLabels.PROJECT);
     return ContainerDetailJson.of(
@@ -35,7 +36,8 @@ final class Owners {
         ownership,
         single && !ownership.managed()
             ? Optional.of(host.adopted().refusals(detail).stream().map(RefusalJson::of).toList())
-            : Optional.empty());
+            : Optional.empty(),
+        redaction);
   }
 
   private boolean isMade(Container container) {

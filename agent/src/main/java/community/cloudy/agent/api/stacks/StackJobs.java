@@ -17,7 +17,7 @@ record StackJobs(Jobs jobs) {
 
   /** What leaves a stack's programs and data as they are. */
   private static final Set<String> UNCHANGING =
-      Set.of("stack.up", "stack.down", "stack.restart", "backup.create", "backup.check");
+      Set.of("stack.up", "stack.down", "stack.restart", "backup.create");
 
   /** Begins a job as {@link Jobs#start} does. */
   CompletableFuture<Reply> start(
