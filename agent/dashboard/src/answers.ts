@@ -1,5 +1,24 @@
 /** What the node answers. TypesReferenceTest writes this file from the API's records. */
 
+export interface Account {
+  /** The login that rules and apps know; no other account ever gets it. */
+  name: string;
+  /** Never reused; the same at every node for an LDAP entry with a UUID. */
+  id: string;
+  /** What its owner types to log in. */
+  logs_in_as: string;
+  /** Whether it is an entry of the LDAP directory. */
+  ldap: boolean;
+  /** For an LDAP account, as last seen. */
+  role: 'guest' | 'viewer' | 'operator' | 'admin';
+  locked: boolean;
+  removed: boolean;
+}
+
+export interface AccountList {
+  accounts: Account[];
+}
+
 export interface Agent {
   /** The node's name. */
   name: string;
@@ -314,7 +333,7 @@ export interface Container {
   created: string;
   ports: PublishedPort[];
   networks: string[];
-  /** Anybody may have written them. */
+  /** Anybody may have written them. Most values are hidden from viewers. */
   labels: Record<string, string>;
   /** Whether this node made it, keeps its stack, or took it over. */
   managed: boolean;
@@ -345,7 +364,7 @@ export interface ContainerDetail {
   created: string;
   ports: PublishedPort[];
   networks: string[];
-  /** Anybody may have written them. */
+  /** Anybody may have written them. Most values are hidden from viewers. */
   labels: Record<string, string>;
   image_id: string;
   /** The last words of its check. */
@@ -365,7 +384,7 @@ export interface ContainerDetail {
   mounts: ContainerMount[];
   /** By network. */
   addresses: Record<string, string>;
-  /** Everything it may do, by the engine's own keys. */
+  /** Everything it may do, by the engine's own keys; empty for viewers. */
   host_config: Record<string, unknown>;
   /** Whether this node made it, keeps its stack, or took it over. */
   managed: boolean;
@@ -680,6 +699,10 @@ export interface OwnFactors {
   required: boolean;
 }
 
+export interface OwnSites {
+  sites: SiteLink[];
+}
+
 /** RFC 9457. */
 export interface Problem {
   /** urn:cloudy:problem: and a word that does not change. */
@@ -817,6 +840,11 @@ export interface Session {
 export interface Sessions {
   /** The oldest first. */
   sessions: Session[];
+}
+
+export interface SiteLink {
+  title: string;
+  url: string;
 }
 
 export interface Space {

@@ -45,8 +45,12 @@ export function App() {
     useCsrf(person.csrf ?? '');
     now.current.lapse?.end(person.login === now.current.login);
     now.current = { login: person.login };
-    import('./frame').then(
-      ({ Frame: View }) => setWho({ known: true, person, View }),
+    const frame =
+      person.role === 'guest'
+        ? import('./guest').then((code) => code.GuestFrame)
+        : import('./frame').then((code) => code.Frame);
+    frame.then(
+      (View) => setWho({ known: true, person, View }),
       () => location.reload(),
     );
   };

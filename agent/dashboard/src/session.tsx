@@ -12,7 +12,7 @@ export interface Person {
   csrf?: string;
 }
 
-const ORDER: Role[] = ['guest', 'viewer', 'operator', 'admin'];
+export const ROLES: Role[] = ['guest', 'viewer', 'operator', 'admin'];
 
 export const PersonContext = createContext<Person | undefined>(undefined);
 
@@ -22,5 +22,5 @@ export function usePerson(): Person {
 
 /** Tells whether whoever is signed in has that role, or a higher one. */
 export function useMay(role: Role): boolean {
-  return ORDER.indexOf(usePerson().role) >= ORDER.indexOf(role);
+  return ROLES.indexOf(usePerson().role) >= ROLES.indexOf(role);
 }

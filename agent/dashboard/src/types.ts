@@ -1,6 +1,7 @@
 /** What the node answers, by the names that the pages use. */
 
 export type {
+  Account,
   Agent,
   Announcement,
   App,
@@ -34,6 +35,7 @@ export type {
   Module,
   NoticeList,
   OwnFactors,
+  OwnSites,
   Refusal,
   Refusals,
   RefusedPlugin,
@@ -54,7 +56,6 @@ export type {
   Trial,
   UpdateList,
   UsbDisk,
-  User,
   UserInvitation,
   UserInvited,
   Volume,

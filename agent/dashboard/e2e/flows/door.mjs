@@ -36,8 +36,8 @@ describe('The front door', { skip: lacking ? `needs ${lacking}` : false }, () =>
   });
   after(() => browser.close());
 
-  async function newcomer(name, size) {
-    await stage.attic.call('POST', '/v1/users', { name, role: 'viewer', password: PASSWORD });
+  async function newcomer(name, size, role = 'viewer') {
+    await stage.attic.call('POST', '/v1/users', { name, role, password: PASSWORD });
     const state = { cookies: [], origins: [] };
     const page = (stage.last = await visit(browser, { url }, { size, state }));
     await signIn(page, name, PASSWORD);
@@ -147,6 +147,22 @@ describe('The front door', { skip: lacking ? `needs ${lacking}` : false }, () =>
     await sure(page, button(made, people.revoke), people.revoke, t.revokeLoses('Laia’s TV'));
     await made.waitFor({ state: 'detached' });
     await closed(page, /401|403|503/);
+  });
+
+  it('shows guests the apps that they may open, and no others', async () => {
+    const page = await newcomer('avia', 'phone', 'guest');
+    const shop = page.getByRole('link', { name: 'Shop' });
+    await goTo(page, '');
+    await shop.waitFor();
+    await looked(page, 'guest', 'phone');
+    await page.setViewportSize({ width: 1440, height: 900 });
+    await looked(page, 'guest', 'desk');
+    await stage.attic.cloudy('web', 'allow', 'shop', 'admin');
+    await page.reload();
+    await goTo(page, '');
+    assert.equal(await shop.count(), 0);
+    await stage.attic.cloudy('web', 'allow', 'shop', '--people');
+    await closed(page);
   });
 
   it('asks a relay for a public name, which agrees, and one press ends it', async () => {

@@ -105,7 +105,7 @@ describe('the keyboard alone', () => {
     await fill(page, t.password, 'a long enough password 4');
     await page.keyboard.press('Enter');
     const user = row(page, 'quim');
-    await user.getByText(t.roles.operator).waitFor();
+    await user.getByText(t.roles.viewer).waitFor();
     await fromTop(page);
     // The last in the table: backwards from the form.
     await reach(page, words('ca').common.name);

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import { button, card, goTo, row, signIn, sure } from '../browser.mjs';
-import { closed, open, openSignedOut, stage } from '../stage.mjs';
+import { closed, looked, PEOPLE, open, openSignedOut, stage } from '../stage.mjs';
 import { words } from '../words.mjs';
 
 const FIRST = 'a long enough password 2';
@@ -80,17 +80,52 @@ describe('people who are invited', () => {
       return theirs;
     };
     const first = await accept(code, FIRST, 'Neus');
+    await first.getByText(t.noApps).waitFor();
 
     await page.reload();
     const user = row(page, 'neus');
     await button(user, t.forgotten).click();
     const again = await accept(`${await codeIn(user)}/neus`, SECOND);
+    await first.getByRole('link', { name: t.me }).click();
     await button(first, app.signIn).waitFor();
     await closed(first, /401/);
+    await goTo(again, 'people/me');
+    await again.getByText(t.roles.guest).waitFor();
+    await looked(again, 'guest-account', 'phone');
     await closed(again);
+
+    await button(user, t.changeRole).click();
+    await user.getByLabel(t.role).selectOption('operator');
+    await button(user, words('ca').common.save).click();
+    await button(user, t.changeRole).waitFor();
+    await user.getByText(t.roles.operator).waitFor();
     await closed(page);
   });
 });
+
+describe(
+  'people of the directory',
+  { skip: process.env.CLOUDY_LDAP ? false : 'needs slapd' },
+  () => {
+    it('are shut out by one button', async () => {
+      const { app, people: t } = words('en');
+      const theirs = await openSignedOut({ locale: 'en' });
+      await signIn(theirs, PEOPLE.viewer, PEOPLE.password);
+      const page = await open();
+      await goTo(page, 'people/users');
+      const user = row(page, PEOPLE.viewer).filter({ hasText: t.meansOf.ldap });
+      await button(user, t.lock).click();
+      await button(theirs, app.signIn).waitFor();
+      await looked(page, 'people/users-locked', 'desk');
+      await page.setViewportSize({ width: 390, height: 844 });
+      await looked(page, 'people/users-locked', 'phone');
+      await button(user, t.unlock).click();
+      await user.getByText(t.active).waitFor();
+      await closed(theirs, /401/);
+      await closed(page);
+    });
+  },
+);
 
 describe('one’s own password', () => {
   it('is changed by a viewer, who stays signed in here and nowhere else', async () => {

@@ -4,8 +4,8 @@ import { call, path, useCsrf } from '../api';
 import { common } from '../common.lang';
 import { useLive } from '../live';
 import type { Place } from '../router';
-import { type Person, type Role, useMay, usePerson } from '../session';
-import type { Session, Token, User, UserInvited } from '../types';
+import { type Person, ROLES, useMay, usePerson } from '../session';
+import type { Session, Token } from '../types';
 import {
   Ago,
   ask,
@@ -18,17 +18,14 @@ import {
   Facts,
   Field,
   Page,
-  State,
   Table,
   Tabs,
   toast,
 } from '../ui';
 import { Devices } from './devices';
-import { FactorRules, Factors } from './factors';
-import { invite, Invited, InviteUser } from './inviteuser';
+import { Factors } from './factors';
+import { Users } from './accounts';
 import { people } from './people.lang';
-
-const ROLES: Role[] = ['viewer', 'operator', 'admin'];
 
 export function People({ place }: { place: Place }) {
   const t = people();
@@ -48,7 +45,7 @@ export function People({ place }: { place: Place }) {
   );
 }
 
-function Me() {
+export function Me() {
   const t = people();
   const person = usePerson();
   const everywhere = async () => {
@@ -74,7 +71,7 @@ function Me() {
       <Password />
       <Factors />
       <Devices />
-      <Tokens />
+      {person.role !== 'guest' && <Tokens />}
     </div>
   );
 }
@@ -152,7 +149,7 @@ function Tokens() {
       await live.reload();
     }
   };
-  const lower = ROLES.slice(0, ROLES.indexOf(person.role) + 1);
+  const lower = ROLES.slice(ROLES.indexOf('viewer'), ROLES.indexOf(person.role) + 1);
   return (
     <Card title={t.tokens}>
       <p class="dim">{t.tokensLead}</p>
@@ -207,129 +204,6 @@ function Tokens() {
         {t.make}
       </Button>
     </Card>
-  );
-}
-
-function Users() {
-  const t = people();
-  const live = useLive<{ users: User[] }>('/v1/users');
-  const form = useRef<HTMLFormElement>(null);
-  const add = async () => {
-    if (!form.current!.reportValidity()) return;
-    const data = new FormData(form.current!);
-    await call('POST', '/v1/users', Object.fromEntries(data));
-    form.current?.reset();
-    await live.reload();
-  };
-  return (
-    <div class="grid">
-      <Card title={t.users} wide>
-        <p class="dim">{t.usersLead}</p>
-        <Await live={live}>
-          {({ users }) => (
-            <Table
-              caption={t.users}
-              rows={users}
-              id={(user) => user.name}
-              columns={[
-                { title: common().name, cell: (user) => user.name },
-                { title: t.role, cell: (user) => t.roles[user.role] },
-                {
-                  title: common().state,
-                  cell: (user) => (
-                    <State
-                      state={user.locked ? 'failed' : 'ok'}
-                      word={user.locked ? t.locked : t.active}
-                    />
-                  ),
-                },
-                {
-                  title: common().actions,
-                  cell: (user) => <UserActions user={user} reload={live.reload} />,
-                },
-              ]}
-            />
-          )}
-        </Await>
-      </Card>
-      <InviteUser roles={ROLES} />
-      <Card title={t.add}>
-        <form ref={form} onSubmit={(event) => event.preventDefault()}>
-          <Field label={common().name}>
-            <input name="name" required autocomplete="off" autocapitalize="none" />
-          </Field>
-          <Field label={t.role}>
-            <select name="role">
-              {ROLES.map((one) => (
-                <option value={one}>{t.roles[one]}</option>
-              ))}
-            </select>
-          </Field>
-          <Field label={t.password}>
-            <input name="password" type="password" required autocomplete="new-password" />
-          </Field>
-          <Button kind="primary" type="submit" onClick={add}>
-            {t.add}
-          </Button>
-        </form>
-      </Card>
-      <FactorRules />
-    </div>
-  );
-}
-
-function UserActions({ user, reload }: { user: User; reload: () => Promise<void> }) {
-  const t = people();
-  const [open, setOpen] = useState(false);
-  const [invited, setInvited] = useState<UserInvited>();
-  const password = useRef<HTMLInputElement>(null);
-  const change = async () => {
-    if (!password.current!.reportValidity()) return;
-    await call('PUT', path`/v1/users/${user.name}/password`, { password: password.current!.value });
-    setOpen(false);
-    toast(t.changed);
-  };
-  const lock = async () => {
-    await call('PUT', path`/v1/users/${user.name}/locked`, { locked: !user.locked });
-    await reload();
-  };
-  const remove = async () => {
-    if (await ask(t.remove, t.removeLoses(user.name), t.remove)) {
-      await call('DELETE', path`/v1/users/${user.name}`);
-      await reload();
-    }
-  };
-  return (
-    <div class="row">
-      {open ? (
-        <>
-          <input
-            ref={password}
-            type="password"
-            required
-            autocomplete="new-password"
-            aria-label={t.newPassword}
-            placeholder={t.newPassword}
-          />
-          <Button kind="primary" onClick={change}>
-            {common().save}
-          </Button>
-          <Button onClick={() => setOpen(false)}>{common().cancel}</Button>
-        </>
-      ) : (
-        <>
-          <Button onClick={() => setOpen(true)}>{t.change}</Button>
-          <Button onClick={async () => setInvited(await invite({ login: user.name }))}>
-            {t.forgotten}
-          </Button>
-          <Button onClick={lock}>{user.locked ? t.unlock : t.lock}</Button>
-          <Button kind="danger" onClick={remove}>
-            {t.remove}
-          </Button>
-          {invited && <Invited invited={invited} />}
-        </>
-      )}
-    </div>
   );
 }
 

@@ -123,7 +123,7 @@ final class LdapAccounts {
           .signIn()
           .login()
           .audit()
-          .recordUnknown("", "ldap", "user.end", account.login(), AuditEntry.Outcome.DONE, why);
+          .recordUnknown("LDAP", "ldap", "user.end", account.login(), AuditEntry.Outcome.DONE, why);
     }
     credentials.revoke(account);
     return account;

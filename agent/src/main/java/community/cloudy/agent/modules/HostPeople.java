@@ -28,7 +28,7 @@ import java.util.function.Function;
  * Lets modules ask the node's own login; their groups are the directory's, and the word for their
  * role.
  */
-record HostPeople(community.cloudy.agent.people.People people, Optional<LdapConfig> ldap)
+public record HostPeople(community.cloudy.agent.people.People people, Optional<LdapConfig> ldap)
     implements People {
   /** Services know no search, so the entry is taken to lie right below the base. */
   @Override
@@ -145,7 +145,8 @@ record HostPeople(community.cloudy.agent.people.People people, Optional<LdapConf
         .flatMap(found -> visitor(found.person(), found.units(), found.opened()));
   }
 
-  private Optional<Visitor> visitor(Person shown, Set<String> units, Instant since) {
+  /** Returns somebody as rules see them; empty unless they have an active account. */
+  public Optional<Visitor> visitor(Person shown, Set<String> units, Instant since) {
     return people
         .accounts()
         .current(shown)

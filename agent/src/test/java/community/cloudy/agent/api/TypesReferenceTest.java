@@ -25,6 +25,7 @@ final class TypesReferenceTest {
   /** What the dashboard reads, with all that is in it. */
   private static final List<String> READ =
       List.of(
+          "AccountList",
           "Agent",
           "Announcements",
           "App",
@@ -53,6 +54,7 @@ final class TypesReferenceTest {
           "Members",
           "Modules",
           "OwnFactors",
+          "OwnSites",
           "Refusals",
           "Services",
           "Sessions",

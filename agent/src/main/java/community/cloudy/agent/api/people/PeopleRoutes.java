@@ -34,6 +34,7 @@ public final class PeopleRoutes {
         Route.open("acceptInvitation", "POST", "/v1/welcome", login::welcome),
         Route.post("logout", GUEST, Route.LOGOUT, Deed.of("logout"), login::logout),
         Route.get("whoami", GUEST, "/v1/whoami", login::whoami),
+        Route.get("ownSites", GUEST, "/v1/whoami/sites", new OwnSitesEndpoint(node)::list),
         Route.put(
             "setOwnPassword",
             GUEST,

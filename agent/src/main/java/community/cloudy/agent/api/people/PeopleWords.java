@@ -37,6 +37,10 @@ public final class PeopleWords {
             "setOwnPassword", "Gives the caller another password.", LoginEndpoint.PersonJson.class)
         .asks(LoginEndpoint.OwnPassword.class)
         .more("For local users. Their other sessions end; the cookie is a new one.");
+    api.tells(
+        "ownSites",
+        "Lists the web sites that the caller's account may open.",
+        OwnSitesEndpoint.OwnSites.class);
     api.tells("sessions", "Tells who is logged in.", SessionsEndpoint.SessionList.class);
     api.tells("endSessions", "Logs somebody out everywhere.", SessionsEndpoint.Ended.class);
     api.tells(

@@ -4,10 +4,12 @@ import community.cloudy.containers.apps.FrontDoor;
 import community.cloudy.gossip.discovery.Health;
 import community.cloudy.services.spi.Labels;
 import community.cloudy.services.spi.ModuleContext;
+import community.cloudy.services.spi.People;
 import community.cloudy.services.spi.RunMode;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
 import community.cloudy.services.spi.ServiceInstance;
+import community.cloudy.services.spi.SiteDirectory;
 import community.cloudy.services.spi.Status;
 import community.cloudy.services.spi.Workload;
 import community.cloudy.services.spi.carry.Doorway;
@@ -41,7 +43,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The front door at work. */
-public final class WebInstance implements ServiceInstance<WebSettings>, FrontDoor, Doorway {
+public final class WebInstance
+    implements ServiceInstance<WebSettings>, FrontDoor, Doorway, SiteDirectory {
   private static final Logger log = LoggerFactory.getLogger(WebInstance.class);
   private static final Duration UPKEEP = Duration.ofSeconds(2);
   private static final int TICKS_A_MINUTE = 30;
@@ -394,6 +397,11 @@ public final class WebInstance implements ServiceInstance<WebSettings>, FrontDoo
     workload.stop();
     doorkeeper.end();
     close();
+  }
+
+  @Override
+  public List<SiteLink> sitesOf(People.Visitor who) {
+    return WebResources.sitesOf(this, who);
   }
 
   @Override

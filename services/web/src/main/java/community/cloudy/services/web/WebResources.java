@@ -6,11 +6,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.containers.activation.ContainerService;
 import community.cloudy.gossip.discovery.Service;
 import community.cloudy.services.spi.Access;
+import community.cloudy.services.spi.People.Visitor;
 import community.cloudy.services.spi.Resource;
 import community.cloudy.services.spi.Resource.Answer;
 import community.cloudy.services.spi.Resource.Call;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
+import community.cloudy.services.spi.SiteDirectory.SiteLink;
 import community.cloudy.services.spi.settings.Settings;
 import community.cloudy.services.web.caddy.Door;
 import community.cloudy.services.web.caddy.Site;
@@ -99,6 +101,18 @@ final class WebResources {
           .ifPresent(s -> one.put("stack", s.stack()).put("around", s.isOpen()));
     }
     return Answer.json(json);
+  }
+
+  static List<SiteLink> sitesOf(WebInstance web, Visitor who) {
+    var made = web.made();
+    return made.sites().byId().entrySet().stream()
+        .filter(
+            site ->
+                Optional.ofNullable(made.lodgers().allowed().get(site.getKey()))
+                    .map(rule -> rule.admits(who))
+                    .orElse(true))
+        .map(site -> new SiteLink(site.getValue().title(), made.door().url(site.getValue())))
+        .toList();
   }
 
   private static Answer community(WebInstance web, Call call) {

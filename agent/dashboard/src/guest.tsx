@@ -1,0 +1,81 @@
+/** All that a guest sees: their apps and their account. It asks nothing about the node. */
+import { call } from './api';
+import { app } from './app.lang';
+import { LanguageChoice, ThemeChoice } from './choices';
+import type { Frame } from './frame';
+import { useLive } from './live';
+import { webAddress } from './pages/myapps';
+import { Me } from './pages/people';
+import { people } from './pages/people.lang';
+import { plain } from './plain';
+import { usePlace } from './router';
+import type { OwnSites } from './types';
+import { Await, Button, Empty, Icon, Page } from './ui';
+import { Picture } from './ui/tile';
+
+export const GuestFrame: typeof Frame = ({ changeLanguage, leave }) => {
+  const t = people();
+  const isAccount = usePlace().parts[0] === 'people';
+  const signOut = async () => {
+    await call('POST', '/v1/logout', {});
+    leave();
+  };
+  return (
+    <>
+      <header class="top">
+        <a class="brand" href="#/">
+          Cloudy
+        </a>
+        <nav id="menu" aria-label={app().menu}>
+          <a href="#/" aria-current={isAccount ? undefined : 'page'}>
+            <Icon name="overview" />
+            {t.myApps}
+          </a>
+          <a href="#/people/me" aria-current={isAccount ? 'page' : undefined}>
+            <Icon name="person" />
+            {t.me}
+          </a>
+        </nav>
+        <Button
+          kind="quiet"
+          icon="out"
+          title={app().signOut}
+          aria-label={app().signOut}
+          onClick={signOut}
+        />
+      </header>
+      <main id="main" class="page">
+        <Page title={isAccount ? t.me : t.myApps}>{isAccount ? <Me /> : <Sites />}</Page>
+      </main>
+      <footer class="choices">
+        <LanguageChoice change={changeLanguage} />
+        <ThemeChoice />
+      </footer>
+    </>
+  );
+};
+
+function Sites() {
+  const t = people();
+  const live = useLive<OwnSites>('/v1/whoami/sites');
+  return (
+    <Await live={live}>
+      {({ sites }) =>
+        sites.length === 0 ? (
+          <Empty title={t.noApps}>{t.noAppsHow}</Empty>
+        ) : (
+          <ul class="apps">
+            {sites.map(({ title, url }) => (
+              <li key={url}>
+                <a href={webAddress(url)?.href} target="_blank" rel="noopener noreferrer">
+                  <Picture name={title} title={plain(title)} />
+                  {plain(title)}
+                </a>
+              </li>
+            ))}
+          </ul>
+        )
+      }
+    </Await>
+  );
+}

@@ -1,0 +1,33 @@
+package community.cloudy.agent.api.people;
+
+import community.cloudy.agent.api.call.Call;
+import community.cloudy.agent.api.call.Node;
+import community.cloudy.agent.api.call.Reply;
+import community.cloudy.agent.modules.HostPeople;
+import community.cloudy.auth.Sessions;
+import community.cloudy.services.spi.SiteDirectory;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/** Lists the web sites that the caller may open: all that a guest sees of the node. */
+record OwnSitesEndpoint(Node node) {
+  record OwnSites(List<SiteDirectory.SiteLink> sites) {}
+
+  CompletableFuture<Reply> list(Call call) {
+    Set<String> groups =
+        call.caller()
+            .session()
+            .flatMap(node.people().sessions()::find)
+            .map(Sessions.Session::units)
+            .orElse(Set.of());
+    return Reply.now(
+        new OwnSites(
+            new HostPeople(node.people(), node.config().auth().ldap())
+                .visitor(call.caller().known(), groups, node.clock().instant())
+                .flatMap(
+                    who ->
+                        node.modules().atWork(SiteDirectory.class).map(sites -> sites.sitesOf(who)))
+                .orElse(List.of())));
+  }
+}

@@ -1,0 +1,12 @@
+package community.cloudy.services.spi;
+
+import java.util.List;
+
+/** A running module that serves web sites, and can list them for a person. */
+public interface SiteDirectory {
+  /** A site, and the address at which a browser opens it. */
+  record SiteLink(String title, String url) {}
+
+  /** Returns the sites that {@code who} may open; quick, and never blocks. */
+  List<SiteLink> sitesOf(People.Visitor who);
+}
