@@ -1,7 +1,9 @@
 package community.cloudy.auth;
 
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HexFormat;
+import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -18,7 +20,8 @@ import java.util.stream.Stream;
  * @param created when this node first knew of it
  * @param typed what its owner types to log in
  * @param aliases other logins of its LDAP entry, past and present
- * @param uuids of its LDAP entry, each as a search filter; empty until the directory shows one
+ * @param uuids of its LDAP entry, as search filters, the current first; empty until the directory
+ *     shows one
  * @param visible whether the node can see its LDAP entry without the owner's password
  */
 public record Account(
@@ -53,12 +56,12 @@ public record Account(
   /** Copies the sets. */
   public Account {
     aliases = Set.copyOf(aliases);
-    uuids = Set.copyOf(uuids);
+    uuids = Collections.unmodifiableSet(new LinkedHashSet<>(uuids));
   }
 
   /** Returns the id that is the same at every node with its LDAP directory, or else {@link #id}. */
   public String sharedId() {
-    return uuids.stream().sorted().findFirst().map(Account::idOf).orElse(id);
+    return uuids.stream().findFirst().map(Account::idOf).orElse(id);
   }
 
   static String idOf(String text) {
@@ -95,7 +98,8 @@ public record Account(
         Stream.concat(aliases.stream(), moreNames)
             .filter(name -> !name.equals(login))
             .collect(Collectors.toSet()),
-        Stream.concat(uuids.stream(), entry.uuids().stream()).collect(Collectors.toSet()),
+        new LinkedHashSet<>(
+            Stream.concat(entry.uuids().stream().sorted(), uuids.stream()).toList()),
         entry.visible());
   }
 }

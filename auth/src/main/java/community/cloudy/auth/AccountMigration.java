@@ -4,12 +4,16 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Registers the accounts that releases without an {@link AccountRegistry} knew only by login. Each
  * keeps its login, so its credentials, its rules and its OpenID subject stay as they are.
  */
 final class AccountMigration {
+  private static final Logger log = LoggerFactory.getLogger(AccountMigration.class);
+
   private final AccountRegistry registry;
   private final AccountCredentials credentials;
 
@@ -41,6 +45,10 @@ final class AccountMigration {
         addLdap(token.owner(), token.role());
       }
     }
+    // Invitations do not name their issuer, so they end when any admin is shut out.
+    done("user.invite").stream()
+        .filter(invite -> invite.how().startsWith("ldap"))
+        .forEach(invite -> addLdap(invite.who(), Role.ADMIN));
     // Only the audit log remembers who was removed.
     for (AuditEntry removal : done("user.remove")) {
       add(removal.object(), Account.Origin.LOCAL, Role.GUEST, removal.time());
@@ -50,9 +58,14 @@ final class AccountMigration {
   private List<AuditEntry> done(String action) {
     AuditLog.Filter filter =
         new AuditLog.Filter(Optional.empty(), Optional.of(action), Optional.empty());
-    return credentials.signIn().login().audit().read(Integer.MAX_VALUE, filter).stream()
-        .filter(entry -> entry.outcome() == AuditEntry.Outcome.DONE)
-        .toList();
+    try {
+      return credentials.signIn().login().audit().read(Integer.MAX_VALUE, filter).stream()
+          .filter(entry -> entry.outcome() == AuditEntry.Outcome.DONE)
+          .toList();
+    } catch (AuthException e) {
+      log.warn("The names of earlier accounts are not reserved reason={}", e.getMessage());
+      return List.of();
+    }
   }
 
   private void addLdap(String login, Role role) {

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.HexFormat;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -72,7 +73,7 @@ final class AccountRegistry {
               file.time(fields.get(5)),
               fields.get(6),
               fields.get(7).lines().collect(Collectors.toSet()),
-              fields.get(8).lines().collect(Collectors.toSet()),
+              new LinkedHashSet<>(fields.get(8).lines().toList()),
               Boolean.parseBoolean(fields.get(9))));
     } catch (IllegalArgumentException e) {
       throw file.damaged("the line of " + fields.get(0) + " has no origin or no state");
@@ -89,7 +90,7 @@ final class AccountRegistry {
         LineFile.text(account.created()),
         account.typed(),
         String.join("\n", new TreeSet<>(account.aliases())),
-        String.join("\n", new TreeSet<>(account.uuids())),
+        String.join("\n", account.uuids()),
         Boolean.toString(account.visible()));
   }
 

@@ -1,5 +1,6 @@
 package community.cloudy.auth;
 
+import com.unboundid.ldap.sdk.LDAPException;
 import community.cloudy.base.RefusedException.Code;
 import java.time.Duration;
 import java.time.Instant;
@@ -204,20 +205,33 @@ final class LdapAccounts {
 
   /** Asks the directory about these accounts; tells whether it answered. */
   boolean recheck(List<Account> accounts) {
-    Map<Account, EntryLookup.Presence> answers = new HashMap<>();
-    boolean answered =
-        accounts.isEmpty()
-            || search(
-                    lease -> {
-                      for (Account account : accounts) {
-                        answers.put(account, directory.lookup().recheck(lease, account));
-                      }
-                      return answers;
-                    })
-                .isPresent();
-    answers.forEach(this::apply);
+    Optional<Map<Account, EntryLookup.Presence>> answers =
+        accounts.isEmpty() ? Optional.of(Map.of()) : search(lease -> ask(lease, accounts));
+    answers.ifPresent(all -> all.forEach(this::apply));
     registry.saveIfPossible();
-    return answered;
+    return answers.isPresent();
+  }
+
+  private Map<Account, EntryLookup.Presence> ask(Lease lease, List<Account> accounts)
+      throws LDAPException {
+    Map<Account, EntryLookup.Presence> answers = new HashMap<>();
+    EntryLookup lookup = directory.lookup();
+    Optional<String> known = registry.directoryId(directory.address());
+    Optional<String> id = lookup.directoryId(lease);
+    if (known.isEmpty()) {
+      id.ifPresent(first -> registry.setDirectoryId(directory.address(), first));
+    }
+    // A spare server that is no replica has the same people under other UUIDs.
+    boolean otherDatabase = known.isPresent() && !known.equals(id);
+    for (Account account : accounts) {
+      EntryLookup.Presence answer = lookup.recheck(lease, account);
+      if (!otherDatabase
+          || answer != EntryLookup.Missing.GONE
+          || lookup.find(lease, new LoginName(account.typed())).isEmpty()) {
+        answers.put(account, answer);
+      }
+    }
+    return answers;
   }
 
   private synchronized void apply(Account account, EntryLookup.Presence answer) {

@@ -16,6 +16,7 @@ import community.cloudy.auth.UserMatch;
 import community.cloudy.services.spi.AccountReference;
 import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.People;
+import community.cloudy.services.spi.settings.PersonName;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Instant;
@@ -195,11 +196,17 @@ public record HostPeople(community.cloudy.agent.people.People people, Optional<L
 
   /** Returns the bare login if a rule can hold it and nobody else may be meant by it. */
   private static String shortest(Account account) {
-    AccountReference reference = new AccountReference(account.login(), account.sharedId());
-    boolean isPlain =
-        reference.label().equals(account.login())
-            && AccountReference.parse(account.login()).isEmpty();
-    return isPlain && account.state() != Account.State.REMOVED ? account.login() : reference.text();
+    return account.state() != Account.State.REMOVED && fitsRule(account.login())
+        ? account.login()
+        : new AccountReference(account.login(), account.sharedId()).text();
+  }
+
+  private static boolean fitsRule(String login) {
+    try {
+      return AccountReference.parse(new PersonName(login).text()).isEmpty();
+    } catch (IllegalArgumentException e) {
+      return false;
+    }
   }
 
   @Override

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import community.cloudy.auth.Role;
+import community.cloudy.auth.Secret;
 import community.cloudy.services.spi.json.Json;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -89,6 +91,38 @@ final class RolesTest {
               assertThat(status).as(role + " " + method + " " + path).isEqualTo(403);
             }
           });
+    }
+  }
+
+  @Test
+  void guestsReachOnlyTheirOwnAccount() throws Exception {
+    everyOperation(
+        (method, path, needed) -> {
+          if (needed.equals(Optional.of(Role.GUEST))) {
+            assertThat(path)
+                .matches("/v1/(whoami|logout|tokens|factors|factor-offer|devices)(/.*)?");
+          }
+        });
+  }
+
+  @Test
+  void invitationsEndWhenTheAdminWhoMadeThemIsLocked() throws Exception {
+    for (String name : List.of("admin", "anna")) {
+      rig.people().accounts().add(name, Role.ADMIN, Secret.of("long enough"));
+    }
+    String json = "Content-Type: application/json";
+    List<String> kinds = List.of("/v1/invitations", "/v1/user-invitations");
+    for (String path : kinds) {
+      assertThat(rig.tcp(Role.ADMIN).send("POST", path, "{}", json).status()).isEqualTo(200);
+      assertThat(rig.unix().send("POST", path, "{}", json).status()).isEqualTo(200);
+    }
+
+    rig.unix().send("PUT", "/v1/users/admin/locked", "{\"locked\": true}", json);
+
+    for (String path : kinds) {
+      JsonNode left = rig.unix().get(path).json().path("invitations");
+      assertThat(left).hasSize(1);
+      rig.unix().send("DELETE", path + "/" + left.at("/0/id").asText(), "");
     }
   }
 

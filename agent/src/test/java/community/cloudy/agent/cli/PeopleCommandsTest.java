@@ -4,16 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import community.cloudy.agent.api.ApiRig;
 import community.cloudy.agent.api.TestCertificate;
+import community.cloudy.auth.Person;
 import community.cloudy.auth.Role;
 import community.cloudy.auth.Secret;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The commands about people. */
 @Timeout(120)
@@ -92,6 +96,40 @@ final class PeopleCommandsTest {
         .containsExactly("", "maria");
     assertThat(shell.run("user", "invite", "nobody")).isEqualTo(1);
     assertThat(shell.run("user", "invite", "maria", "--role", "admin")).isEqualTo(2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"user passwd maria --password-file -", "user require-factors"})
+  void endsTheTokenOfALoginAndNamesTheOthers(String command) {
+    assertThat(shell.run("user", "role", "Maria", "admin")).isZero();
+    rig.people()
+        .tokens()
+        .create(
+            new Person("maria", "", Role.ADMIN, Person.Means.LOCAL),
+            "backup",
+            Role.ADMIN,
+            Optional.empty());
+    shell.types(PASSWORD + "\n");
+    assertThat(shell.run("login", "maria", "--password-file", "-", "--api", http())).isZero();
+    shell.types("another password\n");
+
+    assertThat(shell.run(command.split(" "))).isZero();
+
+    assertThat(shell.takeOut()).endsWith("\nTokens that still work: backup (maria).\n");
+    assertThat(shell.run("whoami", "--api", http())).isEqualTo(1);
+  }
+
+  @Test
+  void tellsANamesakeFromARemovedUser() {
+    assertThat(shell.run("user", "remove", "maria")).isZero();
+    shell.types(PASSWORD + "\n");
+    assertThat(shell.run("user", "add", "Maria", "--role", "guest", "--password-file", "-"))
+        .isZero();
+    assertThat(shell.takeOut()).contains("Added maria-2, guest. They log in as Maria");
+    assertThat(shell.run("user", "list", "--all")).isZero();
+    assertThat(shell.takeOut())
+        .containsPattern("maria +operator +removed +local")
+        .containsPattern("maria-2 +guest +active +local +maria +[0-9a-f]{24}");
   }
 
   @Test
