@@ -131,7 +131,7 @@ final class UserCommand implements Runnable {
     cloudy.print(
         made,
         """
-        Code: %s, good once, until %s.
+        Code: %s, good once, until %s. \
         They open this node's dashboard or any app behind its front door, press "I have an invitation", and type it."""
             .formatted(made.path("code").asText(), made.path("expires").asText()));
   }
@@ -155,7 +155,7 @@ final class UserCommand implements Runnable {
       return remaining("tokens", "Tokens", which) + remaining("devices", "Device passwords", which);
     } catch (CliException e) {
       // The change may have ended the caller's own login.
-      return "\nTokens for scripts and device passwords still work.";
+      return " Tokens for scripts and device passwords still work.";
     }
   }
 
@@ -168,7 +168,7 @@ final class UserCommand implements Runnable {
     }
     return names.isEmpty()
         ? ""
-        : "\n" + title + " that still work: " + String.join(", ", names) + ".";
+        : " " + title + " that still work: " + String.join(", ", names) + ".";
   }
 
   @Command(name = "role", description = "Gives a local user another role and logs them out.")

@@ -115,7 +115,7 @@ final class PeopleCommandsTest {
 
     assertThat(shell.run(command.split(" "))).isZero();
 
-    assertThat(shell.takeOut()).endsWith("\nTokens that still work: backup (maria).\n");
+    assertThat(shell.takeOut()).endsWith(". Tokens that still work: backup (maria).\n");
     assertThat(shell.run("whoami", "--api", http())).isEqualTo(1);
   }
 
