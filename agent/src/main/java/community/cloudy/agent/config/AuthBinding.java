@@ -114,6 +114,8 @@ final class AuthBinding {
       List<String> fallback = isForAll ? List.of("*") : List.of();
       groups.put(role, Set.copyOf(roles.list(role.word(), fallback, Roles::checked)));
     }
+    // Remembered offline logins are dropped when the roles differ from those of earlier releases.
+    groups.remove(Role.GUEST, Set.of());
     roles.end();
     return new Roles(groups);
   }
