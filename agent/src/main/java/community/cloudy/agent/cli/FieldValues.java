@@ -1,13 +1,13 @@
 package community.cloudy.agent.cli;
 
+import community.cloudy.containers.compose.EnvFile;
 import community.cloudy.services.spi.cli.CliException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Values of a form from a file, since what stands on a command line everybody can see. */
 final class FieldValues {
@@ -15,7 +15,7 @@ final class FieldValues {
 
   private FieldValues() {}
 
-  /** Reads lines of {@code FIELD=VALUE}; {@code -} is {@code standard}. */
+  /** Reads lines of {@code FIELD=VALUE} as in {@code .env}; {@code -} is {@code standard}. */
   static Map<String, String> read(String file, InputStream standard) {
     try {
       if (file.equals("-")) {
@@ -30,17 +30,15 @@ final class FieldValues {
   }
 
   private static Map<String, String> parse(InputStream in) throws IOException {
-    Map<String, String> values = new LinkedHashMap<>();
-    String text = new String(in.readNBytes(MAX_BYTES), StandardCharsets.UTF_8);
-    for (String line : text.lines().toList()) {
-      int equals = line.indexOf('=');
-      if (equals > 0) {
-        values.put(line.substring(0, equals), line.substring(equals + 1));
-      } else if (!line.isBlank()) {
-        throw new CliException(
-            Cloudy.WRONG_USE, "Each line of the values must be FIELD=VALUE; one is not.");
-      }
+    byte[] bytes = in.readNBytes(MAX_BYTES + 1);
+    if (bytes.length > MAX_BYTES) {
+      throw new IOException("they have more than 64 KiB");
     }
-    return values;
+    String text = StackSource.text("the values", bytes).lines().collect(Collectors.joining("\n"));
+    if (!EnvFile.isWellFormed(text)) {
+      throw new CliException(
+          Cloudy.WRONG_USE, "Each line of the values must be FIELD=VALUE; one is not.");
+    }
+    return EnvFile.read(text);
   }
 }

@@ -35,6 +35,15 @@ public final class EnvFile {
     return values;
   }
 
+  /** Tells whether {@code text} has nothing but variables and comments. */
+  public static boolean isWellFormed(String text) {
+    return ENTRY
+        .matcher(text)
+        .replaceAll("")
+        .lines()
+        .allMatch(line -> line.isBlank() || line.strip().startsWith("#"));
+  }
+
   /** Returns the same as text for a Compose file: what it refers to is put in there. */
   public static Map<String, String> templates(String text) {
     Map<String, String> values = new LinkedHashMap<>();
