@@ -18,7 +18,9 @@ import org.apache.commons.compress.archivers.ArchiveEntry;
 import org.apache.commons.compress.archivers.ArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveInputStream;
+import org.apache.commons.compress.archivers.zip.ZipFile;
 
 /** The files of a folder or an archive of one, but for git's own: counted first, read on demand. */
 final class FileTree {
@@ -49,7 +51,7 @@ final class FileTree {
     return Collections.unmodifiableSortedMap(sizes);
   }
 
-  /** Tells whether a tar has a link by that name, which reads as an empty file. */
+  /** Tells whether an archive has a link by that name, which does not read as its target. */
   boolean isLink(String name) {
     return links.contains(top + name);
   }
@@ -99,6 +101,7 @@ final class FileTree {
             links.add(name(entry));
           }
         });
+    findZipLinks();
     // An archive from a site has all in one folder.
     String first = sizes.isEmpty() ? "" : sizes.firstKey();
     String folder = first.substring(0, first.indexOf('/') + 1);
@@ -110,6 +113,20 @@ final class FileTree {
         within.put(name.substring(top.length()), sizes.remove(name));
       }
       sizes.putAll(within);
+    }
+  }
+
+  /** Only a zip's central directory, at its end, tells which entries are links. */
+  private void findZipLinks() throws IOException {
+    try (InputStream in = Files.newInputStream(source)) {
+      if (in.read() != 'P' || in.read() != 'K') {
+        return;
+      }
+    }
+    try (ZipFile zip = ZipFile.builder().setPath(source).setIgnoreLocalFileHeader(true).get()) {
+      Collections.list(zip.getEntries()).stream()
+          .filter(ZipArchiveEntry::isUnixSymlink)
+          .forEach(entry -> links.add(name(entry)));
     }
   }
 

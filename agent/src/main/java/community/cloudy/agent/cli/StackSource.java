@@ -61,11 +61,12 @@ final class StackSource {
             .filter(rest::contains)
             .findFirst()
             .orElseThrow(() -> failed(source, "it has no compose.yaml"));
+    refuseLinks(Stream.of(compose));
     take(Set.of(compose));
     files.put(StackFiles.COMPOSE, files.remove(compose));
     files.putAll(given);
     rest.removeAll(given.keySet());
-    if (fit(rest, MAX_FILES)) {
+    if (fit(rest, MAX_FILES) && rest.stream().noneMatch(tree::isLink)) {
       take(Set.copyOf(rest));
     } else {
       Predicate<String> isFile = name -> files.containsKey(name) || rest.contains(name);
@@ -103,7 +104,7 @@ final class StackSource {
     int all = rest.size();
     rest.removeIf(name -> needed.of(name) == Need.NONE);
     unneeded = all - rest.size();
-    refuseLinks();
+    refuseLinks(Stream.concat(files.keySet().stream(), rest.stream()));
     Set<String> chosen = new TreeSet<>();
     for (String name : rest) {
       if (needed.of(name) == Need.NAMED) {
@@ -119,9 +120,8 @@ final class StackSource {
     }
   }
 
-  private void refuseLinks() {
-    Optional<String> link =
-        Stream.concat(files.keySet().stream(), rest.stream()).filter(tree::isLink).findFirst();
+  private void refuseLinks(Stream<String> names) {
+    Optional<String> link = names.filter(tree::isLink).findFirst();
     if (link.isPresent()) {
       throw new CliException(
           Cloudy.FAILED,

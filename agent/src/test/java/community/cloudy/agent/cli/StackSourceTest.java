@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class StackSourceTest {
   private static final Map<String, String> FILES =
@@ -182,5 +183,25 @@ final class StackSourceTest {
   void saysWhatIsMissing() {
     assertThatThrownBy(() -> read(folder)).hasMessageContaining("no compose.yaml");
     assertThatThrownBy(() -> read(folder.resolve("none.zip"))).hasMessageContaining("no such file");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"zip", "tar"})
+  void refusesALinkOfASmallArchiveOnlyIfItIsNeeded(String format) throws Exception {
+    write("app/compose.yaml", "services: {a: {volumes: ['./www:/w']}}");
+    write("app/www/1", "one");
+    Files.createSymbolicLink(folder.resolve("app/README"), Path.of("www/1"));
+    assertThat(read(archived(format)).files()).containsOnlyKeys("compose.yaml", "www/1");
+
+    Files.createSymbolicLink(folder.resolve("app/www/index"), Path.of("1"));
+    assertThatThrownBy(() -> read(archived(format))).hasMessageContaining("www/index is a link");
+  }
+
+  private Path archived(String format) throws Exception {
+    Path archive = folder.resolve("app." + format);
+    String script =
+        "cd \"$0\" && git init -q && git add . && git archive -o \"$1\" $(git write-tree)";
+    Exec.run("sh", "-c", script, folder + "/app", archive.toString());
+    return archive;
   }
 }
