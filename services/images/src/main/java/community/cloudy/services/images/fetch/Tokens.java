@@ -8,10 +8,10 @@ import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
  */
 final class Tokens {
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final Pattern FIELD = Pattern.compile("(realm|service)=\"([^\"]{1,500})\"");
+  private static final Pattern FIELD = Pattern.compile("(realm|service|scope)=\"([^\"]{1,500})\"");
   private static final int MOST = 100;
   private static final int MAX_ANSWER = 64 * 1024;
 
@@ -38,31 +38,30 @@ final class Tokens {
    * @param wish what the registry has answered: {@code Bearer realm="…",service="…"}
    */
   String renew(Repository repository, String wish) throws IOException {
-    String realm = "";
-    String service = "";
-    Matcher field = FIELD.matcher(wish);
-    while (field.find()) {
-      if (field.group(1).equals("realm")) {
-        realm = field.group(2);
-      } else {
-        service = field.group(2);
-      }
+    String token = fetch(repository, wish);
+    if (tokens.size() >= MOST) {
+      tokens.clear();
     }
+    tokens.put(repository, token);
+    return token;
+  }
+
+  /** Gets one without keeping it; a registry that another redirects to may name its own scope. */
+  static String fetch(Repository repository, String wish) throws IOException {
+    Map<String, String> fields = new HashMap<>();
+    FIELD.matcher(wish).results().forEach(field -> fields.put(field.group(1), field.group(2)));
+    String realm = fields.getOrDefault("realm", "");
+    String service = fields.getOrDefault("service", "");
     boolean isSafe = realm.startsWith("https://") || repository.registry().isPlain();
     if (!wish.startsWith("Bearer ") || !realm.startsWith("http") || !isSafe) {
       throw new IOException("it wants a password");
     }
-    String scope = "repository:" + repository.path() + ":pull";
+    String scope = fields.getOrDefault("scope", "repository:" + repository.path() + ":pull");
     HttpURLConnection connection =
         Uplink.open(URI.create(realm + "?service=" + coded(service) + "&scope=" + coded(scope)));
     try (InputStream in = connection.getInputStream()) {
       JsonNode answer = JSON.readTree(in.readNBytes(MAX_ANSWER));
-      String token = answer.path("token").asText(answer.path("access_token").asText());
-      if (tokens.size() >= MOST) {
-        tokens.clear();
-      }
-      tokens.put(repository, token);
-      return token;
+      return answer.path("token").asText(answer.path("access_token").asText());
     }
   }
 

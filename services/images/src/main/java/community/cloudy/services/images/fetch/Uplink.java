@@ -101,9 +101,7 @@ public final class Uplink {
     URI uri = repository.registry().address().resolve(wanted.pathThere());
     HttpURLConnection answer = send(method, uri, from, tokens.get(repository));
     if (answer.getResponseCode() == HttpURLConnection.HTTP_UNAUTHORIZED) {
-      String wish = Optional.ofNullable(answer.getHeaderField("WWW-Authenticate")).orElse("");
-      answer.disconnect();
-      answer = send(method, uri, from, Optional.of(tokens.renew(repository, wish)));
+      answer = send(method, uri, from, Optional.of(tokens.renew(repository, challenge(answer))));
     }
     for (int i = 0; i < REDIRECTS && answer.getResponseCode() / 100 == 3; i++) {
       uri = uri.resolve(Optional.ofNullable(answer.getHeaderField("Location")).orElse(""));
@@ -115,8 +113,18 @@ public final class Uplink {
       }
       // The store behind a registry has its own signature in the address, and refuses a second.
       answer = send(method, uri, from, Optional.empty());
+      if (answer.getResponseCode() == HttpURLConnection.HTTP_UNAUTHORIZED) {
+        answer = send(method, uri, from, Optional.of(Tokens.fetch(repository, challenge(answer))));
+      }
     }
     return answer;
+  }
+
+  /** Returns how a refusal asks to be authenticated, and ends it. */
+  private static String challenge(HttpURLConnection refusal) {
+    String header = Optional.ofNullable(refusal.getHeaderField("WWW-Authenticate")).orElse("");
+    refusal.disconnect();
+    return header;
   }
 
   private static HttpURLConnection send(String method, URI uri, long from, Optional<String> token)

@@ -116,4 +116,37 @@ final class UplinkTest {
     assertThat(uplink.ask(new Wanted(repository, Kind.MANIFESTS, "1")))
         .isEqualTo(new Uplink.Refused());
   }
+
+  @Test
+  void aRegistryThatAnotherRedirectsToIsAskedForItsOwnToken() throws IOException {
+    List<String> shown = new CopyOnWriteArrayList<>();
+    server.createContext(
+        "/second",
+        it -> {
+          try (it) {
+            send(it, "{\"token\": \"" + it.getRequestURI().getQuery() + "\"}");
+          }
+        });
+    server.createContext(
+        "/store",
+        it -> {
+          try (it) {
+            shown.add(String.valueOf(it.getRequestHeaders().getFirst("Authorization")));
+            if (it.getRequestHeaders().containsKey("Authorization")) {
+              send(it, "layer");
+            } else {
+              it.getResponseHeaders()
+                  .set(
+                      "WWW-Authenticate",
+                      "Bearer realm=\"%s/second\",scope=\"moved\"".formatted(here()));
+              it.sendResponseHeaders(401, -1);
+            }
+          }
+        });
+
+    try (Incoming incoming = uplink.get(new Wanted(repository, Kind.BLOBS, LAYER.text()), 0)) {
+      assertThat(incoming.content().readAllBytes()).asString().isEqualTo("layer");
+    }
+    assertThat(shown).containsExactly("null", "Bearer service=&scope=moved");
+  }
 }
