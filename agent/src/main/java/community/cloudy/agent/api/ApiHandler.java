@@ -129,10 +129,12 @@ final class ApiHandler extends Handler.Abstract {
         .thenApply(answer -> preconditions.unlessKnown(answer, request.getHeaders()));
   }
 
-  private static Optional<Reply> page(Request request, String path) {
+  private Optional<Reply> page(Request request, String path) {
     boolean reads = request.getMethod().equals("GET") || request.getMethod().equals("HEAD");
+    boolean isBrowser = request.getHeaders().contains(HttpHeader.ACCEPT, "text/html");
     return reads
         ? Dashboard.find(path, request.getHeaders().contains(HttpHeader.ACCEPT_ENCODING, "gzip"))
+            .or(() -> isBrowser && !routes.has(path) ? Dashboard.redirect(path) : Optional.empty())
         : Optional.empty();
   }
 

@@ -27,6 +27,7 @@ final class Dashboard {
   private static final Pattern ASSET =
       Pattern.compile(
           "/(?:assets/[A-Za-z0-9_-]{1,80}|favicon|docs/[a-z-]{1,40})\\.(js|css|svg|md)");
+  private static final Pattern PAGE = Pattern.compile("/(?!v1(/|$))[A-Za-z0-9/._-]{1,200}");
   private static final Map<String, String> TYPES =
       Map.of(
           "js", "text/javascript; charset=utf-8",
@@ -58,6 +59,15 @@ final class Dashboard {
     String type = Objects.requireNonNull(TYPES.get(asset.group(1)));
     String keep = path.startsWith("/assets/") ? "public, max-age=31536000, immutable" : "no-cache";
     return packed(path).map(file -> reply(file, type, gzip).with("Cache-Control", keep));
+  }
+
+  /**
+   * Leads a browser from {@code /nodes} to the page {@code /#/nodes}; empty for the API's paths.
+   */
+  static Optional<Reply> redirect(String path) {
+    return Optional.of(path)
+        .filter(PAGE.asMatchPredicate())
+        .map(page -> new Reply(302, "text/plain", new byte[0]).with("Location", "/#" + page));
   }
 
   private static Optional<byte[]> packed(String path) {

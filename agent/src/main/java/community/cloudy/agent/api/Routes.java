@@ -159,6 +159,15 @@ final class Routes {
     throw new MethodNotAllowed(String.join(", ", allowed));
   }
 
+  /** Tells whether any method has a route at that path. */
+  boolean has(String path) {
+    List<String> segments = PathTemplate.split(path);
+    return parts.stream()
+        .filter(part -> path.startsWith(part.prefix))
+        .flatMap(part -> part.routes().stream())
+        .anyMatch(route -> route.path().match(segments).isPresent());
+  }
+
   /** The path exists, the method does not. */
   static final class MethodNotAllowed extends RuntimeException {
     private static final long serialVersionUID = 1;
