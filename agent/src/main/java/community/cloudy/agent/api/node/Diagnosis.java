@@ -93,6 +93,7 @@ enum Diagnosis {
   CERTIFICATE_OVER(State.FAILING, "expired on {time}", Words.RENEW),
   MODULE_WELL(State.OK, "{evidence}", ""),
   MODULE_ILL(State.FAILING, "{evidence}", "See its log: cloudy module logs {module}"),
+  MODULE_ALERT(State.FAILING, "{evidence}", ""),
   MODULE_UNSURE(State.UNKNOWN, "{evidence}", ""),
   MODULE_UNTOLD(State.FAILING, "it is not shared with the community: {reason}", "Fix the cause."),
   COMPOSE_NEW(State.OK, "stacks are managed by {program}", ""),

@@ -83,6 +83,15 @@ public final class Doctor {
     node.modules().states().stream()
         .filter(state -> state.phase() != ModuleState.Phase.DISABLED)
         .forEach(state -> found.add(module(state)));
+    node.modules()
+        .alerts()
+        .forEach(
+            (name, text) ->
+                found.add(
+                    new Finding(
+                        Printable.of(name),
+                        Diagnosis.MODULE_ALERT,
+                        Map.of("evidence", Printable.of(text)))));
     node.containers().ifPresent(host -> found.add(compose(host.stacks().compose())));
     found.addAll(own.look());
     return found;
@@ -91,9 +100,6 @@ public final class Doctor {
   /** Returns what stopped working; how the node is configured does not change by itself. */
   public SortedMap<String, String> problems() {
     SortedMap<String, String> problems = new TreeMap<>();
-    node.modules()
-        .alerts()
-        .forEach((name, text) -> problems.put(Printable.of(name), Printable.of(text)));
     List<Finding> found = running();
     found.add(permissions());
     for (Finding finding : found) {
