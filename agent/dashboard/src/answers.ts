@@ -555,6 +555,8 @@ export interface InstalledStack {
   url?: string;
   /** Where a browser finds it by name, if it can look up the names of this node's front door. */
   by_name?: string;
+  /** Where other programs find it, if browsers do not: `udp://HOST:PORT`. */
+  address?: string;
   /** The id under which it is announced, or would be. */
   service?: string;
   /** Whether the community is told of it. */

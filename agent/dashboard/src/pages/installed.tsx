@@ -5,7 +5,7 @@ import { link, type Place } from '../router';
 import { useMay } from '../session';
 import type { Installed } from '../types';
 import { ask, BelowHead, Button, Icon } from '../ui';
-import { Entrance, useInstalled, webAddress } from './myapps';
+import { Entrance, hostAndPort, useInstalled, webAddress } from './myapps';
 import { services } from './services.lang';
 import { Stacks } from './stacks';
 
@@ -23,7 +23,7 @@ function Access({ name }: { name: string }) {
   const live = useInstalled();
   const operator = useMay('operator');
   const app = live.value?.installed.find((one) => one.name === name);
-  if (!app || !(app.url || app.login || app.service)) return null;
+  if (!app || !(app.url || app.address || app.login || app.service)) return null;
   return (
     <div class="access row">
       <Entrance app={app} />
@@ -41,7 +41,11 @@ function Sharing({ app, reload }: { app: Installed; reload: () => Promise<void> 
   if (service === undefined) {
     const port = url && (url.port || (url.protocol === 'https:' ? '443' : '80'));
     const about = new URLSearchParams({ name: title, port: port ?? '', path: url?.pathname ?? '' });
-    return url ? (
+    if (!url && app.address) {
+      about.set('port', hostAndPort(app.address).replace(/.*:/, ''));
+      about.set('scheme', app.address.startsWith('udp:') ? 'udp' : 'tcp');
+    }
+    return url || app.address ? (
       <a class="button" href={`${link('services', 'share')}?${about}`}>
         <Icon name="share" />
         {t.shareIt}

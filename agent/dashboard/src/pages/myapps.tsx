@@ -64,6 +64,7 @@ function App({ app }: { app: Installed }) {
         <Picture name={app.name} title={title} src={app.icon} />
         {title}
         {app.state !== 'ok' && <small>{wordOf(app.state)}</small>}
+        {app.state === 'ok' && app.address && <small>{hostAndPort(app.address)}</small>}
       </a>
     </li>
   );
@@ -89,6 +90,11 @@ export function wayTo(url: string | undefined, byName: string | undefined): URL 
   return isNear ? named : (webAddress(url) ?? named);
 }
 
+/** What people type into a game or another program. */
+export function hostAndPort(address: string): string {
+  return address.split('/')[2] ?? address;
+}
+
 /** How one gets into an app: the button, the address, and the name and password if one may. */
 export function Entrance({ app }: { app: Installed }) {
   const url = wayTo(app.url, app.by_name);
@@ -102,6 +108,11 @@ export function Entrance({ app }: { app: Installed }) {
           </a>
           <span class="dim clip">{url.host}</span>
         </>
+      )}
+      {!url && app.address && (
+        <span>
+          <code>{hostAndPort(app.address)}</code> <Copy text={hostAndPort(app.address)} />
+        </span>
       )}
       {operator && app.login && <Login name={app.name} />}
     </>

@@ -56,7 +56,12 @@ export function Share({ place: { query } }: { place: Place }) {
               <input name="name" required maxLength={64} defaultValue={query.get('name') ?? ''} />
             </Field>
             <Field label={t.what} hint={t.whatHint}>
-              <input name="type" required list="types" defaultValue="website" />
+              <input
+                name="type"
+                required
+                list="types"
+                defaultValue={query.has('scheme') ? '' : 'website'}
+              />
             </Field>
             <datalist id="types">
               {TYPES.map((type) => (
@@ -81,7 +86,9 @@ export function Share({ place: { query } }: { place: Place }) {
               <Field label={t.scheme}>
                 <select name="scheme">
                   {SCHEMES.map((scheme) => (
-                    <option value={scheme}>{scheme}</option>
+                    <option value={scheme} selected={scheme === query.get('scheme') || undefined}>
+                      {scheme}
+                    </option>
                   ))}
                 </select>
               </Field>

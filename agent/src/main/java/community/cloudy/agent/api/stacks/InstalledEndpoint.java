@@ -65,6 +65,8 @@ public final class InstalledEndpoint {
       @Doc("Whether a name and password are known.") boolean login,
       @Doc("Where a browser finds it: by its port, or else only by name.") Optional<String> url,
       @Doc(BY_NAME) Optional<String> byName,
+      @Doc("Where other programs find it, if browsers do not: `udp://HOST:PORT`.")
+          Optional<String> address,
       @Flat Optional<Sharing> sharing,
       @Doc("Why its last backup by schedule did not succeed.") @Sentence
           Optional<String> backupProblem) {}
@@ -134,14 +136,18 @@ public final class InstalledEndpoint {
             .or(() -> app.map(one -> one.app().title().in(language)))
             .orElse(stack.name());
     Optional<String> byName = byName(host, stack);
+    Optional<String> url = url(containers, Protocol.TCP).or(() -> byName).map(Printable::of);
     return new InstalledJson(
         StackJson.Standing.of(stack),
         StackJson.problem(stack),
         Printable.of(title),
         app.flatMap(one -> icon(host, one)),
         app.filter(one -> !signingIn(one.app()).isEmpty()).isPresent(),
-        url(containers).or(() -> byName).map(Printable::of),
+        url,
         byName,
+        url.or(() -> url(containers, Protocol.UDP))
+            .filter(it -> !it.startsWith("http"))
+            .map(Printable::of),
         sharing(host, stack),
         Optional.ofNullable(backups.get(stack.name()))
             .map(Schedules.Entry::problem)
@@ -161,14 +167,14 @@ public final class InstalledEndpoint {
                     .formatted(offer.app().id().value(), installed.catalogue()));
   }
 
-  /** Returns where a browser finds it: what its labels name, or else its lowest port of TCP. */
-  private Optional<String> url(List<Container> containers) {
+  /** Returns where it is found: what its labels name, or else its lowest port. */
+  private Optional<String> url(List<Container> containers, Protocol protocol) {
     return containers.stream()
         .sorted(Comparator.comparing(one -> !one.labels().containsKey(LABEL + "type")))
         .flatMap(
             one ->
                 one.ports().stream()
-                    .filter(port -> port.protocol() == Protocol.TCP && !isOfThisNodeAlone(port))
+                    .filter(port -> port.protocol() == protocol && !isOfThisNodeAlone(port))
                     .filter(port -> isNamed(one.labels(), port))
                     .sorted(Comparator.comparing(PublishedPort::containerPort))
                     .map(port -> url(one.labels(), port)))
@@ -187,14 +193,15 @@ public final class InstalledEndpoint {
   }
 
   private String url(Map<String, String> labels, PublishedPort port) {
-    String usual = SECURE.contains(port.containerPort()) ? "https" : "http";
+    boolean isUdp = port.protocol() == Protocol.UDP;
+    String usual = isUdp ? "udp" : SECURE.contains(port.containerPort()) ? "https" : "http";
     String at = port.isOnAllAddresses() ? address.get().getHostAddress() : port.address();
     return "%s://%s:%d%s"
         .formatted(
             labels.getOrDefault(LABEL + "scheme", usual),
             at.contains(":") ? "[" + at + "]" : at,
             port.port(),
-            labels.getOrDefault(LABEL + "path", "/"));
+            labels.getOrDefault(LABEL + "path", isUdp ? "" : "/"));
   }
 
   private static Optional<String> byName(ContainerHost host, Stack stack) {
