@@ -14,6 +14,8 @@ export const access = texts(
     groups: 'Groups',
     groupsHint: 'One per line: viewer, operator, admin, or the name of a group in the directory.',
     around: 'The port of this app is open on the network, too, and nobody is asked there.',
+    closed:
+      'Nobody can open this app: its access rule is missing or names nobody here. Choose who may.',
     close: 'Close the port',
     byHand: 'Write 127.0.0.1: before it in the file.',
     nobody: 'Name at least one person or group.',
@@ -34,6 +36,8 @@ export const access = texts(
     groupsHint: 'Un per línia: viewer, operator, admin o el nom d’un grup del directori.',
     around:
       'El port d’aquesta aplicació també està obert a la xarxa, i allà no es pregunta a ningú.',
+    closed:
+      'Ningú no pot obrir aquesta aplicació: la regla d’accés falta o no inclou ningú d’aquí. Trieu qui la pot obrir.',
     close: 'Tanca el port',
     byHand: 'Escriviu 127.0.0.1: al davant, al fitxer.',
     nobody: 'Indiqueu com a mínim una persona o un grup.',
@@ -54,6 +58,8 @@ export const access = texts(
     groupsHint: 'Uno por línea: viewer, operator, admin o el nombre de un grupo del directorio.',
     around:
       'El puerto de esta aplicación también está abierto en la red, y allí no se pregunta a nadie.',
+    closed:
+      'Nadie puede abrir esta aplicación: su regla de acceso falta o no incluye a nadie de aquí. Elija quién puede.',
     close: 'Cerrar el puerto',
     byHand: 'Escriba 127.0.0.1: delante, en el archivo.',
     nobody: 'Indique al menos una persona o un grupo.',

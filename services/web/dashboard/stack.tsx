@@ -1,6 +1,6 @@
 /** Who may open the web sites of a stack that have a name at the node's front door. */
 import { useRef, useState } from 'preact/hooks';
-import { call, get, path } from 'cloudy/api';
+import { call, path } from 'cloudy/api';
 import { begin } from 'cloudy/jobs';
 import { ofModule, useLive } from 'cloudy/live';
 import { invite, Invited } from 'cloudy/pages/inviteuser';
@@ -10,7 +10,6 @@ import { Button, Card, Field, toast } from 'cloudy/ui';
 import { access } from './access.lang';
 
 const CHANGES = ofModule('web');
-const CONFIG = '/v1/modules/web/config';
 
 interface Rule {
   logins: string[];
@@ -23,6 +22,7 @@ interface Site {
   url: string;
   stack?: string;
   around?: boolean;
+  closed?: boolean;
   allow?: Rule;
 }
 
@@ -95,10 +95,8 @@ function Access({ site, show }: { site: Site; show: (invited: UserInvited) => vo
     if (who === 'some' && whoOf(rule) === 'people') {
       throw t.nobody;
     }
-    const config = await get<{ allow?: Record<string, Rule> }>(CONFIG);
-    const others = Object.entries(config.allow ?? {}).filter(([id]) => id !== site.id);
-    const allow = Object.fromEntries(who === 'everybody' ? others : [...others, [site.id, rule]]);
-    await call('PUT', CONFIG, { ...config, allow });
+    const everybody = who === 'everybody';
+    await call('PUT', path`/v1/modules/web/sites/${site.id}/access`, { everybody, ...rule });
     toast(t.saved);
   };
   /** The friend gets an account whose password nobody knows, and chooses one by the link. */
@@ -116,6 +114,7 @@ function Access({ site, show }: { site: Site; show: (invited: UserInvited) => vo
   };
   return (
     <form class="narrow" noValidate ref={form} onSubmit={(event) => event.preventDefault()}>
+      {site.closed && <p class="remedy">{t.closed}</p>}
       <Field label={site.title} hint={<a href={site.url}>{site.url}</a>}>
         <select
           value={who}
@@ -130,7 +129,11 @@ function Access({ site, show }: { site: Site; show: (invited: UserInvited) => vo
       {who === 'some' && (
         <>
           <Field label={t.logins} hint={t.loginsHint}>
-            <input name="logins" disabled={!admin} defaultValue={site.allow?.logins.join(' ')} />
+            <input
+              name="logins"
+              disabled={!admin}
+              defaultValue={site.closed ? '' : site.allow?.logins.join(' ')}
+            />
           </Field>
           <details class="field" open={(site.allow?.groups.length ?? 0) > 0}>
             <summary>{t.groups}</summary>

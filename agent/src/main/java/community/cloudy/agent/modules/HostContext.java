@@ -1,7 +1,10 @@
 package community.cloudy.agent.modules;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.agent.containers.ContainerHost;
 import community.cloudy.agent.timing.Recurring;
+import community.cloudy.containers.access.AccessStore;
 import community.cloudy.containers.activation.ContainerService;
 import community.cloudy.containers.backup.DiskFloor;
 import community.cloudy.containers.engine.ContainerRequest;
@@ -24,6 +27,7 @@ import community.cloudy.services.spi.Tally;
 import community.cloudy.services.spi.Workload;
 import community.cloudy.services.spi.carry.Apps;
 import community.cloudy.services.spi.carry.Doorway;
+import community.cloudy.services.spi.json.Json;
 import community.cloudy.services.spi.render.ManagedFolder;
 import community.cloudy.services.spi.workload.Workloads;
 import java.net.InetAddress;
@@ -35,6 +39,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -78,7 +83,8 @@ record HostContext(Shared shared, String id, Path folder, RunMode mode, Workload
       Consumer<String> changed,
       DashboardWay dashboard,
       Supplier<Optional<ServiceEndpoint>> publicPage,
-      Supplier<Optional<Doorway>> doorway) {}
+      Supplier<Optional<Doorway>> doorway,
+      BiConsumer<String, ObjectNode> configure) {}
 
   @Override
   public String node() {
@@ -186,6 +192,16 @@ record HostContext(Shared shared, String id, Path folder, RunMode mode, Workload
   @Override
   public List<ContainerService> containerServices() {
     return shared.containers().map(ContainerHost::services).orElse(List.of());
+  }
+
+  @Override
+  public Optional<AccessStore> stackAccess() {
+    return shared.containers().map(host -> host.stacks().access());
+  }
+
+  @Override
+  public void configure(String key, JsonNode value) {
+    shared.configure().accept(id, Json.object().set(key, value));
   }
 
   @Override

@@ -21,6 +21,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Instant;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -220,6 +221,14 @@ public record HostPeople(community.cloudy.agent.people.People people, Optional<L
             .map(Account::sharedId)
             .orElseGet(() -> names().idOfName(stored));
     return new AccountReference(stored, id).text();
+  }
+
+  @Override
+  public List<Visitor> directoryAccounts() {
+    return people.accounts().list().stream()
+        .filter(it -> it.origin() == Account.Origin.LDAP && it.state() == Account.State.ACTIVE)
+        .map(it -> new Visitor(it.login(), "", Set.of(it.role().word()), Instant.EPOCH, id(it)))
+        .toList();
   }
 
   @Override

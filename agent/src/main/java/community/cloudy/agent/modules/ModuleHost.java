@@ -1,5 +1,6 @@
 package community.cloudy.agent.modules;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.agent.community.Changes;
 import community.cloudy.agent.community.Community;
 import community.cloudy.agent.config.ModulesConfig;
@@ -47,6 +48,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
@@ -75,6 +77,10 @@ public final class ModuleHost implements AutoCloseable {
 
   private final DashboardWay dashboard = new DashboardWay();
   private volatile Supplier<Optional<ServiceEndpoint>> publicPage = Optional::empty;
+  private volatile BiConsumer<String, ObjectNode> configure =
+      (id, keys) -> {
+        throw new ServiceException(Code.UNAVAILABLE, "The node is still starting. Try again.");
+      };
   private boolean begun;
   private volatile Map<String, String> notAnnounced = Map.of();
 
@@ -141,7 +147,8 @@ public final class ModuleHost implements AutoCloseable {
             host::changed,
             host.dashboard,
             () -> host.publicPage.get(),
-            () -> host.atWork(Doorway.class));
+            () -> host.atWork(Doorway.class),
+            (id, changed) -> host.configure.accept(id, changed));
     config
         .plugins()
         .modules()
@@ -200,6 +207,11 @@ public final class ModuleHost implements AutoCloseable {
   /** Tells modules where a proxy on this machine may reach the page for everybody. */
   public void publicPageAt(Supplier<Optional<ServiceEndpoint>> endpoint) {
     publicPage = endpoint;
+  }
+
+  /** Sets what applies and stores the keys that a module changes in its own settings. */
+  public void configureBy(BiConsumer<String, ObjectNode> writer) {
+    configure = writer;
   }
 
   /** Returns how modules reach the dashboard. */

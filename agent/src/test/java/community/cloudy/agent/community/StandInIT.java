@@ -331,6 +331,12 @@ final class StandInIT {
       until(() -> valley.curl(valley.mill, name).contains(" 401 from " + cellar.address()));
     }
     String device = found("(?m)^(\\S{20,})$", cellar.cloudy("device", "add", "admin", "phone"));
+    for (String name : List.of(APP, own)) {
+      assertThat(valley.curl(valley.mill, "-u x:" + device + " " + name))
+          .as("a namesake")
+          .contains(" 403 from");
+    }
+    cellar.cloudy("web", "allow", "pad-attic", "admin");
     assertThat(valley.curl(valley.mill, "-u x:" + device + " -d kept " + APP))
         .contains("moved,kept]");
 

@@ -7,6 +7,8 @@ import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import community.cloudy.containers.access.AccessStore;
+import community.cloudy.containers.access.StackAccess;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.engine.EngineException;
 import community.cloudy.containers.engine.ImageReference;
@@ -19,6 +21,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -35,6 +38,7 @@ import java.util.Set;
  * @param leftOut places where the stack may have data that are not in the archive
  * @param swarm whether a Swarm ran it
  * @param savedImages those of its images that are in the archive, since no registry has them
+ * @param access who could open its web sites; empty if that is not known
  */
 public record Manifest(
     String stack,
@@ -46,7 +50,8 @@ public record Manifest(
     String composeFile,
     List<LeftOut> leftOut,
     boolean swarm,
-    List<Image> savedImages) {
+    List<Image> savedImages,
+    Optional<StackAccess> access) {
   static final String NAME = "manifest.json";
   static final int MAX = 256 * 1024;
   static final String BEFORE_RESTORE = "before restore";
@@ -158,6 +163,32 @@ public record Manifest(
     }
   }
 
+  /** Returns one without access rules. */
+  public Manifest(
+      String stack,
+      Instant made,
+      String reason,
+      List<Part> files,
+      List<Data> data,
+      List<String> images,
+      String composeFile,
+      List<LeftOut> leftOut,
+      boolean swarm,
+      List<Image> savedImages) {
+    this(
+        stack,
+        made,
+        reason,
+        files,
+        data,
+        images,
+        composeFile,
+        leftOut,
+        swarm,
+        savedImages,
+        Optional.empty());
+  }
+
   /** Returns one without images. */
   public Manifest(
       String stack,
@@ -225,7 +256,24 @@ public record Manifest(
         swarm,
         savedImages.stream()
             .map(it -> it.with(other.getOrDefault(it.part().name(), it.part())))
-            .toList());
+            .toList(),
+        access);
+  }
+
+  /** Returns the same with the stack's access rules as they are now. */
+  Manifest withAccess(AccessStore rules) {
+    return new Manifest(
+        stack,
+        made,
+        reason,
+        files,
+        data,
+        images,
+        composeFile,
+        leftOut,
+        swarm,
+        savedImages,
+        rules.forBackup(stack));
   }
 
   /** Returns all parts. */
@@ -266,6 +314,7 @@ public record Manifest(
     leftOut.forEach(
         it ->
             root.withArray("left_out").addObject().put("place", it.place()).put("size", it.size()));
+    access.ifPresent(it -> root.set("access", it.json()));
     if (swarm) {
       root.put("swarm", true);
     }
@@ -325,7 +374,8 @@ public record Manifest(
           composeFile(root, files),
           leftOut,
           root.path("swarm").asBoolean(),
-          savedImages(root));
+          savedImages(root),
+          Optional.ofNullable(root.get("access")).map(it -> StackAccess.read(it.toString())));
     } catch (IOException | DateTimeException e) {
       throw new IllegalArgumentException("its manifest cannot be read", e);
     }

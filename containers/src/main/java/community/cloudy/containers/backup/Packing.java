@@ -45,7 +45,9 @@ record Packing(Path folder, Engine engine, Stacks stacks, InstantSource clock) {
       Quiet quiet = silence.get();
       boolean saved = false;
       try {
-        archive.finish(what.write(archive, now, leftOut, images, engine, stacks.work(), watched));
+        archive.finish(
+            what.write(archive, now, leftOut, images, engine, stacks.work(), watched)
+                .withAccess(stacks.access()));
         saved = true;
       } finally {
         if (!saved) {

@@ -24,7 +24,7 @@ import java.util.function.Supplier;
 
 /** A parcel that is a restic repository, in a folder beside the node's backups. */
 final class ResticParcel implements Parcel {
-  private static final String REASON = "for a neighbour";
+  static final String REASON = "for a neighbour";
   private static final String BY = "cloudy";
 
   private final Path folder;

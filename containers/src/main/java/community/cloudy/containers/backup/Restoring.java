@@ -70,11 +70,23 @@ final class Restoring {
     String mine = stacks.composeFile(stack);
     StackFiles files = files().renamed(archive.manifest().composeFile(), mine);
     try {
+      restoreAccess();
       stacks.replace(stack, files, by, saving(save), progress);
     } catch (RuntimeException e) {
       letGo();
       forgetImages();
       throw e;
+    }
+  }
+
+  private void restoreAccess() {
+    Manifest saved = archive.manifest();
+    // A replica's name is another node's, and says nothing about a stack of that name here.
+    String from = saved.reason().equals(ResticParcel.REASON) ? stack : saved.stack();
+    try {
+      stacks.access().restoring(stack, from, saved.access());
+    } catch (IOException e) {
+      throw failed(e);
     }
   }
 
@@ -97,10 +109,14 @@ final class Restoring {
     Optional<IntPredicate> free = copy ? Optional.of(free()) : Optional.empty();
     try {
       boolean swarm = archive.manifest().swarm() && !copy;
+      restoreAccess();
       stacks.create(stack, composeFile, files(), swarm, free, by, saving(first), progress);
     } catch (RuntimeException e) {
       letGo();
       stacks.forget(stack);
+      if (left.isEmpty()) {
+        stacks.access().removed(stack);
+      }
       forgetImages();
       throw e;
     }
@@ -134,7 +150,8 @@ final class Restoring {
             .flatMap(container -> container.ports().stream())
             .map(PublishedPort::port)
             .collect(Collectors.toSet());
-    return port -> !published.contains(port) && FreePorts.isFree(port);
+    return port ->
+        !published.contains(port) && !stacks.access().hasPort(port) && FreePorts.isFree(port);
   }
 
   private StackFiles files() {

@@ -73,7 +73,8 @@ record Storing(Repository repository, Engine engine, Stacks stacks, InstantSourc
               "Could not save " + what.stack() + ": it was saved just now.");
         }
         List<Manifest.Data> data = what.stored(passes.sizes());
-        Manifest manifest = what.manifest(now, files, data, leftOut, images, engine);
+        Manifest manifest =
+            what.manifest(now, files, data, leftOut, images, engine).withAccess(stacks.access());
         stage.add(manifest);
         made = passes.second(first, manifest);
         saved = true;

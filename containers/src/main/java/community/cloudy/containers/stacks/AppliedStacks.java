@@ -75,6 +75,16 @@ final class AppliedStacks {
     return deployments.apply(compose());
   }
 
+  /** Keeps a private site's port closed where restored files are older than that decision. */
+  Yaml.Fields confined(String name, Journal journal, Yaml.Fields run) {
+    return store
+        .access()
+        .get(name)
+        .filter(any -> !journal.swarm())
+        .map(access -> SitePorts.onLoopback(run, access::keepsOnLoopback))
+        .orElse(run);
+  }
+
   Scope scope(String name, Journal journal) {
     return new Scope(
         name,
@@ -185,8 +195,13 @@ final class AppliedStacks {
     StackFiles files = versions.files(version);
     Scope scope = scope(name, journal);
     Yaml.Fields before = store.lastRun(name);
-    Yaml.Fields allowed =
+    Yaml.Fields written =
         deployment.allowed(Deployment.model(versions.runText(version)), files, scope);
+    Yaml.Fields allowed = confined(name, journal, written);
+    if (!DerivedAddresses.of(allowed).equals(DerivedAddresses.of(written))) {
+      progress.note(
+          "The port of %s stays closed to the network while its site is private.".formatted(name));
+    }
     disks.check(name, allowed);
     progress.report("get the images", 0, Progress.UNKNOWN);
     images.get(allowed, false, progress);

@@ -111,6 +111,7 @@ final class Resolver {
         throw e;
       }
     }
+    run.map(SitePorts::warnings).ifPresent(notes::addAll);
     if (scope.swarm()) {
       run.map(SwarmFile::notes).ifPresent(notes::addAll);
     }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import community.cloudy.base.RefusedException.Code;
 import community.cloudy.base.SafeFile;
 import community.cloudy.containers.FileTrouble;
+import community.cloudy.containers.access.AccessStore;
 import community.cloudy.containers.policy.Exceptions;
 import community.cloudy.containers.policy.Yaml;
 import community.cloudy.containers.policy.YamlWriter;
@@ -31,6 +32,7 @@ final class StackStore {
   private static final int MAX_BYTES = 64 * 1024;
 
   private final Path root;
+  private final AccessStore access;
 
   StackStore(Path root) {
     this.root = root;
@@ -42,6 +44,11 @@ final class StackStore {
     } catch (IOException e) {
       throw failed("write", root, e);
     }
+    access = new AccessStore(root.resolve(".state/.access"), new DeclaredSites(this));
+  }
+
+  AccessStore access() {
+    return access;
   }
 
   Path root() {

@@ -2,6 +2,7 @@ package community.cloudy.containers.stacks;
 
 import community.cloudy.base.RefusedException.Code;
 import community.cloudy.containers.Progress;
+import community.cloudy.containers.access.AccessStore;
 import community.cloudy.containers.data.StackData;
 import community.cloudy.containers.engine.Container;
 import community.cloudy.containers.engine.Engine;
@@ -76,6 +77,11 @@ public final class Stacks {
     allowances = new Allowances(store, locks, clock);
   }
 
+  /** Returns who may open the stacks' web sites. */
+  public AccessStore access() {
+    return store.access();
+  }
+
   /** Returns what executes now, if it is there. */
   public Optional<Compose> compose() {
     return compose.get();
@@ -127,6 +133,7 @@ public final class Stacks {
         name,
         () -> {
           refuseExisting(name);
+          access().created(name);
           try {
             wishes.creating(
                 name,
@@ -442,6 +449,9 @@ public final class Stacks {
         () -> {
           managed(name);
           updates.remove(name, keepData, progress);
+          if (!keepData) {
+            access().removed(name);
+          }
           log.info("stack removed name={} data={}", name, keepData ? "kept" : "removed");
         });
   }

@@ -332,7 +332,7 @@ final class SwarmFile {
   }
 
   /** Returns what is written as an object, or as a list of NAME=VALUE. */
-  private static Map<String, String> texts(Optional<Yaml> value) {
+  static Map<String, String> texts(Optional<Yaml> value) {
     Map<String, String> texts = new LinkedHashMap<>();
     if (value.orElse(null) instanceof Yaml.Fields fields) {
       fields.fields().keySet().forEach(key -> texts.put(key, fields.text(key).orElse("")));

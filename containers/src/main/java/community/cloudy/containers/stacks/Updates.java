@@ -494,12 +494,15 @@ final class Updates {
     } else if (journal.up() && journal.applied() != 0) {
       Versions versions = store.versions(name);
       Yaml.Fields run =
-          stacks
-              .deployment()
-              .allowed(
-                  Deployment.model(versions.runText(journal.applied())),
-                  versions.files(journal.applied()),
-                  stacks.scope(name, journal));
+          stacks.confined(
+              name,
+              journal,
+              stacks
+                  .deployment()
+                  .allowed(
+                      Deployment.model(versions.runText(journal.applied())),
+                      versions.files(journal.applied()),
+                      stacks.scope(name, journal)));
       if (!stacks.isUp(name, journal, run)) {
         log.info("stack restored name={} version={}", name, journal.applied());
         up(name, Progress.NONE);

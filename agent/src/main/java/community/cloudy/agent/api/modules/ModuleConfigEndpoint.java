@@ -35,6 +35,7 @@ final class ModuleConfigEndpoint {
     this.node = node;
     modules = node.modules();
     this.blocking = blocking;
+    modules.configureBy(this::merge);
   }
 
   CompletableFuture<Reply> get(Call call) {
@@ -53,6 +54,10 @@ final class ModuleConfigEndpoint {
     ObjectNode section = call.body().whole();
     String id = call.at("module");
     return blocking.run(() -> Reply.json(change(id, section).json()));
+  }
+
+  private synchronized void merge(String id, ObjectNode keys) {
+    change(id, now(id).json().setAll(keys));
   }
 
   private synchronized ModuleConfig change(String id, ObjectNode section) {

@@ -1,5 +1,7 @@
 package community.cloudy.services.spi;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import community.cloudy.containers.access.AccessStore;
 import community.cloudy.containers.activation.ContainerService;
 import community.cloudy.containers.engine.ContainerRequest;
 import community.cloudy.containers.engine.ImageSource;
@@ -129,6 +131,20 @@ public interface ModuleContext {
   /** Returns the services in this node's containers, also those that no other node reaches. */
   default List<ContainerService> containerServices() {
     return List.of();
+  }
+
+  /** Returns who may open the sites of this node's stacks; empty if it runs no containers. */
+  default Optional<AccessStore> stackAccess() {
+    return Optional.empty();
+  }
+
+  /**
+   * Changes one of the module's own settings as an admin would: the module is reloaded, and the
+   * change is stored. Only for resources that take an admin.
+   */
+  default void configure(String key, JsonNode value) {
+    throw new ServiceException(
+        ServiceException.Code.UNAVAILABLE, "This node lets no module change its settings.");
   }
 
   /**

@@ -2,6 +2,7 @@ package community.cloudy.services.spi;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -177,6 +178,14 @@ public interface People {
     return AccountReference.parse(stored)
         .orElseGet(() -> new AccountReference(stored, AccountReference.NOBODY))
         .text();
+  }
+
+  /**
+   * Returns the LDAP accounts that this node knows and has not locked, by login. Their only group
+   * is their last role. Never blocks.
+   */
+  default List<Visitor> directoryAccounts() {
+    return List.of();
   }
 
   /**

@@ -58,7 +58,7 @@ record Asking(ModuleContext context) {
     }
     if (sites.stream().anyMatch(Doorway.Site::guarded)) {
       notes.add(
-          "There, people log in with their account of %s or of its directory."
+          "At %s, only people of an LDAP directory that both nodes use can open it."
               .formatted(neighbour));
     }
     return notes;

@@ -2,7 +2,6 @@ package community.cloudy.services.web;
 
 import community.cloudy.containers.activation.ContainerService;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
-import community.cloudy.gossip.discovery.ServiceSpec;
 import community.cloudy.gossip.discovery.store.Sha256;
 import community.cloudy.services.spi.Labels;
 import community.cloudy.services.spi.carry.Doorway;
@@ -26,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -42,13 +42,15 @@ final class Lodgers {
    * What they come to at the door.
    *
    * @param carried their sites, with who may open each
-   * @param allowed who may open the sites of stacks that run here, by id: settings outrank it
+   * @param allowed who may open the node's own sites, by id
    * @param certificates files of those that Caddy shows
+   * @param alerts what is wrong with the rules, by name
    */
   record Served(
       Map<Carried, Optional<Allowed>> carried,
       Map<String, Allowed> allowed,
-      List<Path> certificates) {}
+      List<Path> certificates,
+      SortedMap<String, String> alerts) {}
 
   /** Reads those that the door of the node with that label has. */
   Lodgers(WebFolders folders, String label) {
@@ -76,7 +78,7 @@ final class Lodgers {
   /** A certificate for more would be shown for names of this node, or of a third. */
   Optional<String> refusal(Lodger lodger, String zone) {
     try {
-      lodger.sites().forEach(Lodgers::allowed);
+      lodger.sites().forEach(site -> RuleTranslator.allowed(site.logins(), site.groups()));
       if (lodger.certificate().isEmpty()) {
         return Optional.empty();
       }
@@ -101,21 +103,13 @@ final class Lodgers {
     }
   }
 
-  private static Optional<Allowed> allowed(Doorway.Site site) {
-    return Optional.of(site)
-        .filter(Doorway.Site::guarded)
-        .map(
-            it ->
-                new Allowed(
-                    it.logins().stream().map(PersonName::new).toList(),
-                    it.groups().stream().map(GroupName::new).toList()));
-  }
-
   /** Returns what they come to beside the node's own sites. */
-  Served served(Sites own, WebSettings settings) {
+  Served served(Sites own, WebSettings settings, SiteAccess access) {
     String zone = settings.zone().text();
     Map<Carried, Optional<Allowed>> carried = new LinkedHashMap<>();
-    Map<String, Allowed> allowed = new TreeMap<>(settings.allow());
+    Map<String, Integer> ports = new TreeMap<>();
+    own.byId().forEach((id, site) -> ports.put(id, site.at().port()));
+    SiteAccess.Rules rules = access.resolve(ports, settings.allow(), kept.get().lodgers());
     List<Path> certificates = new ArrayList<>();
     for (Lodger lodger : kept.get().lodgers()) {
       boolean isNamed =
@@ -123,18 +117,22 @@ final class Lodgers {
               && !lodger.certificate().isEmpty()
               && refusal(lodger, zone).isEmpty();
       for (Doorway.Site site : lodger.sites()) {
-        String id = ServiceSpec.idOf("container", lodger.stack() + "-" + site.service());
-        allowed(site).ifPresent(who -> allowed.putIfAbsent(id, who));
+        String id = StackRules.id(lodger.stack(), site.service());
         if (isNamed) {
           Optional<Site> running = Optional.ofNullable(own.byId().get(id));
-          carried.put(carried(lodger, site, running, zone), Optional.ofNullable(allowed.get(id)));
+          Optional<Allowed> who =
+              running.isPresent() && lodger.entry() == Entry.OPEN
+                  ? Optional.ofNullable(rules.allowed().get(id))
+                  : Optional.ofNullable(settings.allow().get(id))
+                      .or(() -> access.translator().enforced(RuleTranslator.received(site)));
+          carried.put(carried(lodger, site, running, zone), who);
         }
       }
       if (isNamed) {
         certificates.add(shown(lodger));
       }
     }
-    return new Served(carried, allowed, certificates);
+    return new Served(carried, rules.allowed(), certificates, rules.alerts());
   }
 
   private static Carried carried(
@@ -165,14 +163,16 @@ final class Lodgers {
   }
 
   /** Returns the sites of a stack of this node's, as another door needs them. */
-  static List<Doorway.Site> of(String stack, List<ContainerService> services, Plan.Made made) {
+  static List<Doorway.Site> of(
+      String stack, List<ContainerService> services, Plan.Made made, RuleTranslator translator) {
     List<Doorway.Site> sites = new ArrayList<>();
     for (ContainerService service : services) {
       Site site = made.sites().byId().get(service.spec().id());
       String container = service.spec().offer().attributes().getOrDefault("container", "");
       if (site != null && service.stack().equals(stack) && container.startsWith(stack + "-")) {
         Optional<Allowed> who =
-            Optional.ofNullable(made.lodgers().allowed().get(service.spec().id()));
+            Optional.ofNullable(made.lodgers().allowed().get(service.spec().id()))
+                .map(translator::sent);
         sites.add(
             new Doorway.Site(
                 container.substring(stack.length() + 1),

@@ -1,5 +1,6 @@
 package community.cloudy.services.web;
 
+import community.cloudy.containers.access.AccessStore;
 import community.cloudy.containers.activation.ContainerService;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.services.spi.ModuleContext;
@@ -39,6 +40,7 @@ final class Plan {
   private final boolean isRecent;
   private final Doorkeeper doorkeeper;
   private final Lodgers lodgers;
+  private final SiteAccess access;
   private final BooleanSupplier isAsked;
   private volatile Around seen = new Around(List.of(), Optional.empty(), Optional.empty());
 
@@ -86,7 +88,7 @@ final class Plan {
             Map.of(),
             false,
             Optional.empty(),
-            new Lodgers.Served(Map.of(), Map.of(), List.of()));
+            new Lodgers.Served(Map.of(), Map.of(), List.of(), new TreeMap<>()));
   }
 
   /**
@@ -103,6 +105,11 @@ final class Plan {
       BooleanSupplier isAsked) {
     this.doorkeeper = doorkeeper;
     lodgers = new Lodgers(folders, label);
+    AccessStore store =
+        context
+            .stackAccess()
+            .orElseGet(() -> new AccessStore(folders.own().resolve("access"), Map::of));
+    access = new SiteAccess(store, context.people(), context::containerServices, folders.own());
     this.isAsked = isAsked;
     this.context = context;
     this.folders = folders;
@@ -112,6 +119,10 @@ final class Plan {
 
   Lodgers lodgers() {
     return lodgers;
+  }
+
+  SiteAccess access() {
+    return access;
   }
 
   private Around around() {
@@ -150,7 +161,7 @@ final class Plan {
     settings.domain().ifPresent(domain -> bases.add(base(domain.text(), given, false)));
     bases.add(base(name, given, isOwn));
     Sites sites = Sites.of(context);
-    Lodgers.Served lodged = lodgers.served(sites, settings);
+    Lodgers.Served lodged = lodgers.served(sites, settings, access);
     shown.addAll(lodged.certificates());
     Map<String, List<String>> asking = asking(sites, bases, settings);
     Door door =

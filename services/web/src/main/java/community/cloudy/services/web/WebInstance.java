@@ -142,6 +142,7 @@ public final class WebInstance
       }
       log.warn("Caddy runs on as before: {}", e.getMessage());
     }
+    access().store().enforceBy(() -> follow(true));
     listening = context.catalogue().onChange(() -> dirty.set(true));
     upkeep = context.every(UPKEEP, this::keepUp);
   }
@@ -306,7 +307,7 @@ public final class WebInstance
 
   @Override
   public List<Doorway.Site> sites(String stack) {
-    return Lodgers.of(stack, context.containerServices(), made);
+    return Lodgers.of(stack, context.containerServices(), made, access().translator());
   }
 
   @Override
@@ -343,7 +344,13 @@ public final class WebInstance
 
   @Override
   public SortedMap<String, String> alerts() {
-    return alerts;
+    SortedMap<String, String> all = new TreeMap<>(alerts);
+    all.putAll(made.lodgers().alerts());
+    return all;
+  }
+
+  SiteAccess access() {
+    return plan.access();
   }
 
   Provider provider() {
@@ -407,6 +414,7 @@ public final class WebInstance
   @Override
   public void close() {
     upkeep.close();
+    access().store().enforceBy(() -> {});
     doorkeeper.close();
     listening.close();
     workload.close();

@@ -30,6 +30,7 @@ final class WebResources {
     return List.of(
         Resource.get(
             Access.VIEWER, "/sites", "The web sites of this node by name.", WebResources::sites),
+        AccessResource.put(),
         Resource.get(
             Access.VIEWER,
             "/community",
@@ -83,7 +84,7 @@ final class WebResources {
     return JsonNodeFactory.instance.objectNode();
   }
 
-  private static Answer sites(WebInstance web, Call call) {
+  static Answer sites(WebInstance web, Call call) {
     ObjectNode json = object();
     ArrayNode sites = json.putArray("sites");
     Door door = web.made().door();
@@ -96,7 +97,10 @@ final class WebResources {
       one.put("at", site.at().toString());
       site.labels().forEach(one.putArray("names")::add);
       Optional.ofNullable(web.made().lodgers().allowed().get(entry.getKey()))
-          .ifPresent(allowed -> one.set("allow", Settings.json(allowed)));
+          .ifPresent(
+              allowed ->
+                  one.put("closed", allowed.equals(RuleTranslator.NOBODY))
+                      .set("allow", Settings.json(web.access().translator().shown(allowed))));
       Optional.ofNullable(contained.get(entry.getKey()))
           .ifPresent(s -> one.put("stack", s.stack()).put("around", s.isOpen()));
     }

@@ -42,6 +42,7 @@ final class Bed implements AutoCloseable {
   final int plain = Ports.free();
   final int secure = Ports.free();
   final HttpServer app;
+  private final HttpServer other;
   private final Path folder;
   private final List<WebInstance> begun = new ArrayList<>();
 
@@ -54,9 +55,16 @@ final class Bed implements AutoCloseable {
     this.folder = folder;
     this.catalogue = catalogue;
     context = new TestContext(node, "web", folder.resolve(node), mode, catalogue);
-    app = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 50);
+    app = serve();
+    other = serve();
+  }
+
+  private static HttpServer serve() throws IOException {
+    HttpServer app =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 50);
     app.createContext("/", Bed::tellHeaders);
     app.start();
+    return app;
   }
 
   static boolean isInstalled() {
@@ -98,6 +106,12 @@ final class Bed implements AutoCloseable {
   /** Announces the app of this node. */
   Service announced(String id, String type, String path) {
     ServiceEndpoint at = new ServiceEndpoint("http", "127.0.0.1", app.getAddress().getPort(), path);
+    return service(context.node(), id, type, at, Map.of(), Service.Trust.OWN);
+  }
+
+  /** Announces a second app, which does not share the first one's port and therefore its rules. */
+  Service announcedApart(String id, String type) {
+    ServiceEndpoint at = new ServiceEndpoint("http", "127.0.0.1", other.getAddress().getPort(), "");
     return service(context.node(), id, type, at, Map.of(), Service.Trust.OWN);
   }
 
@@ -166,5 +180,6 @@ final class Bed implements AutoCloseable {
     begun.forEach(WebInstance::stop);
     context.close();
     app.stop(0);
+    other.stop(0);
   }
 }

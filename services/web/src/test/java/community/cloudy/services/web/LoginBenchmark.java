@@ -37,7 +37,7 @@ final class LoginBenchmark {
       List<String> people = List.of("maria", "maria|asked");
       people.forEach(name -> bed.context.people().add(name, "a good one", Set.of()));
       bed.catalogue.set(
-          List.of(bed.announced("closed", "photos", ""), bed.announced("open", "wiki", "")));
+          List.of(bed.announced("closed", "photos", ""), bed.announcedApart("open", "wiki")));
       WebInstance web = bed.start(Visit.settings(folder) + ", 'allow': {'closed': {}}");
       Bed.well(web);
       long pid = Long.parseLong(web.status().facts().get("pid"));

@@ -37,7 +37,7 @@ final class LoginIT {
         List.of(
             bed.announced("photos", "photo-site", ""),
             bed.announced("wiki", "wiki-site", ""),
-            bed.announced("open", "open-site", "")));
+            bed.announcedApart("open", "open-site")));
     String family = "{'groups': ['CN=family, ou=groups, dc=example, dc=org']}";
     web = bed.start(Visit.settings(folder) + ", 'allow': {'photos': " + family + ", 'wiki': {}}");
     Bed.well(web);

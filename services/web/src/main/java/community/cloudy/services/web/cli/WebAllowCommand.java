@@ -1,9 +1,12 @@
 package community.cloudy.services.web.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.services.spi.cli.CliException;
+import community.cloudy.services.spi.cli.RequestPath;
 import community.cloudy.services.spi.cli.Terminal;
+import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -25,7 +28,7 @@ final class WebAllowCommand implements Runnable {
   @Parameters(
       index = "0",
       paramLabel = "SITE",
-      description = "The first part of its name, such as photos.")
+      description = "Its title, or the first part of its name, such as photos.")
   private String site = "";
 
   @Parameters(
@@ -61,19 +64,13 @@ final class WebAllowCommand implements Runnable {
           Terminal.WRONG_USE,
           "Name logins and groups, or say --people, or --everybody: one of them.");
     }
+    if (everybody && named(cloudy, site).isEmpty()) {
+      cloudy.print(set(site), "Removed the rule for " + site + ", which had no site.");
+      return;
+    }
     JsonNode found = found(cloudy, site);
     if (some || people || everybody) {
-      ObjectNode config = (ObjectNode) cloudy.client().get(CONFIG);
-      ObjectNode allow = config.withObjectProperty("allow");
-      String id = found.path("id").asText();
-      if (everybody) {
-        allow.remove(id);
-      } else {
-        ObjectNode rule = allow.putObject(id);
-        logins.forEach(rule.putArray("logins")::add);
-        groups.forEach(rule.putArray("groups")::add);
-      }
-      cloudy.client().put(CONFIG, config);
+      set(found.path("id").asText());
       found = found(cloudy, site);
     }
     cloudy.print(found, said(found));
@@ -85,18 +82,39 @@ final class WebAllowCommand implements Runnable {
     }
   }
 
-  /** Returns the site that somebody has named. */
-  static JsonNode found(Terminal cloudy, String site) {
+  private JsonNode set(String id) {
+    ObjectNode rule = JsonNodeFactory.instance.objectNode().put("everybody", everybody);
+    logins.forEach(rule.putArray("logins")::add);
+    groups.forEach(rule.putArray("groups")::add);
+    return cloudy.client().put(new RequestPath("/v1/modules/web/sites").at(id) + "/access", rule);
+  }
+
+  /** Returns the sites with that id, name or address; if there are none, those with that title. */
+  private static List<JsonNode> named(Terminal cloudy, String site) {
     List<JsonNode> found = new ArrayList<>();
+    List<JsonNode> titled = new ArrayList<>();
     for (JsonNode one : cloudy.client().get("/v1/modules/web/sites").path("sites")) {
-      boolean isNamed = one.path("id").asText().equals(site);
-      for (JsonNode name : one.path("names")) {
-        isNamed |= name.asText().equalsIgnoreCase(site);
-      }
-      if (isNamed) {
+      String url = one.path("url").asText();
+      List<String> names =
+          new ArrayList<>(
+              List.of(one.path("id").asText(), url, url.replaceAll("^https?://|[:/].*", "")));
+      one.path("names").forEach(name -> names.add(name.asText()));
+      if (names.stream().anyMatch(site::equalsIgnoreCase)) {
         found.add(one);
+      } else if (composed(one.path("title").asText()).equalsIgnoreCase(composed(site))) {
+        titled.add(one);
       }
     }
+    return found.isEmpty() ? titled : found;
+  }
+
+  private static String composed(String text) {
+    return Normalizer.normalize(text.strip(), Normalizer.Form.NFKC);
+  }
+
+  /** Returns the site that somebody has named. */
+  static JsonNode found(Terminal cloudy, String site) {
+    List<JsonNode> found = named(cloudy, site);
     if (found.size() != 1) {
       throw new CliException(
           Terminal.FAILED,
@@ -113,6 +131,8 @@ final class WebAllowCommand implements Runnable {
     String url = site.path("url").asText();
     if (!site.has("allow")) {
       return "Everybody may open " + url;
+    } else if (site.path("closed").asBoolean()) {
+      return "Nobody may open " + url + ": its rule is missing, or names nobody on this node.";
     }
     List<String> names = new ArrayList<>();
     JsonNode rule = site.path("allow");

@@ -50,13 +50,12 @@ public record WebSettings(
             fallback = "false")
         boolean trusted,
     @Setting(
-            value = "Who may open which site, by its id; a site that is not here is open to all",
+            value =
+                "Who may open which site, by its id; any other is open, unless it inherits a rule",
             ca =
-                "Qui pot obrir quin lloc web, pel seu identificador; el que no hi és està obert a"
-                    + " tothom",
+                "Qui pot obrir cada lloc web, per identificador; la resta són oberts, tret que heretin una regla",
             es =
-                "Quién puede abrir qué sitio web, por su identificador; el que no está aquí está"
-                    + " abierto a todos",
+                "Quién puede abrir cada sitio web, por identificador; los demás están abiertos, salvo que hereden una regla",
             max = 500)
         Map<String, Allowed> allow,
     @Setting(

@@ -1,0 +1,150 @@
+package community.cloudy.services.web;
+
+import community.cloudy.agent.config.AuthConfig;
+import community.cloudy.agent.modules.LentPeople;
+import community.cloudy.base.SafeFile;
+import community.cloudy.containers.access.AccessStore;
+import community.cloudy.containers.activation.ContainerService;
+import community.cloudy.gossip.discovery.Announcement.Offer;
+import community.cloudy.gossip.discovery.Health;
+import community.cloudy.gossip.discovery.ServiceEndpoint;
+import community.cloudy.gossip.discovery.ServiceSpec;
+import community.cloudy.services.spi.People;
+import community.cloudy.services.spi.carry.Doorway;
+import community.cloudy.services.spi.settings.PersonName;
+import community.cloudy.services.web.settings.Allowed;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** A node with real accounts and access rules on disk, but with neither containers nor Caddy. */
+final class AccessNode implements AutoCloseable {
+  final Map<String, String> services = new TreeMap<>();
+
+  /** The service in the Compose file, while the container of its old name still runs. */
+  final Map<String, String> renaming = new TreeMap<>();
+
+  final Map<String, Integer> announced = new TreeMap<>();
+  final Map<String, Doorway.Lodger> lodgers = new TreeMap<>();
+  final community.cloudy.agent.people.People accounts;
+  final People people;
+  AccessStore store;
+  private final List<String> ports = new ArrayList<>();
+  private final Path folder;
+  private Map<String, Allowed> settings = Map.of();
+  private SiteAccess access;
+
+  AccessNode(Path folder, AuthConfig config) {
+    accounts =
+        community.cloudy.agent.people.People.open(
+            config, folder.resolve("auth"), InstantSource.system(), new SecureRandom());
+    people = LentPeople.of(accounts, config.ldap());
+    this.folder = folder;
+    restart();
+  }
+
+  void restart() {
+    store =
+        new AccessStore(
+            folder.resolve("rules"),
+            () ->
+                services.entrySet().stream()
+                    .collect(
+                        Collectors.toMap(
+                            Map.Entry::getKey,
+                            it ->
+                                new AccessStore.Declared(
+                                    Set.of(renaming.getOrDefault(it.getKey(), it.getValue())),
+                                    it.getKey().startsWith("clone")))));
+    access = new SiteAccess(store, people, this::containers, folder);
+  }
+
+  /** Leaves what an earlier release would have: the settings alone. */
+  void upgrade() throws IOException {
+    SafeFile.deleteTree(folder.resolve("rules"));
+    Files.deleteIfExists(folder.resolve("access.json"));
+    restart();
+  }
+
+  boolean hasSetting(String stack) {
+    return settings.containsKey(id(stack));
+  }
+
+  void removeRulesWithoutSite() {
+    settings =
+        services.keySet().stream()
+            .filter(this::hasSetting)
+            .map(this::id)
+            .collect(Collectors.toMap(it -> it, settings::get));
+  }
+
+  String id(String stack) {
+    return StackRules.id(stack, services.get(stack));
+  }
+
+  int port(String stack) {
+    if (!ports.contains(stack)) {
+      ports.add(stack);
+    }
+    return 8000 + ports.indexOf(stack);
+  }
+
+  private List<ContainerService> containers() {
+    return services.keySet().stream().map(this::container).toList();
+  }
+
+  private ContainerService container(String stack) {
+    var at = List.of(new ServiceEndpoint("http", "127.0.0.1", port(stack), "/"));
+    var attributes = new TreeMap<>(Map.of("container", stack + "-" + services.get(stack)));
+    var spec =
+        new ServiceSpec(
+            id(stack),
+            new Offer("app", stack, "", at, attributes, Health.unchecked()),
+            Optional.empty());
+    return new ContainerService(
+        stack, spec, false, Optional.empty(), new TreeMap<>(), Optional.empty());
+  }
+
+  SiteAccess.Rules rules() {
+    Map<String, Integer> sites = new TreeMap<>(announced);
+    services.keySet().forEach(stack -> sites.put(id(stack), port(stack)));
+    return access.resolve(sites, settings, List.copyOf(lodgers.values()));
+  }
+
+  /** Does what {@code cloudy web allow} does. */
+  void allow(String stack, Optional<Allowed> rule) {
+    settings = access.settingsWith(settings, id(stack), rule);
+    rules();
+    access.set(id(stack), port(stack), rule);
+  }
+
+  /** Returns a stack's site as its standby node is told of it. */
+  Doorway.Site sent(String stack) {
+    Optional<Allowed> who =
+        Optional.ofNullable(rules().allowed().get(id(stack))).map(access.translator()::sent);
+    return new Doorway.Site(
+        services.get(stack),
+        List.of(stack),
+        stack,
+        new ServiceEndpoint("http", "", 80, ""),
+        "",
+        Map.of(),
+        who.isPresent(),
+        who.stream().flatMap(it -> it.logins().stream()).map(PersonName::text).toList(),
+        List.of());
+  }
+
+  @Override
+  public void close() {
+    accounts.close();
+  }
+}

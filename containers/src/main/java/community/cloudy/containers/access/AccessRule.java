@@ -1,0 +1,66 @@
+package community.cloudy.containers.access;
+
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Who may open a site, in a form that admits nobody else on another node.
+ *
+ * @param accounts references to accounts, never bare logins
+ * @param groups roles on {@code node}, and groups of {@code directory}
+ * @param node identifies the node whose admin set it; empty if nobody did
+ * @param directory identifies that node's LDAP directory; empty if it has none
+ */
+public record AccessRule(
+    Kind kind, List<String> accounts, List<String> groups, String node, String directory) {
+  /** The rule of a site that nobody has restricted. */
+  public static final AccessRule OPEN =
+      new AccessRule(Kind.EVERYBODY, List.of(), List.of(), "", "");
+
+  /** The rule of a site whose real one cannot be found. */
+  public static final AccessRule CLOSED = new AccessRule(Kind.LISTED, List.of(), List.of(), "", "");
+
+  /** How far it opens a site. */
+  public enum Kind {
+    /** No login is needed. */
+    EVERYBODY,
+    /** Everybody who can log in at the node. */
+    ANY_ACCOUNT,
+    /** The listed accounts and groups, which may be none. */
+    LISTED
+  }
+
+  /** Checks that nothing is missing: it may come from a file. */
+  public AccessRule {
+    Objects.requireNonNull(kind);
+    accounts = List.copyOf(accounts);
+    groups = List.copyOf(groups);
+    Objects.requireNonNull(node);
+    Objects.requireNonNull(directory);
+  }
+
+  /** Tells whether visitors must log in. */
+  public boolean restricts() {
+    return kind != Kind.EVERYBODY;
+  }
+
+  /** Returns a rule that admits only people whom both admit. */
+  public AccessRule and(AccessRule other) {
+    if (includes(other)) {
+      return other;
+    } else if (other.includes(this)) {
+      return this;
+    }
+    return new AccessRule(
+        Kind.LISTED,
+        accounts.stream().filter(other.accounts::contains).toList(),
+        groups.stream().filter(it -> node.equals(other.node) && other.groups.contains(it)).toList(),
+        node,
+        directory);
+  }
+
+  private boolean includes(AccessRule other) {
+    return !restricts()
+        || (kind == Kind.ANY_ACCOUNT && other.restricts() && node.equals(other.node));
+  }
+}

@@ -1,0 +1,205 @@
+package community.cloudy.containers.access;
+
+import community.cloudy.base.SafeFile;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The access rules of this node's stacks, a file each. They outlive a stack, because its volumes
+ * and backups may. Thread-safe.
+ */
+public final class AccessStore {
+  private static final Logger log = LoggerFactory.getLogger(AccessStore.class);
+  private static final String ENDING = ".json";
+  private static final int MAX_BYTES = 1 << 20;
+
+  private final Path folder;
+  private final Supplier<Map<String, Declared>> declared;
+  private final Map<String, StackAccess> stacks = new TreeMap<>();
+  private final Set<String> unsaved = new TreeSet<>();
+  private volatile Runnable enforce = () -> {};
+
+  /**
+   * What a stack is, whether it runs or not.
+   *
+   * @param services those that have the label {@code cloudy.service.type}
+   * @param copy whether it was restored under another name
+   */
+  public record Declared(Set<String> services, boolean copy) {}
+
+  /** Reads the rules in {@code folder}; a file that cannot be read closes its stack's sites. */
+  public AccessStore(Path folder, Supplier<Map<String, Declared>> declared) {
+    this.folder = folder;
+    this.declared = declared;
+    if (Files.exists(folder)) {
+      try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, "*" + ENDING)) {
+        files.forEach(this::read);
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+  }
+
+  private void read(Path file) {
+    String name = String.valueOf(file.getFileName());
+    String stack = name.substring(0, name.length() - ENDING.length());
+    try {
+      stacks.put(
+          stack,
+          StackAccess.read(new String(SafeFile.read(file, MAX_BYTES), StandardCharsets.UTF_8)));
+    } catch (IOException e) {
+      stacks.put(stack, StackAccess.of(AccessRule.CLOSED));
+    }
+  }
+
+  /** Returns the node's stacks by name. */
+  public Map<String, Declared> declared() {
+    return declared.get();
+  }
+
+  /** Returns the rules by stack; a stack has none until the reverse proxy has seen it. */
+  public synchronized Map<String, StackAccess> all() {
+    return new TreeMap<>(stacks);
+  }
+
+  /** Returns those of one stack. */
+  public synchronized Optional<StackAccess> get(String stack) {
+    return Optional.ofNullable(stacks.get(stack));
+  }
+
+  /** Tells whether the reverse proxy may still lead a stopped stack's name to that port. */
+  public synchronized boolean hasPort(int port) {
+    return stacks.values().stream()
+        .filter(access -> !access.removed())
+        .flatMap(access -> access.sites().values().stream())
+        .anyMatch(site -> site.port() == port);
+  }
+
+  /**
+   * Lets {@code edit} add and replace rules, with no other change in between.
+   *
+   * @return whether all is on disk. If not, it holds nevertheless, and the next call tries again
+   */
+  public synchronized boolean change(Consumer<Map<String, StackAccess>> edit) {
+    Map<String, StackAccess> next = all();
+    edit.accept(next);
+    next.forEach(
+        (stack, access) -> {
+          if (!access.equals(stacks.put(stack, access))) {
+            unsaved.add(stack);
+          }
+        });
+    unsaved.removeIf(this::write);
+    return unsaved.isEmpty();
+  }
+
+  private boolean write(String stack) {
+    // A container of somebody else's may have any text as its project.
+    if (!stack.matches("[a-zA-Z0-9][a-zA-Z0-9_.-]{0,200}")) {
+      return true;
+    }
+    try {
+      SafeFile.createFolder(folder);
+      byte[] json = get(stack).orElseThrow().json().toString().getBytes(StandardCharsets.UTF_8);
+      SafeFile.write(folder.resolve(stack + ENDING), json, "rw-------");
+      return true;
+    } catch (IOException e) {
+      log.debug("Access rules not saved yet stack={} reason={}", stack, e.toString());
+      return false;
+    }
+  }
+
+  /** Sets what puts the rules into force; a restore waits for it before any data come back. */
+  public void enforceBy(Runnable proxy) {
+    enforce = proxy;
+  }
+
+  /** Notes a new stack. It inherits the rules of an earlier one whose data may still be there. */
+  public void created(String stack) {
+    change(
+        all -> {
+          StackAccess old = all.get(stack);
+          if (old != null) {
+            all.replaceAll((name, it) -> it.copyOf().equals(stack) ? it.and(old).copyOf("") : it);
+            all.put(stack, old.removed() ? StackAccess.of(AccessRule.OPEN) : old.withNewId());
+          }
+        });
+  }
+
+  /** Returns the rules to put into a backup; empty while the reverse proxy has yet to find them. */
+  public Optional<StackAccess> forBackup(String stack) {
+    return get(stack).filter(StackAccess::decided);
+  }
+
+  /** Notes that a stack and its data are gone. */
+  public void removed(String stack) {
+    change(all -> all.computeIfPresent(stack, (name, old) -> old.removed(true)));
+  }
+
+  /**
+   * Gives a stack the rules for the data that are about to be restored into it.
+   *
+   * @param from the stack that the backup was made of
+   * @param saved its rules then; empty if the backup has none
+   * @throws IOException if they cannot be stored
+   */
+  public void restoring(String stack, String from, Optional<StackAccess> saved) throws IOException {
+    boolean exists = declared().containsKey(stack);
+    boolean isStored =
+        change(
+            all -> {
+              if (saved.isPresent()) {
+                all.put(stack, restored(stack, saved.get()).removed(false));
+              } else if (!stack.equals(from) || !(exists || all.containsKey(stack))) {
+                // The reverse proxy looks for the original's rules, and closes the sites if it
+                // finds none.
+                all.put(
+                    stack,
+                    inUse(stack).orElseGet(() -> StackAccess.of(AccessRule.OPEN)).copyOf(from));
+              } else {
+                all.computeIfPresent(stack, (name, old) -> old.removed(false));
+              }
+              all.computeIfPresent(
+                  stack,
+                  (name, it) ->
+                      it.confinedLike(it).confinedLike(stacks.getOrDefault(it.copyOf(), it)));
+            });
+    if (!isStored) {
+      throw new IOException("its access rules cannot be written to " + folder);
+    }
+    enforce.run();
+  }
+
+  private Optional<StackAccess> inUse(String stack) {
+    return get(stack).filter(it -> !it.removed());
+  }
+
+  /** Today's rules of the saved stack outrank those in its backup. */
+  private StackAccess restored(String stack, StackAccess saved) {
+    StackAccess incoming = saved.detached();
+    for (Map.Entry<String, StackAccess> one : stacks.entrySet()) {
+      if (one.getValue().id().equals(saved.id())) {
+        StackAccess original = one.getValue().updatedBy(saved);
+        if (one.getKey().equals(stack)) {
+          return original;
+        }
+        incoming = original.detached().withNewId().copyOf(one.getKey());
+      }
+    }
+    Optional<StackAccess> there = inUse(stack);
+    return there.isPresent() ? there.get().and(incoming).copyOf(incoming.copyOf()) : incoming;
+  }
+}

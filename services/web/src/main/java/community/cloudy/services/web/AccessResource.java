@@ -1,0 +1,77 @@
+package community.cloudy.services.web;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import community.cloudy.services.spi.Access;
+import community.cloudy.services.spi.People;
+import community.cloudy.services.spi.Resource;
+import community.cloudy.services.spi.Resource.Answer;
+import community.cloudy.services.spi.Resource.Call;
+import community.cloudy.services.spi.ServiceException;
+import community.cloudy.services.spi.ServiceException.Code;
+import community.cloudy.services.spi.json.Doc;
+import community.cloudy.services.spi.json.Json;
+import community.cloudy.services.spi.settings.Settings;
+import community.cloudy.services.web.caddy.Site;
+import community.cloudy.services.web.settings.Allowed;
+import java.util.List;
+import java.util.Optional;
+
+/** Lets an admin say who may open a site. */
+final class AccessResource {
+  private AccessResource() {}
+
+  @Doc(name = "SiteRule")
+  record SiteRule(
+      @Doc(value = "Whether it needs no login.", fallback = "false") boolean everybody,
+      @Doc("Who may open it; no logins and no groups means everybody who can log in.")
+          Optional<List<String>> logins,
+      @Doc("LDAP groups, or roles on this node.") Optional<List<String>> groups) {}
+
+  static Resource<WebInstance> put() {
+    return Resource.change(
+            "PUT",
+            Access.ADMIN,
+            "/sites/{site}/access",
+            "allow",
+            "Says who may open a web site.",
+            AccessResource::set)
+        .taking(SiteRule.class);
+  }
+
+  /** One at a time, because each reads the settings and writes them back. */
+  private static synchronized Answer set(WebInstance web, Call call) {
+    String id = call.at("site");
+    Optional<Site> site = Optional.ofNullable(web.made().sites().byId().get(id));
+    if (site.isEmpty() && !web.settings().allow().containsKey(id)) {
+      throw new ServiceException(
+          Code.NOT_FOUND, "There is no site %s here. See: cloudy web sites".formatted(id));
+    }
+    Optional<Allowed> rule = rule(web.context().people(), call);
+    ObjectNode allow = Json.object();
+    web.access()
+        .settingsWith(web.settings().allow(), id, rule)
+        .forEach((key, it) -> allow.set(key, Settings.json(it)));
+    web.context().configure("allow", allow);
+    site.ifPresent(it -> web.access().set(id, it.at().port(), rule));
+    web.renew();
+    return WebResources.sites(web, call);
+  }
+
+  private static Optional<Allowed> rule(People people, Call call) {
+    ObjectNode asked = call.body().deepCopy();
+    boolean everybody = asked.path("everybody").booleanValue();
+    asked.remove("everybody");
+    if (asked.path("logins") instanceof ArrayNode logins) {
+      for (int i = 0; i < logins.size(); i++) {
+        logins.set(i, people.reference(logins.get(i).asText()));
+      }
+    }
+    Allowed rule = Settings.bind(Allowed.class, asked);
+    if (everybody && !(rule.logins().isEmpty() && rule.groups().isEmpty())) {
+      throw new ServiceException(
+          Code.INVALID, "Name logins and groups, or everybody, but not both.");
+    }
+    return everybody ? Optional.empty() : Optional.of(rule);
+  }
+}

@@ -1,0 +1,132 @@
+package community.cloudy.services.web;
+
+import community.cloudy.containers.access.AccessRule;
+import community.cloudy.containers.access.AccessRule.Kind;
+import community.cloudy.services.spi.AccountReference;
+import community.cloudy.services.spi.People;
+import community.cloudy.services.spi.carry.Doorway;
+import community.cloudy.services.spi.settings.GroupName;
+import community.cloudy.services.spi.settings.PersonName;
+import community.cloudy.services.web.settings.Allowed;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Converts between a rule as this node enforces it and as it travels. A bare login, a role and
+ * "everybody who can log in" mean other people on every node, so they count only where they were
+ * written.
+ *
+ * @param node identifies this node in rules
+ */
+record RuleTranslator(People people, String node) {
+  /** Admits nobody: an empty list would admit every account. */
+  static final Allowed NOBODY =
+      allowed(List.of(new AccountReference("nobody", AccountReference.NOBODY).text()), List.of());
+
+  /**
+   * Among the logins sent to a standby node, it says whose groups are meant. Older nodes ignore it.
+   */
+  private static final String DIRECTORY = "+directory.";
+
+  private static final int MAX_SENT = 500;
+
+  static Allowed allowed(List<String> logins, List<String> groups) {
+    return new Allowed(
+        logins.stream().map(PersonName::new).toList(),
+        groups.stream().map(GroupName::new).toList());
+  }
+
+  /** Returns what an admin of this node has set, where empty means everybody; may ask LDAP. */
+  AccessRule stored(Optional<Allowed> set) {
+    List<String> accounts =
+        set.stream()
+            .flatMap(it -> it.logins().stream())
+            .map(it -> people.portable(it.text()))
+            .toList();
+    List<String> groups =
+        set.stream().flatMap(it -> it.groups().stream()).map(GroupName::text).toList();
+    Kind kind =
+        set.isEmpty()
+            ? Kind.EVERYBODY
+            : accounts.isEmpty() && groups.isEmpty() ? Kind.ANY_ACCOUNT : Kind.LISTED;
+    return new AccessRule(kind, accounts, groups, node, directory(groups));
+  }
+
+  private String directory(List<String> groups) {
+    return ldapGroups(groups).isEmpty() ? "" : people.directoryId().orElse("");
+  }
+
+  private static List<String> ldapGroups(List<String> groups) {
+    return groups.stream().filter(it -> !GroupName.ROLES.contains(it)).toList();
+  }
+
+  boolean isOwn(AccessRule rule) {
+    return rule.node().equals(node);
+  }
+
+  /** Returns whom a rule admits at this node; empty for everybody. */
+  Optional<Allowed> enforced(AccessRule rule) {
+    if (!rule.restricts()) {
+      return Optional.empty();
+    }
+    boolean sharesDirectory =
+        !rule.directory().isEmpty() && rule.directory().equals(directory(rule.groups()));
+    List<String> groups =
+        isOwn(rule) ? rule.groups() : sharesDirectory ? ldapGroups(rule.groups()) : List.of();
+    List<String> accounts =
+        rule.accounts().stream().filter(it -> AccountReference.parse(it).isPresent()).toList();
+    boolean isAnyAccount = rule.kind() == Kind.ANY_ACCOUNT && isOwn(rule);
+    try {
+      return Optional.of(
+          accounts.isEmpty() && groups.isEmpty() && !isAnyAccount
+              ? NOBODY
+              : allowed(accounts, groups));
+    } catch (IllegalArgumentException e) {
+      // It came from a backup or from another node.
+      return Optional.of(NOBODY);
+    }
+  }
+
+  /**
+   * Returns a rule for a standby node: the LDAP accounts that it admits now, and its LDAP groups.
+   */
+  Allowed sent(Allowed rule) {
+    List<String> groups = ldapGroups(rule.groups().stream().map(GroupName::text).toList());
+    Stream<String> accounts =
+        people.directoryAccounts().stream()
+            .filter(rule::admits)
+            .limit(MAX_SENT)
+            .map(it -> new AccountReference(it.login(), it.account().id()).text());
+    return allowed(
+        Stream.concat(Stream.of(DIRECTORY + directory(groups)), accounts).toList(), groups);
+  }
+
+  /** Reads that. Older nodes send bare logins, which admit nobody here. */
+  static AccessRule received(Doorway.Site site) {
+    String directory =
+        site.logins().stream()
+            .filter(it -> it.startsWith(DIRECTORY))
+            .findFirst()
+            .map(it -> it.substring(DIRECTORY.length()))
+            .orElse("");
+    return site.guarded()
+        ? new AccessRule(Kind.LISTED, site.logins(), site.groups(), "", directory)
+        : AccessRule.OPEN;
+  }
+
+  /** Returns a rule with logins as people know them. */
+  Allowed shown(Allowed rule) {
+    return new Allowed(
+        rule.logins().stream().map(it -> new PersonName(shown(it.text()))).toList(), rule.groups());
+  }
+
+  private String shown(String stored) {
+    // A login that nobody has yet is stored as a reference, too.
+    return people.display(
+        AccountReference.parse(stored)
+            .map(AccountReference::label)
+            .filter(login -> people.portable(login).equals(stored))
+            .orElse(stored));
+  }
+}

@@ -1,0 +1,271 @@
+package community.cloudy.services.web;
+
+import community.cloudy.containers.access.AccessRule;
+import community.cloudy.containers.access.AccessStore;
+import community.cloudy.containers.access.StackAccess;
+import community.cloudy.containers.activation.ContainerService;
+import community.cloudy.services.spi.People;
+import community.cloudy.services.spi.ServiceException;
+import community.cloudy.services.spi.carry.Doorway.Lodger;
+import community.cloudy.services.spi.json.StateFile;
+import community.cloudy.services.web.settings.Allowed;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Decides which rule guards each site of this node. Thread-safe. */
+final class SiteAccess {
+  private final Supplier<List<ContainerService>> services;
+  private final AccessStore store;
+  private final StateFile<State> file;
+  private final RuleTranslator translator;
+  private State state;
+
+  /**
+   * What is remembered beside the stacks' own rules.
+   *
+   * @param node identifies this node in rules; unlike its name and key, it is never reused or
+   *     replaced
+   * @param settings the rules under {@code allow} as they were last applied
+   * @param ports where the sites with such a rule were last seen, by id
+   * @param chosen the same for announcements whose rule an admin chose over their port's
+   */
+  record State(
+      String node,
+      Map<String, Allowed> settings,
+      Map<String, Integer> ports,
+      Map<String, Integer> chosen) {}
+
+  /**
+   * What is to be enforced.
+   *
+   * @param allowed who may open the sites that are not for everybody, by id
+   * @param alerts what the owner should know, by name
+   */
+  record Rules(Map<String, Allowed> allowed, SortedMap<String, String> alerts) {}
+
+  SiteAccess(
+      AccessStore store, People people, Supplier<List<ContainerService>> services, Path folder) {
+    this.store = store;
+    this.services = services;
+    file =
+        new StateFile<>(
+            folder.resolve("access.json"),
+            State.class,
+            new State("", Map.of(), Map.of(), Map.of()));
+    state =
+        file.get().node().isEmpty()
+            ? new State(UUID.randomUUID().toString(), Map.of(), Map.of(), Map.of())
+            : file.get();
+    translator = new RuleTranslator(people, state.node());
+  }
+
+  AccessStore store() {
+    return store;
+  }
+
+  RuleTranslator translator() {
+    return translator;
+  }
+
+  /**
+   * Updates the stacks' rules and returns those of the sites.
+   *
+   * @param ports where each site is reached, by id
+   */
+  synchronized Rules resolve(
+      Map<String, Integer> ports, Map<String, Allowed> settings, List<Lodger> lodgers) {
+    Map<String, AccessRule> written = new TreeMap<>();
+    settings.forEach((id, rule) -> written.put(id, translator.stored(Optional.of(rule))));
+    List<ContainerService> containers = services.get();
+    boolean isSaved =
+        store.change(
+            new StackRules(
+                    store.declared(),
+                    running(containers),
+                    written,
+                    changed(settings),
+                    lodgers,
+                    translator)
+                ::update);
+    Map<String, Integer> seen = new TreeMap<>(state.ports());
+    seen.putAll(ports);
+    seen.keySet().retainAll(settings.keySet());
+    state = new State(state.node(), settings, seen, state.chosen());
+    if (isSaved) {
+      saveIfPossible();
+    }
+    Map<String, AccessRule> ofStacks = ofStacks(containers);
+    Map<String, Allowed> allowed = new TreeMap<>();
+    ports.forEach(
+        (id, port) -> {
+          AccessRule own = ofStacks.getOrDefault(id, AccessRule.OPEN);
+          Optional<Allowed> who =
+              ofStacks.containsKey(id)
+                  ? translator.enforced(own)
+                  : Optional.ofNullable(settings.get(id));
+          boolean isContainer = containers.stream().anyMatch(it -> it.spec().id().equals(id));
+          if (!isContainer && !state.chosen().getOrDefault(id, 0).equals(port)) {
+            // Any operator can announce any port under any id, so a rule of that id is not enough.
+            AccessRule ofPort = ofPort(port, written, who.isPresent());
+            who =
+                ofPort.restricts() ? translator.enforced(ofPort.and(translator.stored(who))) : who;
+          }
+          who.ifPresent(rule -> allowed.put(id, rule));
+        });
+    return new Rules(allowed, alerts(allowed));
+  }
+
+  private static Map<String, Map<String, ContainerService>> running(
+      List<ContainerService> containers) {
+    Map<String, Map<String, ContainerService>> running = new TreeMap<>();
+    containers.forEach(
+        it ->
+            running
+                .computeIfAbsent(it.stack(), any -> new TreeMap<>())
+                .put(StackRules.service(it), it));
+    return running;
+  }
+
+  private Set<String> changed(Map<String, Allowed> settings) {
+    return Stream.concat(settings.keySet().stream(), state.settings().keySet().stream())
+        .filter(key -> !Objects.equals(settings.get(key), state.settings().get(key)))
+        .collect(Collectors.toSet());
+  }
+
+  private void saveIfPossible() {
+    try {
+      file.change(before -> state);
+    } catch (ServiceException e) {
+      // A full disk must not stop the proxy; the next call tries again.
+      return;
+    }
+  }
+
+  /** Ids are cut short, so two stacks may share one: then the one that is served counts. */
+  private Map<String, AccessRule> ofStacks(List<ContainerService> containers) {
+    Map<String, AccessRule> rules = new HashMap<>();
+    store
+        .all()
+        .forEach(
+            (stack, access) ->
+                access
+                    .sites()
+                    .forEach(
+                        (service, site) ->
+                            rules.merge(
+                                StackRules.id(stack, service), site.rule(), AccessRule::and)));
+    for (ContainerService one : containers) {
+      // The name of a stopped container leads to whoever has its port now.
+      rules.put(
+          one.spec().id(),
+          containers.stream()
+              .filter(it -> StackRules.port(it) == StackRules.port(one))
+              .map(it -> store.get(it.stack()).orElseThrow().rule(StackRules.service(it)))
+              .reduce(AccessRule.OPEN, AccessRule::and));
+    }
+    return rules;
+  }
+
+  /**
+   * Returns the rules of the stacks at a port, and for a site without a rule those of
+   * announcements.
+   */
+  private AccessRule ofPort(int port, Map<String, AccessRule> written, boolean hasOwn) {
+    Stream<AccessRule> ofStacks =
+        store.all().values().stream()
+            .filter(it -> !it.removed())
+            .flatMap(it -> it.sites().values().stream())
+            .filter(site -> site.port() == port)
+            .map(StackAccess.Site::rule);
+    Stream<AccessRule> announced =
+        written.entrySet().stream()
+            .filter(
+                it ->
+                    !hasOwn
+                        && !it.getKey().startsWith("container-")
+                        && state.ports().getOrDefault(it.getKey(), 0) == port)
+            .map(Map.Entry::getValue);
+    return Stream.concat(ofStacks, announced).reduce(AccessRule.OPEN, AccessRule::and);
+  }
+
+  private SortedMap<String, String> alerts(Map<String, Allowed> allowed) {
+    SortedMap<String, String> alerts = new TreeMap<>();
+    Set<String> lost = new TreeSet<>(state.settings().keySet());
+    lost.removeAll(state.ports().keySet());
+    store
+        .all()
+        .values()
+        .forEach(it -> it.sites().values().forEach(site -> lost.remove(site.setting())));
+    for (String id : lost) {
+      alerts.put(
+          "access to " + id,
+          "The access rule for %s has no site. If the site was renamed, check who may open it. Then remove the rule: cloudy web allow %s --everybody"
+              .formatted(id, id));
+    }
+    allowed.forEach(
+        (id, rule) -> {
+          if (rule.equals(RuleTranslator.NOBODY)) {
+            alerts.put(
+                "access to " + id,
+                "%s is closed to everybody, because its access rule is missing or names nobody on this node. Choose who may open it on its page, or by: cloudy web allow %s"
+                    .formatted(id, id));
+          }
+        });
+    return alerts;
+  }
+
+  /** Returns the settings with another rule for a site, where empty means everybody. */
+  Map<String, Allowed> settingsWith(
+      Map<String, Allowed> settings, String id, Optional<Allowed> rule) {
+    Map<String, Allowed> next = new TreeMap<>(settings);
+    // After a rename, the key of the old name goes.
+    container(id)
+        .ifPresent(
+            one ->
+                store
+                    .get(one.stack())
+                    .map(it -> it.sites().get(StackRules.service(one)))
+                    .ifPresent(site -> next.remove(site.setting())));
+    next.remove(id);
+    rule.ifPresent(it -> next.put(id, it));
+    return next;
+  }
+
+  private Optional<ContainerService> container(String id) {
+    return services.get().stream().filter(it -> it.spec().id().equals(id)).findFirst();
+  }
+
+  /** Has an admin's rule, which is in the settings now, replace whatever the site has inherited. */
+  synchronized void set(String id, int port, Optional<Allowed> rule) {
+    AccessRule stored = translator.stored(rule);
+    Optional<ContainerService> container = container(id);
+    Map<String, Integer> chosen = new TreeMap<>(state.chosen());
+    if (container.isPresent()) {
+      store.change(
+          all ->
+              all.computeIfPresent(
+                  container.get().stack(),
+                  (stack, it) ->
+                      it.set(
+                          StackRules.service(container.get()),
+                          stored,
+                          rule.isPresent() ? id : "")));
+      chosen.values().removeIf(it -> it == port && rule.isPresent());
+    } else {
+      chosen.put(id, port);
+    }
+    state = new State(state.node(), state.settings(), state.ports(), chosen);
+  }
+}
