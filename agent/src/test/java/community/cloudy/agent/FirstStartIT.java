@@ -152,6 +152,16 @@ final class FirstStartIT {
     awaitDashboard("a");
 
     String api = "unix:" + first.resolve("sock");
+    String findings =
+        run(
+            "curl",
+            "-s",
+            "--unix-socket",
+            first.resolve("sock").toString(),
+            "http://localhost/v1/doctor");
+    assertThat(findings.contains("config-no-engine"))
+        .as(findings)
+        .isEqualTo(!Files.isWritable(Path.of("/var/run/docker.sock")));
     run(
         CLOUDY,
         "announce",

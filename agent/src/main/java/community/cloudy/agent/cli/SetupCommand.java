@@ -1,6 +1,5 @@
 package community.cloudy.agent.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import community.cloudy.agent.invite.SharedSettings;
 import community.cloudy.agent.invite.Welcome;
 import community.cloudy.agent.setup.Answers;
@@ -17,9 +16,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** Asks what a node needs to know, and writes its first configuration. */
 @Command(
@@ -31,7 +33,12 @@ import picocli.CommandLine.Option;
 final class SetupCommand implements Callable<Integer> {
   private static final Path FILE = Path.of("/etc/cloudy/cloudy.yaml");
 
+  private static final Set<String> ENGINE_ALONE =
+      Set.of("--engine", "--yes", "--file", "--root", "--api");
+
   private final Cloudy cloudy;
+
+  @Spec private CommandSpec spec = CommandSpec.create();
 
   @Option(
       names = "--file",
@@ -106,7 +113,8 @@ final class SetupCommand implements Callable<Integer> {
   @Option(
       names = "--engine",
       paramLabel = "none|SOCKET",
-      description = "The container engine's socket (default: none).")
+      description =
+          "The container engine's socket (default: none). Alone, on a node that is set up, it changes only that.")
   private Optional<String> engine = Optional.empty();
 
   private String label = "";
@@ -128,6 +136,13 @@ final class SetupCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
+    if (engine.isPresent()
+        && !FirstConfig.inUse(file).setsNothing()
+        && spec.commandLine().getParseResult().matchedOptions().stream()
+            .allMatch(it -> ENGINE_ALONE.contains(it.longestName()))) {
+      return new SetupEnd(cloudy)
+          .changeEngine(file, SetupReadings.engine(engine.get()), file.equals(FILE));
+    }
     Surroundings around = Surroundings.look(root);
     Questions questions = new Questions(cloudy, yes);
     mayReplace(questions);
@@ -137,13 +152,13 @@ final class SetupCommand implements Callable<Integer> {
     Answers answers = ask(questions, around);
     boolean renamed = around.nodeName().filter(kept -> !kept.equals(answers.name())).isPresent();
     if (renamed) {
-      mayRename(around.nodeName().orElseThrow());
+      new SetupEnd(cloudy).mayRename(around.nodeName().orElseThrow());
     }
     if (replacesKey || answers.keyFile().filter(Files::notExists).isPresent()) {
       makeKey();
     }
-    write(answers.yaml(shared));
-    say("Written: " + file);
+    write(answers.yaml(shared) + FirstConfig.inUse(file).browserSections());
+    say("Written: " + FirstConfig.inUse(file).path());
     invited.ifPresent(guest -> guest.done(cloudy));
     return file.equals(FILE) ? new SetupEnd(cloudy).start(answers, renamed) : 0;
   }
@@ -195,7 +210,7 @@ final class SetupCommand implements Callable<Integer> {
   }
 
   private void takeKey(Invited invited) {
-    Path own = new FirstConfig(file).keyFile();
+    Path own = FirstConfig.inUse(file).keyFile();
     boolean isNew = invited.bringsKey(own);
     replacesKey = isNew && Files.exists(own);
     if (replacesKey && !force) {
@@ -208,34 +223,16 @@ final class SetupCommand implements Callable<Integer> {
     key = Optional.of(isNew ? "new" : unchanged);
   }
 
-  /** A node may get another name while it knows nobody, or when it has lost its name to another. */
-  private void mayRename(String kept) {
-    JsonNode members = cloudy.client().get("/v1/members");
-    boolean isNameless =
-        members
-            .path("members")
-            .valueStream()
-            .anyMatch(
-                it ->
-                    it.path("name").asText().equals(kept)
-                        && it.path("status").asText().equals("failed"));
-    if (members.path("total").asInt() > 1 && !isNameless) {
-      throw new CliException(
-          Cloudy.FAILED,
-          "This node is %1$s to others, who keep its key by that name. Use --name %1$s."
-              .formatted(kept));
-    }
-  }
-
   private void mayReplace(Questions questions) {
-    if (force || new FirstConfig(file).setsNothing()) {
+    if (force || FirstConfig.inUse(file).setsNothing()) {
       return;
     }
-    String question = "There is a configuration in " + file + ". Replace it?";
+    Path there = FirstConfig.inUse(file).path();
+    String question = "There is a configuration in " + there + ". Replace it?";
     if (yes || !questions.agree("--force", question, false)) {
       throw new CliException(
           Cloudy.FAILED,
-          "Left " + file + " as it is. Replace it with --force; the old one is kept beside it.");
+          "Left " + there + " as it is. Replace it with --force; the old one is kept beside it.");
     }
   }
 
@@ -344,7 +341,7 @@ final class SetupCommand implements Callable<Integer> {
   }
 
   private String usualKey(List<String> others) {
-    Path own = new FirstConfig(file).keyFile();
+    Path own = FirstConfig.inUse(file).keyFile();
     if (Files.exists(own)) {
       return own.toString();
     }
@@ -353,7 +350,7 @@ final class SetupCommand implements Callable<Integer> {
 
   /** Reads where the key is. A new one is made when all is answered. */
   private Optional<Path> keyFile(String answer) {
-    Path own = new FirstConfig(file).keyFile();
+    Path own = FirstConfig.inUse(file).keyFile();
     if (answer.equalsIgnoreCase("none")) {
       return Optional.empty();
     } else if (!answer.equalsIgnoreCase("new")) {
@@ -370,7 +367,7 @@ final class SetupCommand implements Callable<Integer> {
   }
 
   private void makeKey() {
-    FirstConfig config = new FirstConfig(file);
+    FirstConfig config = FirstConfig.inUse(file);
     try {
       config.writeKey(
           invited.map(guest -> guest.welcome().key().revealText()).orElseGet(FirstConfig::newKey));
@@ -385,7 +382,7 @@ final class SetupCommand implements Callable<Integer> {
 
   private void write(String yaml) {
     try {
-      new FirstConfig(file).write(yaml);
+      FirstConfig.inUse(file).write(yaml);
     } catch (IOException e) {
       throw failed(e);
     }

@@ -1,12 +1,17 @@
 package community.cloudy.agent.cli;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import community.cloudy.agent.config.ConfigFiles;
 import community.cloudy.agent.setup.Answers;
+import community.cloudy.agent.setup.EngineSetting;
 import community.cloudy.agent.setup.Surroundings;
+import community.cloudy.containers.FileTrouble;
 import community.cloudy.services.spi.cli.CliException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /** Has systemd start the agent anew with its first configuration, and looks how it is. */
 record SetupEnd(Cloudy cloudy) {
@@ -14,8 +19,45 @@ record SetupEnd(Cloudy cloudy) {
 
   /** Returns the exit code of the doctor, or 0 if it is to be asked later. */
   int start(Answers answers, boolean renamed) {
-    if (answers.engine().isPresent()
-        && run("usermod", "--append", "--groups", "docker", "cloudy") != 0) {
+    int found = restart(answers.engine().isPresent(), renamed);
+    // A setup in the browser has put the dashboard elsewhere.
+    if (Files.isDirectory(SYSTEMD)
+        && new ConfigFiles(Optional.empty(), List.of()).glance().api().tls().isEmpty()) {
+      cloudy
+          .out()
+          .println(
+              "\nDashboard: http://127.0.0.1:7000/ (from elsewhere: ssh -L 7000:127.0.0.1:7000 %s)"
+                  .formatted(answers.name()));
+    }
+    return found;
+  }
+
+  /** Changes the container engine alone; {@code isService} says whether systemd runs that node. */
+  int changeEngine(Path main, Optional<Path> socket, boolean isService) {
+    if (socket.filter(Files::notExists).isPresent()) {
+      throw new CliException(
+          Cloudy.FAILED,
+          "There is no container engine at %s. Install it: apt install docker.io docker-compose"
+              .formatted(socket.get()));
+    }
+    try {
+      if (!new EngineSetting(new ConfigFiles(Optional.of(main), List.of())).set(socket)) {
+        throw new CliException(
+            Cloudy.FAILED,
+            "The configuration was written by hand. Set containers.engine there, and run this again.");
+      }
+    } catch (IOException e) {
+      throw new CliException(
+          Cloudy.FAILED,
+          "Could not set containers.engine: %s. Run this as root."
+              .formatted(FileTrouble.clause(e)));
+    }
+    cloudy.out().println("containers.engine is set; all else is as it was.");
+    return isService ? restart(socket.isPresent(), false) : 0;
+  }
+
+  private int restart(boolean hasEngine, boolean renamed) {
+    if (hasEngine && run("usermod", "--append", "--groups", "docker", "cloudy") != 0) {
       cloudy.err().println("The agent may not use the engine: there is no group docker.");
     }
     if (renamed) {
@@ -29,14 +71,7 @@ record SetupEnd(Cloudy cloudy) {
       throw new CliException(
           Cloudy.FAILED, "The agent did not start. Look with: journalctl -u cloudy");
     }
-    DoctorCommand doctor = new DoctorCommand(cloudy);
-    int found = doctor.call();
-    cloudy
-        .out()
-        .println(
-            "\nDashboard: http://127.0.0.1:7000/ (from elsewhere: ssh -L 7000:127.0.0.1:7000 %s)"
-                .formatted(answers.name()));
-    return found;
+    return new DoctorCommand(cloudy).call();
   }
 
   private static void forgetName() {
@@ -58,6 +93,25 @@ record SetupEnd(Cloudy cloudy) {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new CliException(Cloudy.FAILED, "Interrupted.");
+    }
+  }
+
+  /** A node may get another name while it knows nobody, or when it has lost its name to another. */
+  void mayRename(String kept) {
+    JsonNode members = cloudy.client().get("/v1/members");
+    boolean isNameless =
+        members
+            .path("members")
+            .valueStream()
+            .anyMatch(
+                it ->
+                    it.path("name").asText().equals(kept)
+                        && it.path("status").asText().equals("failed"));
+    if (members.path("total").asInt() > 1 && !isNameless) {
+      throw new CliException(
+          Cloudy.FAILED,
+          "This node is %1$s to others, who keep its key by that name. Use --name %1$s."
+              .formatted(kept));
     }
   }
 }

@@ -142,7 +142,7 @@ public record Answers(
   }
 
   /** Quotes text for YAML, where that is needed. */
-  private static String quoted(String text) {
+  static String quoted(String text) {
     return text.matches("[A-Za-z/][A-Za-z0-9_/.-]*")
             && !text.matches("(?i)y|n|yes|no|on|off|true|false|null")
         ? text

@@ -21,6 +21,9 @@ import java.util.stream.Stream;
  * @param path where it is, or will be
  */
 public record FirstConfig(Path path) {
+  /** The file in {@code conf.d} that a setup in the browser writes. */
+  public static final String OF_BROWSER = "00-setup.yaml";
+
   private static final int KEY_BYTES = 32;
   private static final String PERMISSIONS = "rw-r-----";
 
@@ -57,7 +60,31 @@ public record FirstConfig(Path path) {
 
   /** Returns the one that the agent itself may write, beside the main file. */
   public static FirstConfig ofAgent(Path main) {
-    return new FirstConfig(main.resolveSibling("conf.d").resolve("00-setup.yaml"));
+    return new FirstConfig(main.resolveSibling("conf.d").resolve(OF_BROWSER));
+  }
+
+  /** Returns the one that counts: what a setup in the browser wrote outranks the main file. */
+  public static FirstConfig inUse(Path main) {
+    return ofAgent(main).setsNothing() ? new FirstConfig(main) : ofAgent(main);
+  }
+
+  /** Returns the sections that only a setup in the browser writes: where the dashboard is. */
+  public String browserSections() {
+    String text = isDropIn() ? TextFile.read(path, ConfigFiles.MOST) : "";
+    int from = text.indexOf("\napi:");
+    return from < 0 ? "" : text.substring(from);
+  }
+
+  private boolean isDropIn() {
+    return path.resolveSibling("").endsWith("conf.d");
+  }
+
+  /** The agent cannot read what root has written there otherwise. */
+  private void giveToAgent(Path file) throws IOException {
+    Path agents = path.resolveSibling(isDropIn() ? "" : "conf.d");
+    if (Files.isDirectory(agents)) {
+      Files.setOwner(file, Files.getOwner(agents));
+    }
   }
 
   /** Returns a new gossip key. */
@@ -77,12 +104,10 @@ public record FirstConfig(Path path) {
     if (Files.exists(keyFile())) {
       SafeFile.write(
           path.resolveSibling("gossip.key.old"), Files.readAllBytes(keyFile()), "rw-------");
+      giveToAgent(path.resolveSibling("gossip.key.old"));
     }
     SafeFile.write(keyFile(), utf8(key + "\n"), "rw-------");
-    Path agents = path.resolveSibling("conf.d");
-    if (Files.isDirectory(agents)) {
-      Files.setOwner(keyFile(), Files.getOwner(agents));
-    }
+    giveToAgent(keyFile());
   }
 
   /**
@@ -95,12 +120,24 @@ public record FirstConfig(Path path) {
     try {
       SafeFile.write(checked, utf8(yaml), PERMISSIONS);
       new ConfigFiles(Optional.of(checked), List.of()).load();
-      if (Files.exists(path)) {
-        SafeFile.write(beside(".old"), Files.readAllBytes(path), PERMISSIONS);
-      }
-      SafeFile.write(path, utf8(yaml), PERMISSIONS);
+      replace(yaml);
     } finally {
       Files.deleteIfExists(checked);
+    }
+  }
+
+  /** Puts {@code yaml} in place unchecked; what was there is kept beside. */
+  void replace(String yaml) throws IOException {
+    if (Files.exists(path)) {
+      put(beside(".old"), Files.readAllBytes(path));
+    }
+    put(path, utf8(yaml));
+  }
+
+  private void put(Path file, byte[] content) throws IOException {
+    SafeFile.write(file, content, PERMISSIONS);
+    if (isDropIn()) {
+      giveToAgent(file);
     }
   }
 

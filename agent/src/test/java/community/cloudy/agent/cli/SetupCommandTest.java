@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import community.cloudy.agent.config.AgentConfig;
 import community.cloudy.agent.config.ConfigFiles;
+import community.cloudy.agent.setup.Answers;
+import community.cloudy.agent.setup.FirstConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -255,5 +257,59 @@ final class SetupCommandTest {
     assertThat(setup()).isEqualTo(2);
 
     assertThat(folder.resolve("gossip.key")).doesNotExist();
+  }
+
+  private void setUpInABrowser() throws IOException {
+    FirstConfig config = FirstConfig.ofAgent(Files.writeString(file, "# Nothing.\n"));
+    Files.createDirectories(folder.resolve("conf.d"));
+    config.writeKey(FirstConfig.newKey());
+    config.write(
+        new Answers(
+                    "attic",
+                    "vall",
+                    "0.0.0.0:7946",
+                    List.of(),
+                    true,
+                    "lan",
+                    "",
+                    Optional.of(config.keyFile()),
+                    List.of(),
+                    "",
+                    Optional.empty())
+                .yaml()
+            + "\napi:\n  listen: 127.0.0.1:7001\n");
+  }
+
+  @Test
+  void theEngineAloneIsChangedAfterASetupInTheBrowser() throws IOException {
+    setUpInABrowser();
+    AgentConfig before = written();
+    Path socket = folder.resolve("docker.sock");
+    assertThat(setup("--yes", "--engine", socket.toString())).isEqualTo(1);
+    assertThat(shell.err()).contains("apt install docker.io");
+    Files.createFile(socket);
+
+    assertThat(setup("--yes", "--engine", socket.toString())).as(shell.err()).isZero();
+
+    assertThat(written().containers().engine()).contains(socket);
+    assertThat(written().gossip()).isEqualTo(before.gossip());
+    assertThat(written().node()).isEqualTo(before.node());
+    assertThat(folder.resolve("gossip.key")).doesNotExist();
+    assertThat(setup("--engine", "none")).isZero();
+    assertThat(written().containers().engine()).isEmpty();
+  }
+
+  @Test
+  void aSetupInTheBrowserIsReplacedOnlyByForceAndKeepsItsKeyAndDashboard() throws IOException {
+    setUpInABrowser();
+    AgentConfig before = written();
+    assertThat(setup("--yes", "--community", "poble")).isEqualTo(1);
+    assertThat(shell.err()).contains("00-setup.yaml");
+
+    assertThat(setup("--yes", "--community", "poble", "--force")).as(shell.err()).isZero();
+
+    assertThat(written().node().community()).isEqualTo("poble");
+    assertThat(written().gossip().keys()).isEqualTo(before.gossip().keys());
+    assertThat(written().api().listen()).isEqualTo(before.api().listen());
   }
 }

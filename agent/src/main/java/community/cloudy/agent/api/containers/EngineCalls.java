@@ -29,7 +29,7 @@ public final class EngineCalls {
         () ->
             new ApiException(
                 ProblemCode.UNAVAILABLE,
-                "This node runs no containers. Set containers.engine, and restart it."));
+                "This node runs no containers. To set containers.engine, run as root: apt install docker.io docker-compose && cloudy setup --engine /var/run/docker.sock"));
   }
 
   /** Answers with what {@code question} makes of the engine. */

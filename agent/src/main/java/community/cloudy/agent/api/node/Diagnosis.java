@@ -148,6 +148,10 @@ enum Diagnosis {
       State.FAILING,
       "the last one failed: {reason}",
       "Put that right, then: cloudy backup create {stack}"),
+  CONFIG_NO_ENGINE(
+      State.WARNING,
+      "this node cannot run apps: a setup in the browser cannot give it Docker",
+      "Run as root: apt install docker.io docker-compose && cloudy setup --engine /var/run/docker.sock"),
   CONFIG_OUTRANKED(State.OK, "{reason}", "If this is not intended, keep the key in one file."),
   CONFIG_UNREADABLE(
       State.FAILING,

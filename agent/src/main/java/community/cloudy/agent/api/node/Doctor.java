@@ -10,6 +10,8 @@ import community.cloudy.agent.identity.StateFolder;
 import community.cloudy.agent.modules.ModuleState;
 import community.cloudy.agent.people.FirstAdmin;
 import community.cloudy.agent.revocation.Revocations;
+import community.cloudy.agent.setup.EngineSetting;
+import community.cloudy.agent.setup.FirstConfig;
 import community.cloudy.agent.updates.Trial;
 import community.cloudy.auth.Directory;
 import community.cloudy.auth.LdapConfig;
@@ -319,9 +321,18 @@ public final class Doctor {
   /** Returns what somebody has written and waits for in vain. */
   private List<Finding> outranked() {
     try {
-      return node.dropIns().notes().stream()
-          .map(note -> finding(Diagnosis.CONFIG_OUTRANKED, note.toString()))
-          .toList();
+      List<Finding> found = new ArrayList<>();
+      node.dropIns()
+          .notes()
+          .forEach(note -> found.add(finding(Diagnosis.CONFIG_OUTRANKED, note.toString())));
+      // In a terminal the owner is asked; in the browser nobody has chosen this.
+      if (node.containers().isEmpty()
+          && EngineSetting.origin(node.dropIns().values())
+              .filter(at -> at.source().endsWith("/" + FirstConfig.OF_BROWSER))
+              .isPresent()) {
+        found.add(new Finding("config", Diagnosis.CONFIG_NO_ENGINE, Map.of()));
+      }
+      return found;
     } catch (ConfigException e) {
       return List.of(finding(Diagnosis.CONFIG_UNREADABLE, String.valueOf(e.getMessage())));
     }
