@@ -57,4 +57,28 @@ final class KeyChangeIT {
       assertThat(attic.run("keys", "list").output()).contains(byHand).doesNotContain(fresh);
     }
   }
+
+  @Test
+  void twoCommunitiesMergeByAChangeOfKeyOnOneNode() throws Exception {
+    String upper = FirstConfig.newKey();
+    String lower = FirstConfig.newKey();
+    int atticPort = Ports.free();
+    int millPort = Ports.free();
+    int pondPort = Ports.free();
+    try (RunningAgent attic = start("attic", atticPort, atticPort, upper);
+        RunningAgent mill = start("mill", millPort, millPort, lower)) {
+      attic.run("notice", "post", "Welcome");
+      try (RunningAgent pond = start("pond", pondPort, millPort, lower)) {
+        until(mill, "pond .*alive", "members");
+        until(mill, "All 2", "keys", "install", upper);
+        until(mill, "All 2", "keys", "use", upper);
+        until(mill, "All 2", "keys", "remove", lower);
+        assertThat(mill.run("join", "127.0.0.1:" + atticPort).exit()).isZero();
+        until(pond, "Welcome", "notice");
+      }
+      try (RunningAgent pond = start("pond", pondPort, millPort, lower)) {
+        until(pond, "attic .*alive", "members");
+      }
+    }
+  }
 }
