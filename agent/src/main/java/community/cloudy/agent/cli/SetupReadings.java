@@ -84,8 +84,7 @@ final class SetupReadings {
     shared
         .ldap()
         .forEach(
-            (key, value) ->
-                settings.put("auth.ldap." + key, value.equals("true") ? Boolean.TRUE : value));
+            (key, value) -> settings.put("auth.ldap." + key, value.equals("true") ? true : value));
     if (!base.isEmpty()) {
       settings.put("auth.ldap.base", base);
     }

@@ -17,6 +17,7 @@ import community.cloudy.services.copies.settings.OwnSettings;
 import community.cloudy.services.spi.Ports;
 import community.cloudy.services.spi.restore.Copy;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -239,7 +240,7 @@ final class RevocationIT {
 
   private List<String> copies(Path file) throws IOException {
     Sheet sheet = Sheet.read(Files.readString(file));
-    InetSocketAddress at = new InetSocketAddress("127.0.0.1", port("store"));
+    InetSocketAddress at = new InetSocketAddress(InetAddress.getLoopbackAddress(), port("store"));
     OwnSettings settings =
         new OwnSettings(
             List.of(), Optional.empty(), Optional.empty(), false, Path.of("/usr/bin/restic"));
