@@ -158,7 +158,7 @@ final class Agent implements AutoCloseable {
                             community,
                             clock,
                             new SecureRandom())));
-    containers.ifPresent(host -> changes.onChange(() -> host.follow(community.address())));
+    containers.ifPresent(host -> changes.onChange(() -> host.follow(community.listenAddress())));
     Courier courier = new Courier(config.alerts(), clock);
     ModuleHost modules =
         parts.add(

@@ -32,6 +32,11 @@ public interface Community extends AutoCloseable {
     return addressOf(localMember());
   }
 
+  /** Returns where services listen: behind NAT, {@link #address} is the router's. */
+  default InetAddress listenAddress() {
+    return address();
+  }
+
   /** Returns the address at which others reach a member. */
   static InetAddress addressOf(Member member) {
     try {

@@ -197,6 +197,11 @@ public final class SerfCommunity implements Community {
   }
 
   @Override
+  public InetAddress listenAddress() {
+    return serf.listenAddress();
+  }
+
+  @Override
   public OwnAddress ownAddress() {
     return serf.address();
   }

@@ -109,7 +109,7 @@ public final class ContainerHost implements AutoCloseable {
             random);
     Policy policy =
         new Policy(
-            () -> Settings.of(config.limits(), community.address().getHostAddress(), socket));
+            () -> Settings.of(config.limits(), community.listenAddress().getHostAddress(), socket));
     Path home = Path.of(System.getProperty("user.home", "/"));
     Stacks stacks =
         new Stacks(
@@ -127,7 +127,13 @@ public final class ContainerHost implements AutoCloseable {
     UnusedImages images =
         new UnusedImages(
             engine, stacks, state.resolve("images.json"), config.pruneAfter(), System::nanoTime);
-    SharedContainers shared = new SharedContainers(community.services(), state.resolve("unshared"));
+    SharedContainers shared =
+        new SharedContainers(
+            community.services(),
+            state.resolve("unshared"),
+            at ->
+                at.equals(community.listenAddress().getHostAddress())
+                    && !community.listenAddress().equals(community.address()));
     Activation activation =
         Activation.start(engine, shared, new Probe(random), stacks::inSwarm, stacks::isSaved);
     ContainerHost host =
@@ -141,9 +147,19 @@ public final class ContainerHost implements AutoCloseable {
             images,
             shared,
             activation,
-            community.address());
+            community.listenAddress());
     var unused =
-        Recurring.begin(host.timer, DISKS, DISKS, host::lookAtDisks, log, "look for missing disks");
+        Recurring.begin(
+            host.timer,
+            DISKS,
+            DISKS,
+            () -> {
+              // Behind NAT the box gets another address without a change in the community.
+              host.follow(community.listenAddress());
+              host.lookAtDisks();
+            },
+            log,
+            "look for missing disks");
     return host;
   }
 

@@ -3,7 +3,9 @@ package community.cloudy.agent.containers;
 import community.cloudy.agent.community.ServiceIds;
 import community.cloudy.agent.community.Services;
 import community.cloudy.containers.activation.Board;
+import community.cloudy.gossip.discovery.Announcement.Offer;
 import community.cloudy.gossip.discovery.Health;
+import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.gossip.discovery.ServiceSpec;
 import java.nio.file.Path;
 import java.util.List;
@@ -11,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -23,10 +26,12 @@ public final class SharedContainers implements Board {
 
   private final Services services;
   private final ServiceIds file;
+  private final Predicate<String> isBehindNat;
   private final Set<String> kept;
   private final Map<String, ServiceSpec> unshared = new TreeMap<>();
 
-  SharedContainers(Services services, Path file) {
+  SharedContainers(Services services, Path file, Predicate<String> isBehindNat) {
+    this.isBehindNat = isBehindNat;
     this.services = services;
     this.file = new ServiceIds(file);
     kept = new TreeSet<>(this.file.read());
@@ -70,6 +75,23 @@ public final class SharedContainers implements Board {
   @Override
   public synchronized List<ServiceSpec> own() {
     return Stream.concat(services.own().stream(), unshared.values().stream()).toList();
+  }
+
+  @Override
+  public ServiceSpec advertised(ServiceSpec local) {
+    Offer offer = local.offer();
+    List<ServiceEndpoint> endpoints =
+        offer.endpoints().stream().map(at -> isBehindNat.test(at.host()) ? at.at("") : at).toList();
+    return new ServiceSpec(
+        local.id(),
+        new Offer(
+            offer.type(),
+            offer.name(),
+            offer.description(),
+            endpoints,
+            offer.attributes(),
+            offer.health()),
+        local.plan());
   }
 
   @Override

@@ -70,6 +70,7 @@ record HostContext(Shared shared, String id, Path folder, RunMode mode, Workload
   record Shared(
       String node,
       Supplier<InetAddress> address,
+      Supplier<InetAddress> listenAddress,
       Catalogue catalogue,
       People people,
       Optional<ContainerHost> containers,
@@ -94,6 +95,11 @@ record HostContext(Shared shared, String id, Path folder, RunMode mode, Workload
   @Override
   public InetAddress address() {
     return shared.address().get();
+  }
+
+  @Override
+  public InetAddress listenAddress() {
+    return shared.listenAddress().get();
   }
 
   @Override

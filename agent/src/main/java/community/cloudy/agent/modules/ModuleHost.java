@@ -70,7 +70,8 @@ public final class ModuleHost implements AutoCloseable {
   private final Rests rests;
   private final Map<String, Instant> toldOf = new HashMap<>();
   private final AtomicBoolean looking = new AtomicBoolean();
-  private final AtomicReference<InetAddress> address;
+  private final Supplier<List<InetAddress>> addresses;
+  private final AtomicReference<List<InetAddress>> address;
 
   /** Modules that have yet to find what they ran before the agent started: it is still offered. */
   private final AtomicInteger starting = new AtomicInteger();
@@ -88,7 +89,8 @@ public final class ModuleHost implements AutoCloseable {
     this.config = config;
     this.folder = folder;
     this.events = events;
-    address = new AtomicReference<>(community.address());
+    addresses = () -> List.of(community.address(), community.listenAddress());
+    address = new AtomicReference<>(addresses.get());
     announcer = new Announcer(community.services(), folder.resolve("announced"));
     timer = new ScheduledThreadPoolExecutor(THREADS, new DaemonThreads("modules"));
     timer.setRemoveOnCancelPolicy(true);
@@ -134,6 +136,7 @@ public final class ModuleHost implements AutoCloseable {
         new Shared(
             community.localMember().name(),
             community::address,
+            community::listenAddress,
             new HostCatalogue(community, changes, host.timer),
             new HostPeople(people, ldap),
             containers,
@@ -166,7 +169,7 @@ public final class ModuleHost implements AutoCloseable {
                 host.one(id).apply(Optional.of(wanted));
               }
             });
-    changes.onChange(() -> host.follow(community.address()));
+    changes.onChange(host::follow);
     if (host.isNeeded()) {
       host.begin();
     }
@@ -253,7 +256,8 @@ public final class ModuleHost implements AutoCloseable {
   }
 
   /** Has modules write anew what holds the node's address, if that has changed. */
-  private void follow(InetAddress now) {
+  private void follow() {
+    List<InetAddress> now = addresses.get();
     if (!now.equals(address.getAndSet(now))) {
       timer.execute(
           () -> {
@@ -265,6 +269,7 @@ public final class ModuleHost implements AutoCloseable {
 
   private void tick() {
     try {
+      follow();
       modules.values().forEach(HostedModule::tick);
       look();
     } catch (RuntimeException e) {

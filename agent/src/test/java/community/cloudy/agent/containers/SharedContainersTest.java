@@ -22,7 +22,7 @@ final class SharedContainersTest {
 
   @BeforeEach
   void announce() {
-    shared = new SharedContainers(services, folder.resolve("unshared"));
+    shared = new SharedContainers(services, folder.resolve("unshared"), at -> false);
     shared.announce(wiki);
   }
 
@@ -63,7 +63,8 @@ final class SharedContainersTest {
     shared.unshare(wiki.id());
     shared.withdraw(wiki.id());
 
-    SharedContainers later = new SharedContainers(services, folder.resolve("unshared"));
+    SharedContainers later =
+        new SharedContainers(services, folder.resolve("unshared"), at -> false);
     later.announce(wiki);
 
     assertThat(services.own()).isEmpty();

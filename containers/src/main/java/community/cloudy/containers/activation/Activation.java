@@ -222,8 +222,9 @@ public final class Activation implements EngineListener, AutoCloseable {
     ServiceSpec spec;
     if (container.state().isUp() || announced == null) {
       spec = Labels.spec(container, ports(container));
-      if (!spec.equals(announced)) {
-        board.announce(spec);
+      ServiceSpec advertised = board.advertised(spec);
+      if (!advertised.equals(announced)) {
+        board.announce(advertised);
         log.info(
             "Announced a container container={} service={} endpoint={}",
             container.name(),

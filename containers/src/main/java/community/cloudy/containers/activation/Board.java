@@ -12,6 +12,11 @@ public interface Board {
   /** Returns what this node announces, by whomever. */
   List<ServiceSpec> own();
 
+  /** Returns a service as others reach it, which behind NAT is not where it listens. */
+  default ServiceSpec advertised(ServiceSpec local) {
+    return local;
+  }
+
   /** Announces a service for good, or changes it. */
   void announce(ServiceSpec spec);
 

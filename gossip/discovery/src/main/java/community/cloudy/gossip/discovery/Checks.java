@@ -2,6 +2,7 @@ package community.cloudy.gossip.discovery;
 
 import community.cloudy.gossip.discovery.health.Target;
 import community.cloudy.gossip.serf.Serf;
+import community.cloudy.gossip.serf.wire.Bytes;
 
 /** Where the check of a service goes: nowhere but where the service is announced to be. */
 final class Checks {
@@ -11,7 +12,7 @@ final class Checks {
     ServiceEndpoint first = spec.offer().endpoints().get(0);
     String host =
         first.host().isEmpty()
-            ? Listing.host(serf.localMember().endpoint().address())
+            ? Listing.host(Bytes.wrap(serf.listenAddress().getAddress()))
             : first.host();
     return new Target(host, first.port());
   }

@@ -33,6 +33,7 @@ final class AddressWatch {
   private List<HostAddress> seen = List.of();
   private int looks;
   private volatile OwnAddress own;
+  private volatile Optional<InetAddress> behindNat = Optional.empty();
 
   AddressWatch(Scheduler scheduler, Cluster cluster, OwnAddress own) {
     this.scheduler = scheduler;
@@ -45,10 +46,38 @@ final class AddressWatch {
     return own;
   }
 
-  /** Begins to look, unless the configuration names the address. */
-  void start() {
+  /** Returns the address of this host to which {@link #own} leads; on any thread. */
+  InetAddress local() {
+    return behindNat.orElseGet(() -> own.address());
+  }
+
+  /** Begins to look. An address that the configuration names stays, but may be a router's. */
+  void start(InetAddress bound) {
     if (own.reason() != OwnAddress.Reason.CONFIGURED) {
       scheduler.schedule(LOOK, this::look);
+    } else if (!own.address().equals(bound) && !own.address().isLoopbackAddress()) {
+      lookBehindNat(bound);
+    }
+  }
+
+  private void lookBehindNat(InetAddress bound) {
+    scheduler.schedule(LOOK, () -> lookBehindNat(bound));
+    try {
+      List<HostAddress> all = HostAddress.all();
+      if (all.stream().anyMatch(it -> it.address().equals(own.address()))) {
+        behindNat = Optional.empty();
+      } else if (!bound.isAnyLocalAddress()) {
+        behindNat = Optional.of(bound);
+      } else {
+        List<Endpoint> router = List.of(cluster.localMember().endpoint());
+        behindNat =
+            choose(all, router, behindNat)
+                .map(OwnAddress::address)
+                .or(() -> behindNat)
+                .or(() -> Optional.of(InetAddress.getLoopbackAddress()));
+      }
+    } catch (SocketException e) {
+      LOG.warn("could not list the network interfaces reason={}", e.getMessage());
     }
   }
 

@@ -25,6 +25,7 @@ import community.cloudy.gossip.serf.wire.StreamFramer;
 import community.cloudy.gossip.serf.wire.TagsCodec;
 import community.cloudy.gossip.serf.wire.WireException;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.util.Comparator;
@@ -155,7 +156,7 @@ public final class Serf implements AutoCloseable {
             inbound.connect(plain.before(cluster.inbound()));
             cluster.start(tags, memory.map(Memory::clocks).orElse(Clocks.Times.NONE), previous);
             memory.ifPresent(open -> open.watch(loop, cluster));
-            watch.start();
+            watch.start(bound.getAddress());
             return true;
           });
       return serf;
@@ -214,6 +215,11 @@ public final class Serf implements AutoCloseable {
   /** Returns where this node says that it is, and why there. */
   public OwnAddress address() {
     return watch.own();
+  }
+
+  /** Returns the address of this host to which {@link #address} leads: another one behind NAT. */
+  public InetAddress listenAddress() {
+    return watch.local();
   }
 
   /** Tells whether the last peer that was asked for its state has other keys than this node. */

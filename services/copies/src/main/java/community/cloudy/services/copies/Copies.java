@@ -34,7 +34,7 @@ final class Copies implements ServiceInstance<CopiesSettings> {
   Copies(CopiesSettings settings, ModuleContext context) {
     this.context = context;
     this.settings = settings;
-    address = context.address();
+    address = context.listenAddress();
     own = new OwnCopies(settings.own(), context);
     store = open(settings);
     timers =
@@ -77,7 +77,7 @@ final class Copies implements ServiceInstance<CopiesSettings> {
   @Override
   public synchronized void reload(CopiesSettings wanted) {
     CopiesSettings before = settings;
-    InetAddress now = context.address();
+    InetAddress now = context.listenAddress();
     if (!wanted.offer().equals(before.offer()) || !now.equals(address)) {
       store.ifPresent(Store::close);
       try {

@@ -56,7 +56,7 @@ final class Share implements ServiceInstance<ShareModule.Settings> {
   }
 
   private static Workload server(ModuleContext context, ShareModule.Settings settings) {
-    String address = context.address().getHostAddress();
+    String address = context.listenAddress().getHostAddress();
     ProcessSpec spec =
         ProcessSpec.of(
             "server",

@@ -25,6 +25,7 @@ import community.cloudy.services.spi.ServiceException.Code;
 import community.cloudy.services.spi.ServiceInstance;
 import community.cloudy.services.spi.Status;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +52,7 @@ final class Graphs implements ServiceInstance<GraphsSettings> {
   private static final int MAX_NAMED = 3;
 
   private final ModuleContext context;
+  private InetAddress listening = InetAddress.getLoopbackAddress();
   private final Watch watch;
   private final Poller poller;
   private final Pinger pinger;
@@ -127,11 +129,11 @@ final class Graphs implements ServiceInstance<GraphsSettings> {
   }
 
   private Optional<SnpServer> serve(GraphsSettings wanted) {
+    listening = context.listenAddress();
     if (!wanted.snpservices().enabled()) {
       return Optional.empty();
     }
-    InetSocketAddress address =
-        new InetSocketAddress(context.address(), wanted.snpservices().port());
+    InetSocketAddress address = new InetSocketAddress(listening, wanted.snpservices().port());
     try {
       return Optional.of(
           new SnpServer(address, watch::inventory, store, context.clock(), wanted.snpservices()));
@@ -189,7 +191,8 @@ final class Graphs implements ServiceInstance<GraphsSettings> {
 
   @Override
   public synchronized void reload(GraphsSettings wanted) {
-    if (!wanted.store().equals(settings.store())
+    if (!context.listenAddress().equals(listening)
+        || !wanted.store().equals(settings.store())
         || !wanted.snpservices().equals(settings.snpservices())) {
       openAnew(wanted);
     }

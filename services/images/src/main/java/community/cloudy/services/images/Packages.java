@@ -50,7 +50,7 @@ final class Packages {
     }
     int port = port();
     try (Socket socket = new Socket()) {
-      socket.connect(new InetSocketAddress(context.address(), port), MILLIS);
+      socket.connect(new InetSocketAddress(context.listenAddress(), port), MILLIS);
       return Optional.of(
           ServiceSpec.of(
               "apt-cacher-ng",

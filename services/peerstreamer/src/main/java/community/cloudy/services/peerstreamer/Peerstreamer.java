@@ -118,7 +118,7 @@ final class Peerstreamer implements ServiceInstance<PeerstreamerSettings> {
   }
 
   Tools tools() {
-    return new Tools(settings, context.address(), media());
+    return new Tools(settings, context.listenAddress(), media());
   }
 
   private Health lookAtDaemon() throws IOException {
@@ -299,7 +299,7 @@ final class Peerstreamer implements ServiceInstance<PeerstreamerSettings> {
     PeerstreamerSettings before = settings;
     boolean same = wanted.runsAs(before);
     if (!same && isOwn()) {
-      Tools tools = new Tools(wanted, context.address(), media());
+      Tools tools = new Tools(wanted, context.listenAddress(), media());
       channels().forEach(one -> tools.demand(one.channel().origin().isEmpty()));
     }
     settings = wanted;

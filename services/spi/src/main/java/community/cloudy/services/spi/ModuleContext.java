@@ -27,6 +27,14 @@ public interface ModuleContext {
   /** Returns the address at which the community reaches this node. */
   InetAddress address();
 
+  /**
+   * Returns the address to listen on. Behind NAT, {@link #address} is the router's and this is the
+   * box's own. The module is reloaded when either changes.
+   */
+  default InetAddress listenAddress() {
+    return address();
+  }
+
   /** Returns a folder of the module's own, kept over restarts, which nobody else can read. */
   Path folder();
 

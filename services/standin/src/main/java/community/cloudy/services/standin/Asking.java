@@ -23,6 +23,9 @@ record Asking(ModuleContext context) {
           "There is no stack %s here. See what there is: cloudy stack ls.".formatted(app));
     }
     List<String> addresses = new ArrayList<>(List.of(context.address().getHostAddress()));
+    if (!context.listenAddress().equals(context.address())) {
+      addresses.add(context.listenAddress().getHostAddress());
+    }
     context.doorway().flatMap(Doorway::name).ifPresent(addresses::add);
     return context.apps().obstacles(app, addresses);
   }

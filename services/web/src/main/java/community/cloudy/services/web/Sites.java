@@ -11,6 +11,7 @@ import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.web.caddy.Guard;
 import community.cloudy.services.web.caddy.Site;
 import community.cloudy.settings.Identifiers;
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -134,12 +135,13 @@ record Sites(Map<String, Site> byId, Map<ServiceSpec, Site> closed, List<Site> l
     return Optional.of(new Site(labels, offer.name(), own.apply(at), host, headers));
   }
 
-  /** Whom others reach by a router's address is reached from inside by loopback. */
+  /** Whom others reach by a router's address is reached from inside at the box's own. */
   private static Function<ServiceEndpoint, ServiceEndpoint> inside(ModuleContext context) {
     String known = context.address().getHostAddress();
-    boolean isHere = Entrance.of(context.address(), List.of()).isTelling();
-    return at ->
-        at.host().isEmpty() || at.host().equals(known) ? at.at(isHere ? known : "127.0.0.1") : at;
+    InetAddress local = context.listenAddress();
+    String inside =
+        Entrance.of(local, List.of()).isTelling() ? local.getHostAddress() : "127.0.0.1";
+    return at -> at.host().isEmpty() || at.host().equals(known) ? at.at(inside) : at;
   }
 
   /** The type of a service is a name, too: of the first that has it. */

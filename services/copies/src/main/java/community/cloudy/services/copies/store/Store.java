@@ -88,7 +88,7 @@ public final class Store implements AutoCloseable {
             .rate()
             .<UnaryOperator<InputStream>>map(rate -> in -> pace.slowed(in, (double) rate.bytes()))
             .orElse(UnaryOperator.identity());
-    InetSocketAddress at = new InetSocketAddress(context.address(), settings.port());
+    InetSocketAddress at = new InetSocketAddress(context.listenAddress(), settings.port());
     try {
       listener = Listener.at(at, Wire.AT_ONCE, this::answer);
     } catch (IOException e) {
