@@ -85,6 +85,12 @@ public final class AccountService implements AutoCloseable {
     }
   }
 
+  /** Asks at once about the account of a name for which a login has found no entry. */
+  void recheck(LoginName name) {
+    ldap.orElseThrow()
+        .recheck(names.known(name.text()).filter(account -> !account.isLocal()).stream().toList());
+  }
+
   /** Returns all accounts by login, removed ones too. */
   public List<Account> list() {
     users.list().forEach(user -> registry.owner(user.name()));

@@ -78,9 +78,10 @@ final class Accounts {
       }
       return found.isEmpty()
           ? refused(
-              steps,
-              "nobody is found by " + match.filter(name),
-              "Check the login, user_filter and base.")
+                  steps,
+                  "nobody is found by " + match.filter(name),
+                  "Check the login, user_filter and base.")
+              .asMissing()
           : refused(
               steps,
               "several entries are found by " + match.filter(name),
@@ -288,7 +289,7 @@ final class Accounts {
     return values == null ? Stream.empty() : Arrays.stream(values);
   }
 
-  private static Verdict refused(Steps steps, String reason, String remedy) {
+  private static Verdict.Refused refused(Steps steps, String reason, String remedy) {
     Diagnosis why = new Diagnosis(reason, remedy);
     steps.failed(why);
     return new Verdict.Refused(why.reason());

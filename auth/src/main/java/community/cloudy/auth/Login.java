@@ -135,6 +135,7 @@ public final class Login {
     }
     if (verdict instanceof Verdict.Refused refused) {
       offline.forget(name);
+      accounts.filter(any -> refused.missing()).ifPresent(all -> all.recheck(name));
       Judgement no = refuse(password, refused.why());
       return new Judgement(new LoginResult.Rejected(refused.refusal()), no.why(), no.counts());
     }

@@ -28,8 +28,17 @@ sealed interface Verdict {
    *
    * @param why for the audit log, never for who tries
    * @param refusal what the directory has who tries do about it, if anything
+   * @param missing whether the search found no entry
    */
-  record Refused(String why, Optional<Refusal> refusal) implements Verdict {
+  record Refused(String why, Optional<Refusal> refusal, boolean missing) implements Verdict {
+    Refused(String why, Optional<Refusal> refusal) {
+      this(why, refusal, false);
+    }
+
+    Refused asMissing() {
+      return new Refused(why, refusal, true);
+    }
+
     Refused(String why) {
       this(why, Optional.empty());
     }

@@ -54,6 +54,8 @@ public final class ApiRig implements AutoCloseable {
   private final ModuleHost modules;
   private final Updates updates;
   private final Map<Role, String> tokens = new EnumMap<>(Role.class);
+  private final Invitations invitations =
+      new Invitations(InstantSource.system(), new SecureRandom());
   private ApiServer server;
 
   public ApiRig(Path folder) throws IOException {
@@ -210,7 +212,7 @@ public final class ApiRig implements AutoCloseable {
         changes,
         community.events(),
         people,
-        new Invitations(InstantSource.system(), new SecureRandom()),
+        invitations,
         containers,
         modules,
         updates,
@@ -307,6 +309,7 @@ public final class ApiRig implements AutoCloseable {
     server.close();
     modules.close();
     containers.ifPresent(ContainerHost::close);
+    invitations.close();
     people.close();
   }
 }

@@ -120,9 +120,7 @@ final class RolesTest {
     rig.unix().send("PUT", "/v1/users/admin/locked", "{\"locked\": true}", json);
 
     for (String path : kinds) {
-      JsonNode left = rig.unix().get(path).json().path("invitations");
-      assertThat(left).hasSize(1);
-      rig.unix().send("DELETE", path + "/" + left.at("/0/id").asText(), "");
+      assertThat(rig.unix().get(path).json().path("invitations")).hasSize(1);
     }
   }
 

@@ -120,6 +120,18 @@ final class LdapAccountsIT {
   }
 
   @Test
+  void aLoginThatFindsNoEntryEndsEverythingAtOnceButAWrongPasswordDoesNot() throws Exception {
+    AccountsRig.Held maria = node.equip("maria");
+    node.door.login("maria", "a wrong password", "");
+    assertThat(node.working(maria)).hasSize(5);
+    root.delete(MARIA);
+
+    assertThat(node.logIn("maria")).isInstanceOf(LoginResult.Rejected.class);
+
+    assertThat(node.working(maria)).isEmpty();
+  }
+
+  @Test
   void anOutageEndsNothingButALockWorksDuringIt() throws Exception {
     AccountsRig.Held maria = node.equip("maria");
     slapd.kill();
