@@ -54,16 +54,16 @@ public record HostPeople(community.cloudy.agent.people.People people, Optional<L
 
   @Override
   public Login login(String name, String password, String from) {
-    return told(
-        people.login().attempt(name, Secret.of(password), address(from)), HostPeople::known);
+    return told(people.login().attempt(name, Secret.of(password), address(from)), this::known);
   }
 
-  private static Login known(LoginResult.Accepted accepted) {
+  private Login known(LoginResult.Accepted accepted) {
     Person person = accepted.person();
     return new Known(
         person.login(),
         groups(person, accepted.units()),
-        person.means() == Person.Means.LDAP_OFFLINE);
+        person.means() == Person.Means.LDAP_OFFLINE,
+        names().owner(person.login()).map(Account::aliases).orElse(Set.of()));
   }
 
   private static Set<String> groups(Person person, Set<String> units) {

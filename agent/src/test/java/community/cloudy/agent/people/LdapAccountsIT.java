@@ -15,6 +15,7 @@ import community.cloudy.auth.LoginResult;
 import community.cloudy.auth.Person;
 import community.cloudy.auth.Role;
 import community.cloudy.auth.Secret;
+import community.cloudy.services.spi.People.Known;
 import community.cloudy.services.spi.People.Visitor;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -95,6 +96,8 @@ final class LdapAccountsIT {
 
     assertThat(node.visitor("Puig@Example.org")).isEqualTo(first);
     assertThat(first.isNamedBy("puig@example.org")).isTrue();
+    assertThat(((Known) node.door.login("m@example.org", Slapd.PASSWORD, "")).aliases())
+        .contains("puig@example.org");
     node.addCodes(node.equip("m@example.org").person());
     assertThat(node.logIn("puig@example.org")).isInstanceOf(LoginResult.Challenged.class);
   }

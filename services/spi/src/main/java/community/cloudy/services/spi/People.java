@@ -45,11 +45,19 @@ public interface People {
    * @param groups the distinguished names of the groups they are in and of the unit their entry
    *     lies in, as far as the directory tells, and the word for their role on this node
    * @param offline whether the directory was out of reach, and an earlier login had to do
+   * @param aliases the other logins by which a rule may name them
    */
-  record Known(String name, Set<String> groups, boolean offline) implements Login {
-    /** Copies the groups. */
+  record Known(String name, Set<String> groups, boolean offline, Set<String> aliases)
+      implements Login {
+    /** Copies the sets. */
     public Known {
       groups = Set.copyOf(groups);
+      aliases = Set.copyOf(aliases);
+    }
+
+    /** Makes one who has a single login. */
+    public Known(String name, Set<String> groups, boolean offline) {
+      this(name, groups, offline, Set.of());
     }
   }
 
