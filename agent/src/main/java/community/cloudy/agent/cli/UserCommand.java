@@ -27,6 +27,7 @@ import picocli.CommandLine.Spec;
         "list|add|invite|passwd|role|lock|unlock|remove|relink|reset-factors|require-factors")
 final class UserCommand implements Runnable {
   private static final String PATH = "/v1/users";
+  private static final String ACCOUNTS = "/v1/accounts";
   private static final String INVITATIONS = "/v1/user-invitations";
 
   private final Cloudy cloudy;
@@ -64,7 +65,7 @@ final class UserCommand implements Runnable {
   }
 
   private void listAccounts() {
-    JsonNode answer = cloudy.client().get("/v1/accounts");
+    JsonNode answer = cloudy.client().get(ACCOUNTS);
     Table table = cloudy.table(answer, "NAME", "ROLE", "STATE", "ORIGIN", "LOGS IN AS", "ID");
     for (JsonNode account : answer.path("accounts")) {
       String state = account.path("locked").asBoolean() ? "locked" : "active";
@@ -206,8 +207,9 @@ final class UserCommand implements Runnable {
 
   private void lock(String name, boolean locked, String done) {
     ObjectNode body = Json.object().put("locked", locked);
+    JsonNode all = cloudy.client().get(ACCOUNTS);
     JsonNode user = cloudy.client().put(path(name) + "/locked", body);
-    cloudy.print(user, login(user) + done);
+    cloudy.print(user, login(user) + done + namesakes(all, user));
   }
 
   @Command(
@@ -215,8 +217,9 @@ final class UserCommand implements Runnable {
       aliases = "rm",
       description = "Removes a user with all that they hold. An LDAP account stays, locked.")
   void remove(@Parameters(paramLabel = "NAME", description = "The user's login.") String name) {
+    JsonNode all = cloudy.client().get(ACCOUNTS);
     JsonNode user = cloudy.client().delete(path(name));
-    cloudy.print(user, login(user) + " is gone.");
+    cloudy.print(user, login(user) + " is gone." + namesakes(all, user));
   }
 
   @Command(
@@ -241,6 +244,19 @@ final class UserCommand implements Runnable {
             ? "Admins need no second factor."
             : "Admins need a second factor."
                 + remaining(item -> item.path("role").asText().equals("admin")));
+  }
+
+  /** Warns of another account that the admin may have meant. */
+  private static String namesakes(JsonNode all, JsonNode user) {
+    for (JsonNode other : all.path("accounts")) {
+      if (other.path("logs_in_as").asText().equals(login(user))
+          && !login(other).equals(login(user))
+          && !other.path("removed").asBoolean()) {
+        return " The account %s, which logs in as %s, is unchanged."
+            .formatted(login(other), login(user));
+      }
+    }
+    return "";
   }
 
   private static String login(JsonNode user) {
