@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ParameterException;
 
 /** What {@code cloudy} can be told. */
@@ -81,6 +82,8 @@ final class Commands {
   private static CommandLine line(Cloudy cloudy, List<Object> commands) {
     CommandLine line = new CommandLine(cloudy);
     line.getCommandSpec().version("cloudy " + cloudy.version());
+    line.getCommandSpec().usageMessage().commandListHeading("");
+    line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandGroups::render);
     for (Object command : commands) {
       CommandLine one = command instanceof CommandLine made ? made : new CommandLine(command);
       // Their own options come first: what follows is for the program they run.

@@ -1,0 +1,35 @@
+package community.cloudy.agent.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import community.cloudy.agent.IdleAgent;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+
+class CommandGroupsTest {
+  private final CommandLine cloudy = Cloudy.commands(new IdleAgent());
+
+  @Test
+  void everyCommandIsListedOnceAndTheEverydayOnesFirst() {
+    String help = cloudy.getUsageMessage();
+
+    assertThat(help)
+        .containsSubsequence(
+            "Every day:", "  status ", "Modules:", "  web ", "Gossip:", "  keygen ");
+    cloudy
+        .getHelp()
+        .subcommands()
+        .keySet()
+        .forEach(name -> assertThat(help).containsOnlyOnce("\n  " + name + " "));
+  }
+
+  @Test
+  void noBuiltInCommandIsTakenForAModules() {
+    String modules = cloudy.getUsageMessage().replaceAll("(?s).*Modules:|Community:.*", "");
+
+    assertThat(cloudy.getSubcommands().values())
+        .filteredOn(it -> modules.contains("\n  " + it.getCommandName() + " "))
+        .isNotEmpty()
+        .allMatch(it -> it.getCommand().getClass().getName().contains(".services."));
+  }
+}
