@@ -3,10 +3,11 @@ site_name: Cloudy
 docs_dir: pages
 site_dir: site
 use_directory_urls: false
-plugins: []
+plugins: [search]
 theme:
   name: null
   custom_dir: theme
+  include_search_page: true
 markdown_extensions:
   - tables
   - fenced_code
