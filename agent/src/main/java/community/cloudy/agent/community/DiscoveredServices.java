@@ -9,6 +9,7 @@ import community.cloudy.gossip.discovery.witness.History;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The services as the discovery module knows them, and what other networks list. */
@@ -21,6 +22,18 @@ record DiscoveredServices(Discovery discovery, OtherNetworks others) implements 
   @Override
   public Stream<Service> each() {
     return Stream.concat(discovery.eachService(), others.each());
+  }
+
+  @Override
+  public Stream<Service> ofTypes(Set<String> types) {
+    return Stream.concat(
+        discovery.servicesOfTypes(types), others.each().filter(it -> it.hasType(types)));
+  }
+
+  @Override
+  public Stream<Service> of(String node) {
+    return Stream.concat(
+        discovery.servicesOf(node), others.each().filter(it -> it.node().equals(node)));
   }
 
   @Override

@@ -9,6 +9,7 @@ import community.cloudy.gossip.discovery.witness.History;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -21,6 +22,16 @@ public interface Services {
 
   /** Returns the same one by one: all at once may fill a small box's heap. */
   Stream<Service> each();
+
+  /** Returns those of some types, given in lower case. */
+  default Stream<Service> ofTypes(Set<String> types) {
+    return each().filter(it -> it.hasType(types));
+  }
+
+  /** Returns those of one node. */
+  default Stream<Service> of(String node) {
+    return each().filter(it -> it.node().equals(node));
+  }
 
   /** Returns the service that {@code node} calls {@code id}, hidden or not. */
   Optional<Service> one(String node, String id);

@@ -15,10 +15,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Lets modules see what the community offers; many changes at a time are told of once. */
 final class HostCatalogue implements Catalogue {
@@ -28,6 +32,8 @@ final class HostCatalogue implements Catalogue {
   private final Executor executor;
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
   private final AtomicBoolean telling = new AtomicBoolean();
+  private final AtomicLong changeCount = new AtomicLong();
+  private @Nullable MemberIndex members;
 
   HostCatalogue(Community community, Changes changes, Executor executor) {
     this.community = community;
@@ -36,6 +42,7 @@ final class HostCatalogue implements Catalogue {
   }
 
   private void changed() {
+    changeCount.incrementAndGet();
     if (!listeners.isEmpty() && telling.compareAndSet(false, true)) {
       executor.execute(
           () -> {
@@ -45,36 +52,49 @@ final class HostCatalogue implements Catalogue {
     }
   }
 
-  /** A service, and how far its node is. */
-  private record Seen(Service service, Duration distance) {}
+  private synchronized MemberIndex members() {
+    long now = changeCount.get();
+    if (members == null || !members.isCurrent(now)) {
+      members = MemberIndex.of(community, now);
+    }
+    return members;
+  }
 
   @Override
   public List<Service> services() {
-    return community
-        .services()
-        .each()
+    return nearestFirst(community.services().each());
+  }
+
+  @Override
+  public List<Service> ofTypes(String... types) {
+    return nearestFirst(community.services().ofTypes(Set.copyOf(List.of(types))));
+  }
+
+  @Override
+  public List<Service> of(String node) {
+    return nearestFirst(community.services().of(node));
+  }
+
+  private List<Service> nearestFirst(Stream<Service> services) {
+    Map<String, Duration> distances = members().distances();
+    return services
         // A node that has left, as each does before it stops, still runs its own.
         .filter(service -> !service.hidden() || service.trust() == Service.Trust.OWN)
-        .map(service -> new Seen(service, distance(service.node()).orElse(FAR)))
         .sorted(
-            Comparator.comparing(Seen::distance)
-                .thenComparing(seen -> seen.service().node())
-                .thenComparing(seen -> seen.service().id()))
-        .map(Seen::service)
+            Comparator.comparing((Service it) -> distances.getOrDefault(it.node(), FAR))
+                .thenComparing(Service::node)
+                .thenComparing(Service::id))
         .toList();
   }
 
   @Override
   public Optional<Duration> distance(String node) {
-    return community.coordinates().roundTrip(community.localMember().name(), node);
+    return Optional.ofNullable(members().distances().get(node));
   }
 
   @Override
   public Optional<InetAddress> address(String node) {
-    return community.members().stream()
-        .filter(member -> member.name().equals(node) && member.status() == MemberStatus.ALIVE)
-        .findFirst()
-        .map(Community::addressOf);
+    return Optional.ofNullable(members().addresses().get(node));
   }
 
   @Override
@@ -87,11 +107,7 @@ final class HostCatalogue implements Catalogue {
 
   @Override
   public Optional<String> node(InetAddress address) {
-    return community.members().stream()
-        .filter(member -> member.status() == MemberStatus.ALIVE)
-        .filter(member -> Community.addressOf(member).equals(address))
-        .findFirst()
-        .map(Member::name);
+    return Optional.ofNullable(members().names().get(address));
   }
 
   @Override

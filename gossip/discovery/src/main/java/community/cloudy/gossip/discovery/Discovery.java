@@ -225,6 +225,18 @@ public final class Discovery implements AutoCloseable {
     return call(() -> listing(dads.known())).services();
   }
 
+  /** Returns those of some types, given in lower case, without decoding the others. */
+  public Stream<Service> servicesOfTypes(Set<String> types) {
+    return call(() -> listing(dads.knownOfTypes(types))).services().filter(it -> it.hasType(types));
+  }
+
+  /** Returns those of one node, without decoding the others. */
+  public Stream<Service> servicesOf(String node) {
+    return call(() -> listing(dads.knownOf(node::equals)))
+        .services()
+        .filter(it -> it.node().equals(node));
+  }
+
   /** Returns the service that {@code node} calls {@code id}, hidden or not. */
   public Optional<Service> service(String node, String id) {
     return call(() -> listing(dads.known(id)))

@@ -3,7 +3,9 @@ package community.cloudy.gossip.discovery;
 import community.cloudy.gossip.discovery.Announcement.Offer;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A service of the community as this node sees it. Its texts come from others: encode them wherever
@@ -52,6 +54,11 @@ public record Service(
       boolean elsewhere,
       List<String> reasons) {
     this(node, key, id, offer, age, sequence, trust, hidden, elsewhere, Optional.empty(), reasons);
+  }
+
+  /** Tells whether its type, in whatever case, is among those given in lower case. */
+  public boolean hasType(Set<String> types) {
+    return types.contains(offer.type().toLowerCase(Locale.ROOT));
   }
 
   /** How sure it is who announces a service. */

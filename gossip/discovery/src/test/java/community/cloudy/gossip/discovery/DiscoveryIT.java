@@ -189,6 +189,12 @@ class DiscoveryIT {
                 .isPresent());
     Service seen = barn.service("attic", "garden").orElseThrow();
     assertThat(seen.trust()).isEqualTo(Trust.PINNED);
+    assertThat(barn.discovery.servicesOfTypes(Set.of("website")))
+        .extracting(Service::id)
+        .containsExactly("garden");
+    assertThat(barn.discovery.servicesOfTypes(Set.of("wiki"))).isEmpty();
+    assertThat(barn.discovery.servicesOf("attic")).hasSize(1);
+    assertThat(barn.discovery.servicesOf("barn")).isEmpty();
     assertThat(seen.hidden()).isFalse();
     assertThat(seen.elsewhere()).isFalse();
     assertThat(seen.offer().endpoints().get(0).host()).isEqualTo("127.0.0.1");

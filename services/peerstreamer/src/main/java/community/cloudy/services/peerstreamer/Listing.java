@@ -40,7 +40,7 @@ record Listing(Catalogue catalogue) {
 
   /** Returns what others offer, the nearest first. */
   List<Service> others() {
-    return catalogue.services().stream()
+    return catalogue.ofTypes(TYPE, SEGMENTS).stream()
         .filter(service -> isOf(service, TYPE) || isOf(service, SEGMENTS))
         .filter(service -> service.trust() != Service.Trust.OWN)
         .toList();
@@ -52,7 +52,7 @@ record Listing(Catalogue catalogue) {
 
   /** Returns what other servers of the community show on their own pages, ours too. */
   List<Service> pages() {
-    return catalogue.services().stream()
+    return catalogue.ofTypes(PAGES.toArray(String[]::new)).stream()
         .filter(service -> PAGES.contains(service.offer().type().toLowerCase(Locale.ROOT)))
         .filter(service -> SCHEMES.contains(service.offer().endpoints().get(0).scheme()))
         .toList();

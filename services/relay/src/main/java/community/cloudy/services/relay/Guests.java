@@ -66,7 +66,7 @@ final class Guests {
   }
 
   private List<Wish> wishes() {
-    return context.catalogue().services().stream()
+    return context.catalogue().ofTypes("door").stream()
         .flatMap(service -> Relays.wishes(service, context.node()).stream())
         .distinct()
         .toList();

@@ -7,11 +7,23 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** What the community offers, as this node knows it. */
 public interface Catalogue {
   /** Returns the node's own services and all that are not hidden, the nearest first. */
   List<Service> services();
+
+  /** Returns those of some types, given in lower case. Far cheaper in a large community. */
+  default List<Service> ofTypes(String... types) {
+    Set<String> wanted = Set.copyOf(List.of(types));
+    return services().stream().filter(it -> it.hasType(wanted)).toList();
+  }
+
+  /** Returns those of one node; as cheap. */
+  default List<Service> of(String node) {
+    return services().stream().filter(it -> it.node().equals(node)).toList();
+  }
 
   /** Returns the estimated round trip to a node; empty if nobody knows. */
   Optional<Duration> distance(String node);

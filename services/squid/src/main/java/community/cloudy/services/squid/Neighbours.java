@@ -102,7 +102,7 @@ final class Neighbours {
   }
 
   private List<Parent> sorted(List<String> nodes, Predicate<Service> filter) {
-    return catalogue.services().stream()
+    return catalogue.ofTypes(TYPE).stream()
         .filter(service -> fits(service, nodes) && filter.test(service))
         .flatMap(service -> parent(service).stream())
         .sorted(this::compare)

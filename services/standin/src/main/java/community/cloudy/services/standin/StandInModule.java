@@ -150,7 +150,7 @@ public final class StandInModule implements ServiceModule<StandInSettings, Stand
   private static All all(StandIn it) {
     return new All(
         it.seats().all().stream().map(Standing::of).toList(),
-        it.context().catalogue().services().stream()
+        it.context().catalogue().ofTypes(Wire.TYPE).stream()
             .filter(one -> one.offer().type().equals(Wire.TYPE) && one.key().isPresent())
             .map(Service::node)
             .filter(node -> !node.equals(it.context().node()))

@@ -104,7 +104,7 @@ final class Wire {
 
   /** Returns the announcement of this module by a node that is there. */
   static Optional<Service> announced(ModuleContext context, String node) {
-    return context.catalogue().services().stream()
+    return context.catalogue().of(node).stream()
         .filter(it -> it.node().equals(node) && it.offer().type().equals(TYPE))
         .filter(it -> it.key().isPresent() && !it.elsewhere())
         .findFirst();

@@ -33,7 +33,7 @@ final class Pairing {
    */
   Peer peer(String node) {
     List<Service> offers =
-        catalogue.services().stream()
+        catalogue.ofTypes(TYPE).stream()
             .filter(service -> service.node().equals(node))
             .filter(service -> service.offer().type().equals(TYPE))
             .toList();
@@ -57,7 +57,7 @@ final class Pairing {
 
   /** Returns whose device it is, if a signed announcement says so. */
   Optional<Peer> owner(DeviceId device) {
-    return catalogue.services().stream()
+    return catalogue.ofTypes(TYPE).stream()
         .filter(service -> service.offer().type().equals(TYPE) && isSigned(service))
         .flatMap(service -> of(service).stream())
         .filter(peer -> peer.device().equals(device))
@@ -67,7 +67,7 @@ final class Pairing {
   /** Tells whether a node has another device now, and nobody has the one that is known here. */
   boolean isReplaced(String node, String device) {
     return DeviceId.parse(device).flatMap(this::owner).isEmpty()
-        && catalogue.services().stream()
+        && catalogue.ofTypes(TYPE).stream()
             .filter(service -> service.offer().type().equals(TYPE) && isSigned(service))
             .filter(service -> service.node().equals(node))
             .anyMatch(service -> of(service).isPresent());

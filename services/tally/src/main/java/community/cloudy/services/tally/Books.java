@@ -110,7 +110,7 @@ final class Books implements ServiceInstance<TallySettings> {
   }
 
   void look() {
-    List<Service> announced = members.announced(context.catalogue().services());
+    List<Service> announced = members.announced(context.catalogue().ofTypes(TallyModule.ID));
     others = announced.size();
     swap.rest();
     try {

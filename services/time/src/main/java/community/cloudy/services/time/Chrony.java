@@ -52,7 +52,7 @@ final class Chrony implements ServiceInstance<TimeSettings> {
     check(settings);
     this.context = context;
     this.settings = settings;
-    neighbours = Sources.choose(context.catalogue().services(), List.of());
+    neighbours = Sources.choose(context.catalogue().ofTypes(Sources.TYPE), List.of());
     server = started(settings, neighbours);
     looking = context.every(LOOK, this::look);
   }
@@ -127,7 +127,8 @@ final class Chrony implements ServiceInstance<TimeSettings> {
   }
 
   private synchronized void look() {
-    List<Sources.Source> chosen = Sources.choose(context.catalogue().services(), neighbours);
+    List<Sources.Source> chosen =
+        Sources.choose(context.catalogue().ofTypes(Sources.TYPE), neighbours);
     // One that has gone costs no start: without it the time that was learnt would be lost.
     if (!closed && !neighbours.containsAll(chosen)) {
       replace(settings, chosen);

@@ -97,7 +97,7 @@ final class Watch implements ServiceInstance<WatchSettings> {
   }
 
   void look() {
-    List<Service> services = context.catalogue().services();
+    List<Service> services = context.catalogue().ofTypes(Announced.WATCH, Announced.REQUEST);
     List<Request> asked = Announced.requests(services, context.node());
     asked.stream().filter(it -> wards.word(it).orElse(settings.everybody())).forEach(wards::take);
     for (Ward ward : wards.all()) {
@@ -118,7 +118,7 @@ final class Watch implements ServiceInstance<WatchSettings> {
   }
 
   private synchronized void refresh() {
-    List<Service> services = context.catalogue().services();
+    List<Service> services = context.catalogue().ofTypes(Announced.WATCH, Announced.REQUEST);
     List<Ward> all = wards.all();
     List<ServiceSpec> specs = new ArrayList<>(requests.specs(services));
     specs.add(
@@ -159,7 +159,7 @@ final class Watch implements ServiceInstance<WatchSettings> {
   }
 
   Watching watching() {
-    return watching(context.catalogue().services());
+    return watching(context.catalogue().ofTypes(Announced.WATCH, Announced.REQUEST));
   }
 
   private Watching watching(List<Service> services) {
@@ -180,7 +180,9 @@ final class Watch implements ServiceInstance<WatchSettings> {
   Watching answer(String node, boolean yes) {
     Request request =
         Stream.concat(
-                Announced.requests(context.catalogue().services(), context.node()).stream(),
+                Announced.requests(
+                    context.catalogue().ofTypes(Announced.WATCH, Announced.REQUEST), context.node())
+                    .stream(),
                 wards.all().stream().map(Ward::request))
             .filter(it -> it.node().equals(node))
             .findFirst()

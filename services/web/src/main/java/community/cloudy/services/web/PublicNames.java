@@ -36,7 +36,7 @@ record PublicNames(ModuleContext context, WebFolders folders, OutsideSettings se
       String node, @Doc("What names must lead to; may be empty.") String address, boolean asked) {}
 
   private List<Service> relays() {
-    return context.catalogue().services().stream()
+    return context.catalogue().ofTypes(Relays.TYPE).stream()
         .filter(
             it -> it.offer().type().equals(Relays.TYPE) && it.key().isPresent() && !it.elsewhere())
         .toList();

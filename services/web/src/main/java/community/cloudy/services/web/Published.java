@@ -57,7 +57,7 @@ record Published(WebFolders folders) {
   /** Looks at other nodes' doors for what was signed for {@code key}; blocks. */
   static Optional<NodeChain> fetch(Catalogue catalogue, PublicKey key) {
     List<Service> doors =
-        catalogue.services().stream()
+        catalogue.ofTypes(WebModule.TYPE).stream()
             .filter(service -> service.offer().type().equals(WebModule.TYPE))
             .filter(service -> service.trust() != Service.Trust.OWN && !service.elsewhere())
             .filter(service -> service.offer().attributes().containsKey(WebModule.SIGNS))

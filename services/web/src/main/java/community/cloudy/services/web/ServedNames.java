@@ -25,7 +25,7 @@ record ServedNames(ModuleContext context) {
 
   /** Asks the nearest DNS servers of the community for a name below {@code name}; blocks. */
   boolean lead(String name) {
-    return context.catalogue().services().stream()
+    return context.catalogue().ofTypes(DNS).stream()
         .filter(service -> service.offer().type().equals(DNS) && !service.elsewhere())
         .filter(service -> service.offer().health().state() != Health.State.FAILING)
         .limit(MOST_ASKED)

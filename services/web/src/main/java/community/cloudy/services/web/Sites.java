@@ -85,7 +85,7 @@ record Sites(Map<String, Site> byId, Map<ServiceSpec, Site> closed, List<Site> l
               });
     }
     List<Service> announced =
-        context.catalogue().services().stream()
+        context.catalogue().of(context.node()).stream()
             .filter(service -> service.trust() == Service.Trust.OWN && !service.elsewhere())
             .filter(service -> !service.offer().type().equals(WebModule.TYPE))
             .toList();

@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
@@ -85,10 +86,12 @@ final class Catalogue {
    * @param encoded the record
    * @param expiresAt when it lapses unless repeated, on the scheduler's clock
    * @param heardAt when it came, on the scheduler's clock
+   * @param type in lower case, so that a lookup by type decodes no other record
    * @param digest of the record
    */
   record Entry(
       String id,
+      String type,
       long sequence,
       boolean isWithdrawn,
       Bytes encoded,
@@ -170,6 +173,7 @@ final class Catalogue {
     Entry entry =
         new Entry(
             said.id(),
+            said.offer().map(offer -> offer.type().toLowerCase(Locale.ROOT).intern()).orElse(""),
             said.sequence(),
             said.isWithdrawn(),
             record.encoded(),

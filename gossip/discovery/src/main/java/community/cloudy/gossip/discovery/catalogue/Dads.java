@@ -360,6 +360,14 @@ public final class Dads {
     return known(catalogue.owners().stream().flatMap(owner -> Stream.ofNullable(owner.find(id))));
   }
 
+  /** Returns the announcements of those types, given in lower case. */
+  public Collection<Known> knownOfTypes(Set<String> types) {
+    return known(
+        catalogue.owners().stream()
+            .flatMap(owner -> owner.entries().stream())
+            .filter(entry -> types.contains(entry.type())));
+  }
+
   /** Returns all announcements of the nodes whose names {@code isMeant} accepts. */
   public Collection<Known> knownOf(Predicate<String> isMeant) {
     return known(

@@ -74,7 +74,7 @@ public final class OwnCopies implements AutoCloseable {
 
   /** Where a neighbour announces its store, if the announcement is signed. */
   private Optional<ServiceEndpoint> place(String node) {
-    return context.catalogue().services().stream()
+    return context.catalogue().ofTypes(TYPE).stream()
         .filter(it -> it.node().equalsIgnoreCase(node) && it.offer().type().equals(TYPE))
         .filter(it -> it.trust() != Trust.UNVERIFIED)
         .map(Service::offer)

@@ -231,7 +231,7 @@ public final class Store implements AutoCloseable {
 
   /** Tells whether the community knows a node by that key. */
   private boolean isKnown(String node, NodeKey key) {
-    return context.catalogue().services().stream()
+    return context.catalogue().of(node).stream()
         .anyMatch(service -> service.node().equals(node) && service.key().equals(Optional.of(key)));
   }
 

@@ -62,7 +62,9 @@ public final class Neighbours implements AutoCloseable {
 
   /** Returns them, the nearest first. */
   public List<Neighbour> all() {
-    return catalogue.services().stream().flatMap(service -> neighbour(service).stream()).toList();
+    return catalogue.ofTypes(TYPE).stream()
+        .flatMap(service -> neighbour(service).stream())
+        .toList();
   }
 
   private Optional<Neighbour> neighbour(Service service) {
