@@ -31,7 +31,6 @@ import java.util.stream.Collectors;
 
 /** Lends this node's backups to modules. */
 public final class HostArchives implements Archives {
-  private static final String TRIAL = "backups/trial";
 
   private final AgentConfig config;
   private final Path configFile;
@@ -48,7 +47,7 @@ public final class HostArchives implements Archives {
     this.version = version;
     this.containers = containers;
     floor = new DiskFloor(config.containers().apps().keepFree());
-    tried = config.node().data().toAbsolutePath().resolve(TRIAL);
+    tried = folder(config).toAbsolutePath().resolve("trial");
   }
 
   private PlainBackups plain() {
@@ -71,6 +70,14 @@ public final class HostArchives implements Archives {
     return host.apps().backups().list().stream()
         .filter(saved -> !seen.contains(saved.stack()) && host.stacks().keeps(saved.stack()))
         .filter(saved -> !host.apps().backups().manifest(saved.id()).isDiscarded())
+        // A new box gets the newest copy, which must not be of an app that has lost all its data.
+        .filter(
+            saved ->
+                host.apps()
+                    .schedules()
+                    .loss(saved.stack())
+                    .filter(it -> it.empty() && saved.made().isAfter(it.made()))
+                    .isEmpty())
         .filter(saved -> seen.add(saved.stack()))
         .toList();
   }
@@ -166,11 +173,13 @@ public final class HostArchives implements Archives {
     ContainerHost host = host();
     SafeFile.deleteTree(tried);
     try {
+      host.apps().backups().disk().check("try a copy");
       return trial.run(new Trials(host.engine(), host.stacks(), floor));
     } catch (PolicyException e) {
       throw new ServiceException(Code.INVALID, String.valueOf(e.getMessage()), e);
     } catch (BackupException e) {
-      if (e.reason() == RefusedException.Code.FULL) {
+      if (e.reason() == RefusedException.Code.FULL
+          || e.reason() == RefusedException.Code.UNAVAILABLE) {
         throw new ServiceException(Code.UNAVAILABLE, String.valueOf(e.getMessage()), e);
       }
       throw new IOException(String.valueOf(e.getMessage()), e);

@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +44,8 @@ final class BackupCommand implements Runnable {
   private static final String PATH = "/v1/backups";
   private static final String AS_OF =
       "tuesday, yesterday or 2026-12-01: the newest backup of then.";
+  private static final String PLACE =
+      "A path or a volume, as cloudy stack data shows it (default: all).";
   private static final String SCHEDULES = "/v1/backup-schedules";
 
   private final Cloudy cloudy;
@@ -135,7 +138,7 @@ final class BackupCommand implements Runnable {
     }
     for (JsonNode volume : saved.path("data")) {
       table.add(
-          "volume " + volume.path("volume").asText(),
+          volume.path("shared").asText("volume " + volume.path("volume").asText()),
           volume.path("size").asText(),
           volume.path("sha256").asText());
     }
@@ -230,6 +233,50 @@ final class BackupCommand implements Runnable {
     JsonNode job = new FollowedJob(cloudy).await(answer);
     cloudy.print(job, "Saved as " + job.path("result").path("id").asText() + ".");
     tellLeftOut(job.path("result"));
+    if (!job.path("result").path("missing").isEmpty()) {
+      throw new CliException(
+          Cloudy.FAILED,
+          "Not all was saved. Decide with cloudy backup include %1$s or cloudy backup exclude %1$s; what is included needs space on the disk of the backups."
+              .formatted(stack));
+    }
+  }
+
+  @Command(
+      name = "include",
+      description = "Backs up a stack's host folders and external volumes, as is the default.")
+  void include(
+      @Parameters(paramLabel = "STACK") String stack,
+      @Parameters(paramLabel = "PLACE", arity = "0..1", description = PLACE)
+          Optional<String> place) {
+    choosePlaces(stack, place, false);
+  }
+
+  @Command(
+      name = "exclude",
+      description = "Leaves a stack's host folder or external volume out of its backups.")
+  void exclude(
+      @Parameters(paramLabel = "STACK") String stack,
+      @Parameters(paramLabel = "PLACE", arity = "0..1", description = PLACE)
+          Optional<String> place) {
+    choosePlaces(stack, place, true);
+  }
+
+  private void choosePlaces(String stack, Optional<String> place, boolean off) {
+    ObjectNode body = Json.object().put("off", off);
+    place.ifPresent(body.putArray("places")::add);
+    JsonNode answer =
+        cloudy.client().post(new RequestPath("/v1/backup-places").at(stack).toString(), body);
+    String declined = joined(answer.path("declined"));
+    cloudy.print(
+        answer,
+        "Excluded from the next backups of %s: %s."
+            .formatted(stack, declined.isEmpty() ? "nothing" : declined));
+  }
+
+  static String joined(JsonNode texts) {
+    List<String> all = new ArrayList<>();
+    texts.forEach(text -> all.add(text.asText()));
+    return String.join(", ", all);
   }
 
   @Command(
@@ -243,9 +290,24 @@ final class BackupCommand implements Runnable {
               names = "--replace",
               description = "Replaces the data that are there; they are saved first.")
           boolean replace,
+      @Option(
+              names = "--overwrite-shared",
+              description =
+                  "Replaces host folders and external volumes that have files; they are saved first.")
+          boolean overwrite,
+      @Option(
+              names = "--keep-shared",
+              description = "Leaves those as they are, and counts that as success.")
+          boolean keep,
       @Option(names = "--allow", paramLabel = "EXCEPTION", description = AppCommand.ALLOW)
           @Nullable List<String> allow) {
     ObjectNode body = Json.object();
+    if (overwrite && keep) {
+      throw new CliException(
+          Cloudy.WRONG_USE, "Choose either --overwrite-shared or --keep-shared.");
+    } else if (overwrite) {
+      body.put("overwrite_shared", true);
+    }
     if (allow != null) {
       allow.forEach(body.putArray("allow")::add);
     }
@@ -254,9 +316,19 @@ final class BackupCommand implements Runnable {
       body.put("replace", true);
     }
     JsonNode job = new FollowedJob(cloudy).await(cloudy.client().post(path(id) + "/restore", body));
-    cloudy.print(job, "The backup " + id + " is restored.");
+    String kept = joined(job.path("result").path("kept"));
+    cloudy.print(
+        job,
+        "The backup " + id + " is restored" + (kept.isEmpty() ? "." : ", except " + kept + "."));
+    tellLeftOut(job.path("result"));
     if (replace && !cloudy.wantsJson()) {
       tellReplaced(as.orElseGet(() -> SavedStack.stackOf(id).orElse(id)), job);
+    }
+    if (!kept.isEmpty() && !keep && as.isEmpty()) {
+      throw new CliException(
+          Cloudy.FAILED,
+          "Others may use the files there, so they were left as they are. To replace them: cloudy backup restore %s --replace --overwrite-shared"
+              .formatted(id));
     }
   }
 

@@ -1,5 +1,6 @@
 package community.cloudy.agent.cli;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import community.cloudy.agent.backup.Fetched;
 import community.cloudy.agent.backup.NodeRestore;
 import community.cloudy.agent.backup.RestorePlan;
@@ -8,6 +9,7 @@ import community.cloudy.agent.config.AgentConfig;
 import community.cloudy.agent.config.ConfigFiles;
 import community.cloudy.agent.plugins.Plugins;
 import community.cloudy.base.Printable;
+import community.cloudy.containers.stacks.StackStorage;
 import community.cloudy.services.spi.cli.CliException;
 import community.cloudy.services.spi.cli.FollowedJob;
 import community.cloudy.services.spi.cli.Questions;
@@ -212,6 +214,9 @@ final class NeighbourRestore {
     RestorePlan[] placed = {plan};
     try {
       renewal.ifPresent(it -> it.check(saved.node()));
+      for (RestorePlan.Part part : plan.stacks()) {
+        StackStorage.awaitData(restore.newState().resolve("stacks"), part.name());
+      }
       service.without(
           () -> {
             if (renewal.isPresent()) {
@@ -316,11 +321,19 @@ final class NeighbourRestore {
     }
   }
 
-  /** The agent has just started, and may still bring up the stack without its data. */
+  /** The agent has just started, and may still be looking at the stack. */
   private boolean isRestored(String id, long begin) {
     String path = new RequestPath("/v1/backups").at(id) + "/restore";
     try {
-      new FollowedJob(cloudy).await(cloudy.client().post(path, Json.object().put("replace", true)));
+      JsonNode job =
+          new FollowedJob(cloudy)
+              .await(cloudy.client().post(path, Json.object().put("replace", true)));
+      for (JsonNode kept : job.path("result").path("kept")) {
+        outcome.add(kept.asText(), "", "was found here, and is used as it is", "");
+      }
+      for (JsonNode left : job.path("result").path("left_out")) {
+        outcome.add(left.path("place").asText(), "", "was not in the backup", "");
+      }
       return true;
     } catch (CliException e) {
       if (e.is("stack-busy") && System.nanoTime() - begin < PATIENCE.toNanos()) {

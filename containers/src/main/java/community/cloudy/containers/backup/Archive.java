@@ -103,19 +103,8 @@ final class Archive implements Opened {
    * @throws BackupException if anything is not as it must be
    */
   @Override
-  public void verify(long room, Progress progress) {
-    checkRoom(String.valueOf(path.getFileName()), manifest, room);
+  public void verify(Progress progress) {
     check(progress);
-  }
-
-  /** Refuses a backup for which there is no room. */
-  static void checkRoom(String name, Manifest manifest, long room) {
-    if (manifest.size() > room) {
-      throw new BackupException(
-          RefusedException.Code.FULL,
-          "Could not restore %s: unpacked it has %d MiB, and there is room for %d. Make room first."
-              .formatted(name, manifest.size() >> 20, room >> 20));
-    }
   }
 
   @Override

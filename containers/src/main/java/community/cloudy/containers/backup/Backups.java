@@ -5,6 +5,8 @@ import community.cloudy.base.SafeFile;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.apps.App;
 import community.cloudy.containers.data.Carrier;
+import community.cloudy.containers.data.Census;
+import community.cloudy.containers.data.HostWrites;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.data.Sizes;
 import community.cloudy.containers.data.StackData;
@@ -30,12 +32,15 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,13 +50,14 @@ import org.slf4j.LoggerFactory;
  */
 public final class Backups {
   private static final Logger LOG = LoggerFactory.getLogger(Backups.class);
-  private static final String BEFORE_UPDATE = "before update";
+  static final String BEFORE_UPDATE = "before update";
 
   private final Path folder;
   private final Repository repository;
   private final Shelf shelf;
   private final SavedFiles files;
   private final BackupDisk disk;
+  private final Coverage coverage;
   private final Engine engine;
   private final Stacks stacks;
   private final DiskFloor floor;
@@ -78,6 +84,7 @@ public final class Backups {
     repository = new Repository(folder.resolve("repository"), keeping, clock);
     shelf = new Shelf(folder, repository, clock);
     files = new SavedFiles(shelf, repository);
+    coverage = new Coverage(engine, stacks, folder);
     disk = new BackupDisk(folder, stacks.work().resolveSibling("backups.disk"));
   }
 
@@ -98,6 +105,15 @@ public final class Backups {
   /** Returns what notices that the disk of the backups is missing. */
   public BackupDisk disk() {
     return disk;
+  }
+
+  /** Returns which host folders and external volumes backups hold. */
+  public Coverage coverage() {
+    return coverage;
+  }
+
+  Baseline baseline(String stack) {
+    return Baseline.file(stacks, stack).get();
   }
 
   /** Returns what tells which files backups have. */
@@ -158,10 +174,15 @@ public final class Backups {
 
   private void putBackData(String stack, String id, Progress progress) {
     try (Opened archive = shelf.open(id)) {
-      archive.verify(room(), progress);
+      archive.verify(progress);
       Restoring restoring = restoring(stack, archive, false, progress);
+      restoring.plan(stacks.storage().lastRun(stack));
       restoring.exchange();
       restoring.done();
+      restoring
+          .result()
+          .kept()
+          .forEach(place -> progress.note(place + " is shared, and was not put back."));
       LOG.info("data put back stack={} id={}", stack, id);
     }
   }
@@ -181,7 +202,8 @@ public final class Backups {
     SavedStack saved;
     try {
       saved =
-          stacks.alone(stack, () -> save(stack, Manifest.BEFORE_REMOVAL, files, false, progress));
+          stacks.alone(
+              stack, () -> saveDiscarded(stack, Manifest.BEFORE_REMOVAL, List.of(), progress));
     } catch (BackupException | StackException | EngineException e) {
       throw new BackupException(
           RefusedException.Code.FAILED,
@@ -219,12 +241,14 @@ public final class Backups {
 
   /** Returns where a stack has data, with what backups hold of it. */
   public List<Kept> places(String stack) {
-    List<Place> saved = places(stack, App.among(stacks.files(stack).content()));
+    List<Place> saved = wanted(stack, stacks.files(stack));
     StackData data = stacks.data(stack);
     List<Place> all = new ArrayList<>(data.own());
     all.addAll(data.others());
     return Sizes.of(engine, all).entrySet().stream()
-        .map(it -> new Kept(it.getKey().toString(), it.getValue(), saved.contains(it.getKey())))
+        .map(
+            it ->
+                new Kept(it.getKey().toString(), it.getValue(), Coverage.holds(saved, it.getKey())))
         .toList();
   }
 
@@ -245,7 +269,9 @@ public final class Backups {
               .formatted(stack, e.getMessage()),
           e);
     }
-    shelf.keepThree(stack, BEFORE_UPDATE);
+    if (baseline(stack).pinned().isEmpty()) {
+      shelf.keepThree(stack, BEFORE_UPDATE);
+    }
     return Optional.of(saved);
   }
 
@@ -271,19 +297,70 @@ public final class Backups {
           RefusedException.Code.CONFLICT,
           "Could not save " + name + ": this node does not keep it. Adopt the stack first.");
     }
+    if (stacks.storage().awaitsData(name)) {
+      throw new BackupException(
+          RefusedException.Code.UNAVAILABLE,
+          "Could not save %s: it waits for its backup to be restored.".formatted(name));
+    }
+    disk.check("save " + name);
+    Map<Place, Census> census = census(name, files);
+    SavedStack saved = save(name, reason, files, List.copyOf(census.keySet()), goOn, progress);
+    Baseline.file(stacks, name).change(it -> it.after(saved.made(), reason, census));
+    coverage.saved(name, manifest(saved.id()));
+    return saved;
+  }
+
+  private SavedStack save(
+      String name,
+      String reason,
+      StackFiles files,
+      List<Place> places,
+      boolean goOn,
+      Progress progress) {
     Optional<App> app = App.among(files.content());
     Content what =
         new Content(
-            name,
-            reason,
-            stacks.composeFile(name),
-            files,
-            places(name, app),
-            stacks.get(name).swarm());
+            name, reason, stacks.composeFile(name), files, places, stacks.get(name).swarm());
     return stacks.orGoOn(
         name,
         progress,
         () -> write(what, () -> Quiet.begin(engine, stacks, name, app, progress), goOn, progress));
+  }
+
+  private List<Place> wanted(String stack, StackFiles files) {
+    return Stream.concat(
+            places(stack, App.among(files.content())).stream(), coverage.wanted(stack).stream())
+        .toList();
+  }
+
+  /**
+   * Counts the files that a backup is to hold. A shared place that was never saved and does not fit
+   * is left out: a film library must not keep the app's database from being saved.
+   */
+  private Map<Place, Census> census(String stack, StackFiles files) {
+    Path target = HostWrites.existing(folder.toAbsolutePath());
+    try {
+      Map<Place, Census> census = Census.of(engine, wanted(stack, files), stacks.work());
+      census
+          .entrySet()
+          .removeIf(
+              it ->
+                  Coverage.isShared(it.getKey())
+                      && it.getValue().bytes() > floor.room(target)
+                      && !wasSaved(stack, it.getKey()));
+      return census;
+    } catch (IOException e) {
+      floor.check("save " + stack, target, 0);
+      throw Shelf.failed("save " + stack, e);
+    }
+  }
+
+  private boolean wasSaved(String stack, Place place) {
+    return baseline(stack).places().containsKey(place.key())
+        || list().stream()
+            .filter(it -> it.stack().equals(stack) && it.form() == Form.REPOSITORY)
+            .flatMap(it -> manifest(it.id()).data().stream())
+            .anyMatch(it -> it.volume().equals(place.key()));
   }
 
   /** Saves volumes that a removed stack left; there are no files of it. */
@@ -420,41 +497,78 @@ public final class Backups {
       List<Grant> allow,
       String by,
       Progress progress) {
+    Restored unused = restore(id, as, replace, false, allow, by, progress);
+  }
+
+  /**
+   * Restores a backup in the same way, and returns what did not come back.
+   *
+   * @param overwriteShared whether host folders and external volumes that have files are replaced
+   *     too; they are saved first. Missing and empty ones are always filled
+   */
+  public Restored restore(
+      String id,
+      Optional<String> as,
+      boolean replace,
+      boolean overwriteShared,
+      List<Grant> allow,
+      String by,
+      Progress progress) {
     try (Opened archive = shelf.open(id)) {
       String stack = as.orElse(archive.manifest().stack());
-      boolean copy = !stack.equals(archive.manifest().stack());
-      stacks.alone(
+      Restoring restoring =
+          restoring(stack, archive, !stack.equals(archive.manifest().stack()), progress);
+      if (overwriteShared) {
+        restoring.overwriteShared();
+      }
+      return stacks.alone(
           stack,
           () -> {
-            archive.verify(room(), progress);
-            Restoring restoring = restoring(stack, archive, copy, progress);
+            archive.verify(progress);
             stacks.allowing(
                 stack, allow, by, () -> restore(restoring, stack, replace, by, progress));
             LOG.info("backup restored id={} stack={} by={}", id, stack, by);
-            return stack;
+            return restoring.result();
           });
     }
   }
 
   void restore(Restoring restoring, String stack, boolean replace, String by, Progress progress) {
     if (stacks.list().stream().anyMatch(it -> it.name().equals(stack))) {
-      restoring.replace(replace, by, () -> saveBeforeRestore(stack, progress));
+      restoring.replace(
+          replace,
+          by,
+          shared -> {
+            // On a new box there is nothing to save but what stays anyway, which may be very large.
+            if (!shared.isEmpty()
+                || !stacks.storage().awaitsData(stack)
+                || restoring.replacesFiles()) {
+              SavedStack unused = saveDiscarded(stack, Manifest.BEFORE_RESTORE, shared, progress);
+            }
+          });
+      // The files are as somebody wanted them now, unless the lost ones were left as they are.
+      Baseline.file(stacks, stack)
+          .change(
+              it ->
+                  Collections.disjoint(it.lost(), restoring.result().kept()) ? Baseline.NONE : it);
     } else {
       restoring.create(replace, by, left -> saveLeft(stack, left, progress));
     }
   }
 
-  private void saveBeforeRestore(String stack, Progress progress) {
-    SavedStack unused = save(stack, Manifest.BEFORE_RESTORE, stacks.files(stack), false, progress);
+  /** Saves what is about to be replaced or removed, and leaves the stack stopped. */
+  private SavedStack saveDiscarded(
+      String stack, String reason, List<Place> shared, Progress progress) {
+    StackFiles files = stacks.files(stack);
+    List<Place> places =
+        Stream.concat(places(stack, App.among(files.content())).stream(), shared.stream())
+            .distinct()
+            .toList();
+    return save(stack, reason, files, places, false, progress);
   }
 
   private Restoring restoring(String stack, Opened archive, boolean copy, Progress progress) {
-    return new Restoring(engine, stacks, archive, stack, copy, progress);
-  }
-
-  /** Returns how much data may come onto the engine's disk. */
-  long room() {
-    return floor.room(Path.of(engine.info().root()));
+    return new Restoring(engine, stacks, floor, archive, stack, copy, progress);
   }
 
   /**

@@ -2,12 +2,14 @@ package community.cloudy.containers.backup;
 
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.data.Carrier;
+import community.cloudy.containers.data.Moved;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.data.Sizes;
 import community.cloudy.containers.data.StackData;
 import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.containers.engine.Container;
 import community.cloudy.containers.engine.Engine;
+import community.cloudy.containers.engine.Volume;
 import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.Stacks;
 import java.io.ByteArrayInputStream;
@@ -16,6 +18,7 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongConsumer;
@@ -98,7 +101,16 @@ record Content(
             .distinct()
             .toList();
     return new Manifest(
-        stack, now, reason, written, data, images, composeFile, leftOut, swarm, savedImages);
+        stack,
+        now,
+        reason,
+        written,
+        located(data, engine),
+        images,
+        composeFile,
+        leftOut,
+        swarm,
+        savedImages);
   }
 
   /** Returns what may hold data of the stack and is not saved, with its size. */
@@ -108,8 +120,8 @@ record Content(
     }
     StackData data = stacks.data(stack);
     List<Place> left = new ArrayList<>(data.own());
-    left.removeAll(places);
     left.addAll(data.others());
+    left.removeIf(place -> Coverage.holds(places, place));
     return Sizes.of(engine, left).entrySet().stream()
         .map(it -> new Manifest.LeftOut(it.getKey().toString(), it.getValue()))
         .toList();
@@ -128,5 +140,29 @@ record Content(
   private Manifest.Data data(int index, Manifest.Part part, String root) {
     Place place = places.get(index);
     return new Manifest.Data(part, place.key(), place.chosenName(stack).orElse(""), root);
+  }
+
+  /** Adds where each place lies, if that is not in the engine's own folder. */
+  private List<Manifest.Data> located(List<Manifest.Data> data, Engine engine) {
+    Map<String, String> moved = new HashMap<>();
+    for (Volume volume : engine.volumes().list()) {
+      Moved.folder(volume).ifPresent(folder -> moved.put(volume.name(), folder.toString()));
+    }
+    List<Manifest.Data> located = new ArrayList<>();
+    for (int i = 0; i < data.size(); i++) {
+      Manifest.Data one = data.get(i);
+      Place place = places.get(i);
+      located.add(
+          Coverage.isShared(place)
+              ? new Manifest.Data(one.part(), one.volume(), "", one.root(), place.toString(), "")
+              : new Manifest.Data(
+                  one.part(),
+                  one.volume(),
+                  one.name(),
+                  one.root(),
+                  "",
+                  moved.getOrDefault(place.source(), "")));
+    }
+    return located;
   }
 }

@@ -17,8 +17,9 @@ import java.util.TreeSet;
  * ones, so that none of them pushes out a good one. What a person saved counts as it is.
  *
  * @param made they are, the oldest first
+ * @param pinned when the last good one was made, if the {@link Baseline} has seen a loss since
  */
-record History(List<Made> made) {
+record History(List<Made> made, Optional<Instant> pinned) {
   /** Less than this may be anything: a new app grows from it. */
   private static final long MUCH = 1 << 20;
 
@@ -36,6 +37,10 @@ record History(List<Made> made) {
     }
   }
 
+  History(List<Made> made) {
+    this(made, Optional.empty());
+  }
+
   /** Sorts them. */
   History {
     made = made.stream().sorted(Comparator.comparing(Made::time)).toList();
@@ -47,8 +52,11 @@ record History(List<Made> made) {
     Optional<Made> good = Optional.empty();
     for (Made next : made) {
       Optional<Made> lost =
-          good.filter(it -> !next.asked() && it.data() >= MUCH)
-              .filter(it -> next.data() < it.data() / NEXT_TO_NOTHING);
+          good.filter(it -> !next.asked())
+              .filter(
+                  it ->
+                      isNextToNothing(it.data(), next.data())
+                          || pinned.filter(next.time()::isAfter).isPresent());
       lost.ifPresent(it -> emptied.put(next.time(), it));
       good = lost.or(() -> Optional.of(next));
     }
@@ -79,5 +87,9 @@ record History(List<Made> made) {
       going.addAll(retention.superfluous(some, zone));
     }
     return going;
+  }
+
+  static boolean isNextToNothing(long bytesBefore, long bytesNow) {
+    return bytesBefore >= MUCH && bytesNow < bytesBefore / NEXT_TO_NOTHING;
   }
 }

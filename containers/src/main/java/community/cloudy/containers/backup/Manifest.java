@@ -113,13 +113,22 @@ public record Manifest(
    * @param part a tar whose root is the folder named {@code root}
    * @param volume its name in compose.yaml; {@link Place#STACK_FOLDER} for the folder
    * @param name its name at the engine, where that was chosen; empty where Compose made it up
+   * @param shared the host folder or external volume that it is, for people; else empty
+   * @param moved the folder on another disk that the volume was moved to; else empty
    */
-  public record Data(Part part, String volume, String name, String root) {
+  public record Data(
+      Part part, String volume, String name, String root, String shared, String moved) {
+    /** Returns the data of a place that is the stack's own, and was not moved. */
+    public Data(Part part, String volume, String name, String root) {
+      this(part, volume, name, root, "", "");
+    }
+
     /** Checks the form. */
     public Data {
       if (!(volume.equals(Place.STACK_FOLDER) || volume.matches("[a-zA-Z0-9][a-zA-Z0-9_.-]{0,127}"))
           || !name.matches("([a-zA-Z0-9][a-zA-Z0-9_.-]{0,127})?")
           || !root.matches("[^/\\p{Cntrl}]{1,255}")
+          || moved.indexOf('\0') >= 0
           || root.equals("..")
           || root.equals(".")) {
         throw new IllegalArgumentException("a volume's entry is out of bounds");
@@ -127,7 +136,7 @@ public record Manifest(
     }
 
     Data with(Part other) {
-      return new Data(other, volume, name, root);
+      return new Data(other, volume, name, root, shared, moved);
     }
   }
 
@@ -303,12 +312,7 @@ public record Manifest(
     root.put("format", format).put("stack", stack).put("made", made.toString());
     root.put("reason", reason);
     files.forEach(part -> put(root.withArray("files").addObject(), part));
-    data.forEach(
-        volume ->
-            put(root.withArray("data").addObject(), volume.part())
-                .put("volume", volume.volume())
-                .put("as", volume.name())
-                .put("root", volume.root()));
+    data.forEach(volume -> put(root.withArray("data").addObject(), volume));
     images.forEach(image -> root.withArray("images").add(image));
     root.put("compose_file", composeFile);
     leftOut.forEach(
@@ -326,6 +330,19 @@ public record Manifest(
       image.services().forEach(node.withArray("services")::add);
     }
     return (root.toPrettyString() + "\n").getBytes(StandardCharsets.UTF_8);
+  }
+
+  private static void put(ObjectNode node, Data data) {
+    put(node, data.part())
+        .put("volume", data.volume())
+        .put("as", data.name())
+        .put("root", data.root());
+    if (!data.shared().isEmpty()) {
+      node.put("shared", data.shared());
+    }
+    if (!data.moved().isEmpty()) {
+      node.put("moved", data.moved());
+    }
   }
 
   private static ObjectNode put(ObjectNode node, Part part) {
@@ -355,7 +372,9 @@ public record Manifest(
                           part(node),
                           node.path("volume").asText(),
                           node.path("as").asText(),
-                          node.path("root").asText())));
+                          node.path("root").asText(),
+                          node.path("shared").asText(),
+                          node.path("moved").asText())));
       List<String> images = new ArrayList<>();
       root.path("images").forEach(node -> images.add(node.asText()));
       List<LeftOut> leftOut = new ArrayList<>();

@@ -31,13 +31,22 @@ final class Night implements Opened {
 
   /**
    * Restores {@code $2} into {@code $1}, and digs the holes again that restic filled; their files
-   * keep their time.
+   * keep their time. Restic 0.14 garbles link targets that are not UTF-8; those are set again.
    */
   private static final String RESTORE =
       """
       restic=$1 snapshot=$2 folder=$3 path=$4 holes=$5
       "$restic" --no-cache --no-lock --quiet restore "$snapshot" --target "$folder" \
-        --include "$path" --include "$holes"
+        --include "$path" --include "$holes" --include "$holes.links"
+      [ ! -s "$folder$holes.links" ] || xargs --null -n 2 --arg-file="$folder$holes.links" sh -euc '
+        link=$0$1
+        [ "$(realpath -m "${link%/*}")" = "${link%/*}" ] || exit 0
+        if readlink "$link" | grep -qF "$(printf "\\357\\277\\275")"; then
+          ln --symbolic --no-target-directory -- "$2" "$0.link"
+          chown --no-dereference "$(stat --format=%u:%g "$link")" "$0.link"
+          touch --no-dereference --reference="$link" "$0.link"
+          mv --no-target-directory "$0.link" "$link"
+        fi' "$folder"
       [ ! -s "$folder$holes" ] || xargs --null --arg-file="$folder$holes" sh -uc '
         for path; do
           file=$0$path
@@ -84,13 +93,12 @@ final class Night implements Opened {
   }
 
   @Override
-  public void verify(long room, Progress progress) {
+  public void verify(Progress progress) {
     try {
       repository.restic().checkProgram();
     } catch (IOException e) {
       throw Shelf.failed("read the backup of " + manifest.stack(), e);
     }
-    Archive.checkRoom(SavedStack.idOf(manifest.stack(), manifest.made()), manifest, room);
   }
 
   @Override

@@ -16,10 +16,9 @@ sealed interface Opened extends AutoCloseable permits Archive, Night {
   /**
    * Checks what can be known before any of it is used.
    *
-   * @param room how many bytes it may have unpacked
    * @throws BackupException if it must not be used
    */
-  void verify(long room, Progress progress);
+  void verify(Progress progress);
 
   /**
    * Reads all of it.

@@ -223,7 +223,7 @@ final class ResticParcel implements Parcel {
       if (stacks.isTrial(stack)) {
         backups.discard(stack);
       }
-      opened.verify(backups.room(), progress);
+      opened.verify(progress);
       for (Manifest.Image image : opened.manifest().savedImages()) {
         // It comes from another node, like an archive.
         try (InputStream tar = opened.image(image)) {
@@ -232,7 +232,7 @@ final class ResticParcel implements Parcel {
       }
       new ImagePins(engine, stacks).get(copy.images(), progress);
       Restoring restoring =
-          new Restoring(engine, stacks, opened, stack, !stacks.keeps(stack), progress);
+          new Restoring(engine, stacks, floor, opened, stack, !stacks.keeps(stack), progress);
       String unused =
           stacks.alone(
               stack,

@@ -8,13 +8,16 @@ import community.cloudy.containers.data.Exchanges;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.containers.engine.Engine;
+import community.cloudy.containers.engine.EngineException;
 import community.cloudy.containers.engine.PublishedPort;
 import community.cloudy.containers.engine.Volume;
+import community.cloudy.containers.policy.Yaml;
 import community.cloudy.containers.stacks.Saving;
 import community.cloudy.containers.stacks.StackException;
 import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.Stacks;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +27,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,11 +45,21 @@ final class Restoring {
   private final String stack;
   private final boolean copy;
   private final Progress progress;
+  private final DiskFloor floor;
+  private boolean overwrite;
+  private Optional<RestoreTargets> targets = Optional.empty();
   private Optional<Exchanges> exchanges = Optional.empty();
   private OwnImages.Loaded loaded = OwnImages.Loaded.NONE;
 
   Restoring(
-      Engine engine, Stacks stacks, Opened archive, String stack, boolean copy, Progress progress) {
+      Engine engine,
+      Stacks stacks,
+      DiskFloor floor,
+      Opened archive,
+      String stack,
+      boolean copy,
+      Progress progress) {
+    this.floor = floor;
     this.engine = engine;
     this.stacks = stacks;
     images = new OwnImages(engine, stacks);
@@ -55,12 +69,29 @@ final class Restoring {
     this.progress = progress;
   }
 
+  /** Has shared places replaced too, even if they have files. */
+  void overwriteShared() {
+    overwrite = true;
+  }
+
+  /** Tells whether a place of the stack's own that exists gets other data. */
+  boolean replacesFiles() {
+    List<Place> own = stacks.data(stack).own();
+    return targets.orElseThrow().written().stream().anyMatch(it -> own.contains(it.place()));
+  }
+
+  /** Returns what it has not brought back. */
+  Restored result() {
+    return new Restored(
+        targets.map(RestoreTargets::kept).orElse(List.of()), archive.manifest().leftOut());
+  }
+
   /**
    * Restores over a stack that is there.
    *
-   * @param save saves it as it is, and leaves it stopped
+   * @param save saves it as it is, with the shared places that it is given, and leaves it stopped
    */
-  void replace(boolean mayReplace, String by, Runnable save) {
+  void replace(boolean mayReplace, String by, Consumer<List<Place>> save) {
     if (!mayReplace) {
       throw conflict("there is a stack of that name. Replace it, or choose another name");
     }
@@ -71,7 +102,10 @@ final class Restoring {
     StackFiles files = files().renamed(archive.manifest().composeFile(), mine);
     try {
       restoreAccess();
+      stacks.storage().prepareRestore(stack, files);
       stacks.replace(stack, files, by, saving(save), progress);
+    } catch (IOException e) {
+      throw failed(e);
     } catch (RuntimeException e) {
       letGo();
       forgetImages();
@@ -90,6 +124,16 @@ final class Restoring {
     }
   }
 
+  /** Forgets a stack that did not come up, with the volumes that would block the next try. */
+  private void forget() {
+    stacks.forget(stack);
+    try {
+      targets.ifPresent(RestoreTargets::removeCreated);
+    } catch (EngineException e) {
+      LOG.warn("volume left behind stack={} reason={}", stack, e.getMessage());
+    }
+  }
+
   private void letGo() {
     exchanges.ifPresent(Exchanges::close);
   }
@@ -105,7 +149,11 @@ final class Restoring {
       throw conflict("it holds only data that a stack left. Make the stack first");
     }
     List<Place> left = left(mayReplace);
-    Runnable first = () -> Optional.of(left).filter(it -> !it.isEmpty()).ifPresent(save);
+    Consumer<List<Place>> first =
+        shared ->
+            Optional.of(Stream.concat(left.stream(), shared.stream()).distinct().toList())
+                .filter(it -> !it.isEmpty())
+                .ifPresent(save);
     Optional<IntPredicate> free = copy ? Optional.of(free()) : Optional.empty();
     try {
       boolean swarm = archive.manifest().swarm() && !copy;
@@ -113,7 +161,7 @@ final class Restoring {
       stacks.create(stack, composeFile, files(), swarm, free, by, saving(first), progress);
     } catch (RuntimeException e) {
       letGo();
-      stacks.forget(stack);
+      forget();
       if (left.isEmpty()) {
         stacks.access().removed(stack);
       }
@@ -133,11 +181,11 @@ final class Restoring {
       throw conflict("it holds only data that a stack left");
     }
     try {
-      stacks.tryOut(stack, composeFile, files(), shown, by, saving(() -> {}), progress);
+      stacks.tryOut(stack, composeFile, files(), shown, by, saving(shared -> {}), progress);
     } catch (RuntimeException e) {
       letGo();
       if (!stacks.isTrial(stack)) {
-        stacks.forget(stack);
+        forget();
       }
       throw e;
     }
@@ -168,7 +216,7 @@ final class Restoring {
     engine.volumes().list().forEach(volume -> there.put(volume.name(), volume));
     List<Place> left = new ArrayList<>();
     for (Manifest.Data data : archive.manifest().data()) {
-      Volume volume = there.get(name(data));
+      Volume volume = there.get(RestoreTargets.name(stack, data, copy));
       if (volume != null) {
         if (!stack.equals(volume.labels().get(ComposeLabels.PROJECT))) {
           throw conflict("there is a volume " + volume.name() + " of others. Remove it first");
@@ -186,16 +234,29 @@ final class Restoring {
     return left;
   }
 
-  private String name(Manifest.Data data) {
-    return data.name().isEmpty() || copy ? stack + "_" + data.volume() : data.name();
+  /** Finds where the data go by what will be executed, and checks that they fit there. */
+  void plan(Yaml.Fields run) {
+    RestoreTargets found = new RestoreTargets(engine, stacks, stack, run, copy, overwrite);
+    targets = Optional.of(found);
+    try {
+      found.find(archive.manifest());
+      found.checkSpace(archive.manifest(), floor);
+    } catch (IOException e) {
+      throw failed(e);
+    }
   }
 
-  private Saving saving(Runnable first) {
+  private Saving saving(Consumer<List<Place>> first) {
     return new Saving() {
       @Override
+      public void judged(Yaml.Fields run) {
+        plan(run);
+      }
+
+      @Override
       public void before() {
-        loadImages();
-        first.run();
+        prepare();
+        first.accept(targets.orElseThrow().overwritten());
         if (runs()) {
           stacks.halt(stack, progress);
         }
@@ -220,8 +281,9 @@ final class Restoring {
     };
   }
 
-  private void loadImages() {
+  private void prepare() {
     try {
+      targets.orElseThrow().create();
       loaded = images.load(archive, stack, progress);
     } catch (IOException e) {
       throw failed(e);
@@ -240,21 +302,12 @@ final class Restoring {
 
   /** Exchanges the data that are there for those of the archive. Nothing of the stack may run. */
   void exchange() {
-    List<Manifest.Data> data = archive.manifest().data();
-    if (data.isEmpty()) {
+    List<RestoreTargets.Target> written = targets.orElseThrow().written();
+    if (written.isEmpty()) {
       return;
     }
-    Map<String, Place> mine = new TreeMap<>();
-    if (stacks.keeps(stack)) {
-      stacks.data(stack).own().forEach(place -> mine.put(place.key(), place));
-    }
-    List<Place> places = new ArrayList<>();
-    for (Manifest.Data one : data) {
-      places.add(
-          one.volume().equals(Place.STACK_FOLDER)
-              ? Place.folder(Place.STACK_FOLDER, stacks.home(stack).toString())
-              : mine.getOrDefault(one.volume(), Place.volume(one.volume(), name(one))));
-    }
+    List<Manifest.Data> data = written.stream().map(RestoreTargets.Target::data).toList();
+    List<Place> places = written.stream().map(RestoreTargets.Target::place).toList();
     Exchanges made = Exchanges.begin(stacks.work(), engine, stack, places, archive.tools());
     exchanges = Optional.of(made);
     try {
@@ -268,6 +321,10 @@ final class Restoring {
         done += data.get(i).part().size();
       }
       made.change(roots, files().content().keySet());
+      if (places.stream().anyMatch(it -> it.key().equals(Place.STACK_FOLDER))
+          && !Files.isWritable(stacks.home(stack))) {
+        stacks.storage().writeAdopted(stack, files());
+      }
     } catch (IOException e) {
       made.undo();
       throw failed(e);

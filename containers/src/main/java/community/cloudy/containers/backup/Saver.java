@@ -53,7 +53,7 @@ final class Saver {
       History history = history(stack);
       // Others are people's own.
       backups.thin(stack, SCHEDULED, made -> history.superfluous(made, schedule.retention(), zone));
-      return Optional.ofNullable(history.emptied().get(saved.made()))
+      return Optional.ofNullable(new History(history.made()).emptied().get(saved.made()))
           .map(good -> emptied(history, saved, good))
           .orElse("");
     } catch (RuntimeException e) {
@@ -144,7 +144,8 @@ final class Saver {
         backups.list().stream()
             .filter(saved -> saved.stack().equals(stack) && !saved.made().isAfter(now))
             .flatMap(saved -> made(saved).stream())
-            .toList());
+            .toList(),
+        backups.baseline(stack).pinned());
   }
 
   private Optional<History.Made> made(SavedStack saved) {
@@ -154,7 +155,11 @@ final class Saver {
           ? Optional.of(
               new History.Made(
                   saved,
-                  manifest.data().stream().mapToLong(data -> data.part().size()).sum(),
+                  // Shared places may be excluded at any time; the baseline watches them.
+                  manifest.data().stream()
+                      .filter(data -> data.shared().isEmpty())
+                      .mapToLong(data -> data.part().size())
+                      .sum(),
                   manifest.reason().equals(ASKED)))
           : Optional.empty();
     } catch (BackupException e) {

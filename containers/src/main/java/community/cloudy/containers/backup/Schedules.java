@@ -185,7 +185,26 @@ public final class Schedules {
    * and nobody has said that this is right.
    */
   public Optional<Instant> emptiedAfter(String stack) {
-    return saver.history(stack).emptiedAfter();
+    return backups.baseline(stack).pinned().or(() -> saver.history(stack).emptiedAfter());
+  }
+
+  /**
+   * Most files of some places vanished or changed, and nobody has said that this is right.
+   *
+   * @param pinned the ID of the last backup before, which stays
+   * @param made when that was made
+   * @param empty whether next to nothing is left of the whole stack
+   */
+  public record Loss(List<String> places, String pinned, Instant made, boolean empty) {}
+
+  /** Returns what a stack has lost since its last good backup. */
+  public Optional<Loss> loss(String stack) {
+    Baseline baseline = backups.baseline(stack);
+    return baseline
+        .pinned()
+        .map(
+            made ->
+                new Loss(baseline.lost(), SavedStack.idOf(stack, made), made, baseline.empty()));
   }
 
   /** Tells whether the scheduled backup of a stack is being made. */
@@ -344,6 +363,7 @@ public final class Schedules {
       }
       bare = names.stream().filter(name -> !entries.containsKey(name)).toList();
     }
+    names.forEach(backups.coverage()::measureOpen);
     Instant before = clock.instant().minus(LOOK_AGAIN);
     for (String stack : bare) {
       Look look = looks.get(stack);

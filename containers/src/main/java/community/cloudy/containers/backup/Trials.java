@@ -72,12 +72,12 @@ public final class Trials {
     Runnable tidy = () -> {};
     try (Opened archive = backup.get()) {
       new OwnImages(engine, stacks).needAll(archive.manifest());
-      Restoring restoring = new Restoring(engine, stacks, archive, NAME, true, progress);
+      Restoring restoring = new Restoring(engine, stacks, floor, archive, NAME, true, progress);
       tidy = restoring::forgetImages;
       stacks.alone(
           NAME,
           () -> {
-            archive.verify(floor.room(Path.of(engine.info().root())), progress);
+            archive.verify(progress);
             List<Grant> allowed = allowed(archive.manifest().stack());
             stacks.allowing(NAME, allowed, BY, () -> restoring.tryOut(BY, false));
             return NAME;

@@ -228,7 +228,7 @@ public final class Carrier implements AutoCloseable {
   /**
    * A file that changed while it was read is no failure: an app may say itself how to keep still.
    */
-  private static ExecResult tolerant(ExecResult result) {
+  static ExecResult tolerant(ExecResult result) {
     return result.exitCode() == 1 ? new ExecResult(0, "", result.stderr(), false) : result;
   }
 

@@ -24,6 +24,8 @@ final class Exchange {
       likeness() {
         chown --reference="$1" "$2"
         chmod --reference="$1" "$2"
+        tar --create --no-recursion --format=posix --xattrs --acls --directory="$1" . |
+          tar --extract --numeric-owner --xattrs --xattrs-include='*' --acls --directory="$2"
       }
       move() {
         find "$1" -mindepth 1 -maxdepth 1 ! -name %1$s -exec mv --target-directory="$2" -- {} +

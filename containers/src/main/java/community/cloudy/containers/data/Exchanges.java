@@ -120,7 +120,7 @@ public final class Exchanges {
   public void change(List<String> roots, Collection<String> files) throws IOException {
     for (int i = 0; i < roots.size(); i++) {
       Place place = note.places().get(i);
-      if (place.kind() == Place.Kind.FOLDER) {
+      if (place.key().equals(Place.STACK_FOLDER)) {
         Path folder = Path.of(place.source());
         int user = (int) Files.getAttribute(folder, "unix:uid");
         int group = (int) Files.getAttribute(folder, "unix:gid");

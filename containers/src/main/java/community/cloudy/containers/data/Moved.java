@@ -14,16 +14,45 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
- * Volumes whose data were moved to a folder on another disk. They keep their names, so that files,
- * backups and copies of the stack know nothing of it: the engine alone says where they are.
+ * Volumes whose data were moved to a folder on another disk. They keep their names, so that the
+ * stack's files know nothing of it. The engine says where they are; on a new box, what Compose was
+ * given last does.
  */
 public final class Moved {
   /** What tells such a volume, which the policy lets nobody else set. */
   private static final String LABEL = "cloudy.moved";
 
+  private static final Pattern FOLDER =
+      Pattern.compile("(/.+)/cloudy-data/[a-z0-9-]+\\.[0-9]+/[^/]+");
+
   private Moved() {}
+
+  /** Returns the disk that a move was asked for, if {@code folder} is one that a move makes. */
+  public static Optional<Path> disk(Path folder) {
+    Matcher parts = FOLDER.matcher(folder.toString());
+    return parts.matches() ? Optional.of(Path.of(parts.group(1))) : Optional.empty();
+  }
+
+  /** Returns the folders that {@link #placed} wrote into {@code run}, by volume. */
+  public static Map<Place, Path> in(String stack, Yaml.Fields run) {
+    Map<Place, Path> moved = new LinkedHashMap<>();
+    Yaml.Fields volumes = run.object("volumes");
+    for (String key : volumes.fields().keySet()) {
+      String name = volumes.object(key).text("name").orElse(stack + "_" + key);
+      volumes
+          .object(key)
+          .object("driver_opts")
+          .text("device")
+          .map(Path::of)
+          .filter(folder -> folder.endsWith(name) && disk(folder).isPresent())
+          .ifPresent(folder -> moved.put(Place.volume(key, name), folder));
+    }
+    return moved;
+  }
 
   /** Returns the folder of a volume, if it was moved there. */
   public static Optional<Path> folder(Volume volume) {

@@ -18,8 +18,7 @@ import java.util.TreeMap;
  * Where a stack's data live.
  *
  * @param own places that are the stack's alone: what saves it saves them, and with them it goes
- * @param others places that it may write, and that others may have or need: they are neither saved
- *     nor ever removed
+ * @param others places that it may write, and that others may have or need: they are never removed
  */
 public record StackData(List<Place> own, List<Place> others) {
   /** Copies the lists. */
@@ -136,7 +135,7 @@ public record StackData(List<Place> own, List<Place> others) {
   }
 
   /** Returns what the stack may write by what it is made of: its containers may not be there. */
-  private static List<Place> declared(Yaml.Fields run, String stack, Path home) {
+  public static List<Place> declared(Yaml.Fields run, String stack, Path home) {
     List<Place> found = new ArrayList<>();
     Yaml.Fields services = run.object("services");
     for (String service : services.fields().keySet()) {

@@ -6,6 +6,7 @@ import community.cloudy.containers.Mounted;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.data.Moved;
 import community.cloudy.containers.data.StackData;
+import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.containers.engine.Container;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.policy.Scope;
@@ -167,7 +168,17 @@ final class AppliedStacks {
   List<NeededImage> imagesHere(String name) {
     int applied = store.journal(name).applied();
     if (applied == 0) {
-      return List.of();
+      // An adopted stack that was never applied has only its containers to say it.
+      return containers(name).stream()
+          .filter(
+              it ->
+                  !it.image().matches("(sha256:)?[0-9a-f]{12,64}")
+                      && engine.images().isHere(it.image()))
+          .map(
+              it ->
+                  new NeededImage(
+                      it.labels().getOrDefault(ComposeLabels.SERVICE, ""), it.image(), false))
+          .toList();
     }
     Deployment deployment = deployment();
     Yaml.Fields services =
@@ -203,6 +214,11 @@ final class AppliedStacks {
           "The port of %s stays closed to the network while its site is private.".formatted(name));
     }
     disks.check(name, allowed);
+    Optional<Path> lost = moves.reattach(name);
+    if (lost.isPresent()) {
+      disks.check(name, before);
+      throw new StackException(Code.CONFLICT, Moves.missing(lost.get(), name));
+    }
     progress.report("get the images", 0, Progress.UNKNOWN);
     images.get(allowed, false, progress);
     // The other nodes of a Swarm get theirs by themselves.
@@ -216,6 +232,7 @@ final class AppliedStacks {
     store.writeRun(name, named);
     if (journal.swarm()) {
       Path folder = scope.folder().orElseThrow();
+      store.stopAwaiting(name);
       return deployment.share(
           name,
           () -> swarm.deploy(name, named, folder, store.making(name)),
@@ -233,6 +250,7 @@ final class AppliedStacks {
             patience.apply(files),
             progress);
     disks.note(name, named);
+    store.stopAwaiting(name);
     return ended;
   }
 

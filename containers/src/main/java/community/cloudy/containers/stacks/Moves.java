@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -72,6 +73,30 @@ final class Moves {
       throw refusal(name, FileTrouble.clause(e));
     }
     return volumes;
+  }
+
+  /**
+   * Tells an engine that lacks them, as that of a new box does, of a stack's moved volumes.
+   *
+   * @return a folder of such a volume that is missing
+   */
+  Optional<Path> reattach(String name) {
+    for (Map.Entry<Place, Path> moved : Moved.in(name, store.lastRun(name)).entrySet()) {
+      Optional<Volume> known = engine.volumes().find(moved.getKey().source());
+      Optional<Path> folder =
+          known.isPresent() ? Moved.folder(known.get()) : Optional.of(moved.getValue());
+      if (folder.filter(Files::notExists).isPresent()) {
+        return folder;
+      } else if (known.isEmpty()) {
+        Moved.make(engine, name, moved.getKey(), moved.getValue());
+      }
+    }
+    return Optional.empty();
+  }
+
+  static String missing(Path folder, String name) {
+    return "Its data were in %s, which is not there. Connect that disk, and the app starts by itself. Or restore a backup: cloudy backup ls %s"
+        .formatted(folder, name);
   }
 
   static StackException refusal(String name, String reason) {

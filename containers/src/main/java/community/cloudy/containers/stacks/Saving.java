@@ -1,5 +1,7 @@
 package community.cloudy.containers.stacks;
 
+import community.cloudy.containers.policy.Yaml;
+
 /** What is done about a stack's data when the stack is changed. */
 public interface Saving {
   /** Nothing is done: data that a failed change may have touched are not put back. */
@@ -41,6 +43,9 @@ public interface Saving {
   default boolean builds() {
     return true;
   }
+
+  /** Hears, ahead of {@link #before}, what the policy allows to be executed of the new files. */
+  default void judged(Yaml.Fields run) {}
 
   /** Is called when the change has succeeded. */
   default void done() {}

@@ -127,8 +127,23 @@ final class StackStore {
     return journal.adopted().map(StackFolder::new).orElseGet(() -> folder(name));
   }
 
-  private Path state(String name) {
+  Path state(String name) {
     return root.resolve(".state").resolve(name);
+  }
+
+  /** Returns the file that is there while a stack on a new box waits for its backup. */
+  Path awaiting(String name) {
+    return state(name).resolve(StackStorage.AWAITING);
+  }
+
+  void stopAwaiting(String name) {
+    try {
+      if (Files.exists(awaiting(name))) {
+        Files.delete(awaiting(name));
+      }
+    } catch (IOException e) {
+      throw failed("delete", awaiting(name), e);
+    }
   }
 
   Versions versions(String name) {

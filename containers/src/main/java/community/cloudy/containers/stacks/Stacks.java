@@ -42,6 +42,7 @@ public final class Stacks {
   private final Locks locks = new Locks();
   private final Recovery recovery;
   private final Allowances allowances;
+  private final StackStorage storage;
   private final Supplier<Optional<Compose>> compose;
 
   /**
@@ -75,6 +76,7 @@ public final class Stacks {
     overview = new Overview(store, projects, applied, locks::isSaved);
     recovery = new Recovery(store, updates, locks, applied.holds());
     allowances = new Allowances(store, locks, clock);
+    storage = new StackStorage(store, applied, engine);
   }
 
   /** Returns who may open the stacks' web sites. */
@@ -562,12 +564,20 @@ public final class Stacks {
     try {
       Journal journal = store.journal(name);
       return journal.up() && applied.disks().isNoted(name)
-          ? applied.disks().missing(name, applied.run(name, journal))
+          ? applied
+              .disks()
+              .missing(name, applied.run(name, journal))
+              .or(() -> storage.missingMovedFolder(name))
           : Optional.empty();
     } catch (StackException e) {
       // Others need not suffer from a stack whose files are damaged, or that is being removed.
       return Optional.empty();
     }
+  }
+
+  /** Returns what backups need to know and do about the folders and disks of stacks. */
+  public StackStorage storage() {
+    return storage;
   }
 
   /** Returns a folder of the agent's own for what is on the way to or from stacks. */

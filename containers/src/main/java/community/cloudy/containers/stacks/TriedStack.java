@@ -71,11 +71,25 @@ final class TriedStack {
     Map<String, Yaml.Field> whole = new LinkedHashMap<>(model.fields());
     whole.put("services", field(tried));
     whole.put("networks", field(networks));
+    if (model.get("volumes").isPresent()) {
+      whole.put("volumes", unbound(model.object("volumes")));
+    }
     return new Yaml.Fields(0, whole);
   }
 
   private static Yaml.Field field(Map<String, Yaml.Field> fields) {
     return new Yaml.Field(0, new Yaml.Fields(0, fields));
+  }
+
+  /** A volume that is bound to a folder of the node would be the original stack's. */
+  private static Yaml.Field unbound(Yaml.Fields volumes) {
+    Map<String, Yaml.Field> all = new LinkedHashMap<>();
+    for (String name : volumes.fields().keySet()) {
+      Map<String, Yaml.Field> fields = new LinkedHashMap<>(volumes.object(name).fields());
+      fields.remove("driver_opts");
+      all.put(name, field(fields));
+    }
+    return field(all);
   }
 
   /** Returns the volumes that are not the stack's. */

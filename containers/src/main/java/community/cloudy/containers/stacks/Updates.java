@@ -11,6 +11,7 @@ import community.cloudy.containers.policy.Policy;
 import community.cloudy.containers.policy.PolicyException;
 import community.cloudy.containers.policy.Scope;
 import community.cloudy.containers.policy.Yaml;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -178,6 +179,7 @@ final class Updates {
       // Before anything changes: the version before could not start without its disk either.
       resolved.run().ifPresent(run -> stacks.disks().check(name, run));
     }
+    resolved.run().ifPresent(saving::judged);
     Journal known = withWhatOthersMade(name, journal, by);
     int version = keep(name, known, files, resolved, by);
     try {
@@ -414,6 +416,7 @@ final class Updates {
               return true;
             });
     stacks.finishMove(name);
+    store.writeRun(name, Moved.placed(engine, name, stacks.run(name, journal)));
     Stream.concat(data.own().stream(), data.others().stream())
         .filter(place -> place.kind() == Place.Kind.FOLDER)
         .forEach(place -> progress.note(place + " is no volume, and stays where it is."));
@@ -486,7 +489,10 @@ final class Updates {
       waitFor(missing.get(), name);
       return;
     }
-    if (journal.intended() != 0) {
+    Optional<String> lacking = journal.up() ? lackingData(name) : Optional.empty();
+    if (lacking.isPresent()) {
+      store.write(name, journal.troubled(lacking.get()));
+    } else if (journal.intended() != 0) {
       log.info("stack update resumed name={} version={}", name, journal.intended());
       carryOut(name, journal.intended(), Saving.NONE, Progress.NONE);
     } else if (journal.halted()) {
@@ -510,6 +516,16 @@ final class Updates {
         stacks.disks().note(name, Moved.placed(engine, name, run));
       }
     }
+  }
+
+  /** Says why a stack would start empty, if it would. */
+  private Optional<String> lackingData(String name) {
+    if (Files.exists(store.awaiting(name)) && stacks.running(name).isEmpty()) {
+      return Optional.of(
+          "It waits for its backup to be restored. To start it without: cloudy stack up %s"
+              .formatted(name));
+    }
+    return stacks.moves().reattach(name).map(folder -> Moves.missing(folder, name));
   }
 
   /** Stops what the engine started by itself on the empty folder where a disk should be. */

@@ -52,7 +52,8 @@ final class Household implements AutoCloseable {
   /**
    * A stack to be kept.
    *
-   * @param grants what an admin allows it: those places are others', and no backup holds them
+   * @param grants what an admin allows it: those places are others', and no restore replaces them
+   *     unasked
    */
   record Sample(StackFiles files, List<String> grants) {}
 
@@ -350,8 +351,10 @@ final class Household implements AutoCloseable {
         sample.grants().isEmpty()
             ? List.of()
             : List.of("the volume films", folder.resolve("media").toString());
-    assertThat(backups.manifest(saved.id()).leftOut())
-        .extracting(Manifest.LeftOut::place)
+    assertThat(backups.manifest(saved.id()).leftOut()).isEmpty();
+    assertThat(backups.manifest(saved.id()).data())
+        .extracting(Manifest.Data::shared)
+        .filteredOn(place -> !place.isEmpty())
         .containsExactlyInAnyOrderElementsOf(others);
     return saved;
   }

@@ -4,10 +4,12 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import community.cloudy.containers.Dockerd;
 import community.cloudy.containers.Exec;
+import community.cloudy.containers.Progress;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.engine.EngineConfig;
 import community.cloudy.containers.policy.Policy;
 import community.cloudy.containers.policy.Settings;
+import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.Stacks;
 import community.cloudy.containers.stacks.Times;
 import java.io.IOException;
@@ -66,6 +68,22 @@ record SavingNode(Dockerd dockerd, Engine engine, Stacks stacks, Backups backups
         "-c",
         "cd /v; find . | sort | while read -r f; do stat -c '%n %f %u %g %h' \"$f\";"
             + " test -f \"$f\" && sha256sum \"$f\"; done; readlink deep/out");
+  }
+
+  /** Creates a stack whose one service writes nothing. */
+  void createIdle(String name, String mounts, String volumes) {
+    String compose =
+        """
+        services:
+          app:
+            image: %s
+            network_mode: none
+            entrypoint: [sh, -c, "trap 'exit 0' TERM; sleep 10000 & wait"]
+            volumes: [%s]
+        volumes: {%s}
+        """
+            .formatted(Dockerd.BUSYBOX, mounts, volumes);
+    stacks.create(name, StackFiles.of(compose), "anna", Progress.NONE);
   }
 
   /** Runs Compose as somebody else would. */

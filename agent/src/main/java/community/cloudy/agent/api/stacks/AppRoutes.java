@@ -131,6 +131,12 @@ public final class AppRoutes {
             "/v1/backup-schedules/{stack}",
             Deed.of("backup.unschedule"),
             backups::unschedule),
+        Route.post(
+            "chooseBackupPlaces",
+            OPERATOR,
+            "/v1/backup-places/{stack}",
+            new Deed("backup.choose", "off"),
+            choices::choosePlaces),
         Route.get("backupChoices", VIEWER, "/v1/backup-choices", choices::list),
         Route.post(
             "chooseBackups",

@@ -110,6 +110,11 @@ public final class AppWords {
         "Ends the schedule of a stack; what was saved stays.",
         BackupsEndpoint.BackupStack.class);
     api.tells(
+            "chooseBackupPlaces",
+            "Says whether host folders and external volumes of a stack are backed up.",
+            BackupChoicesEndpoint.BackupPlacesChosen.class)
+        .asks(BackupChoicesEndpoint.BackupPlacesChoose.class);
+    api.tells(
         "backupChoices",
         "Lists the stacks with data that are not backed up by themselves.",
         BackupChoicesEndpoint.BackupChoices.class);

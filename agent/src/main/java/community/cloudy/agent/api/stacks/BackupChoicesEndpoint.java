@@ -4,6 +4,7 @@ import community.cloudy.agent.api.call.Call;
 import community.cloudy.agent.api.call.Reply;
 import community.cloudy.agent.api.containers.EngineCalls;
 import community.cloudy.base.Printable;
+import community.cloudy.containers.backup.Coverage;
 import community.cloudy.containers.backup.Schedules;
 import community.cloudy.services.spi.json.Doc;
 import java.util.List;
@@ -37,6 +38,16 @@ final class BackupChoicesEndpoint {
       @Doc(value = "Which; without any, all that wait for an answer.", max = 1000)
           List<String> stacks) {}
 
+  record BackupPlacesChoose(
+      @Doc("Whether they are left out of backups.") boolean off,
+      @Doc(
+              value = "Paths of host folders or names of external volumes; without any, all.",
+              max = 128)
+          List<String> places) {}
+
+  record BackupPlacesChosen(
+      @Doc("The places that the owner wants in no backup.") List<String> declined) {}
+
   BackupChoicesEndpoint(EngineCalls calls) {
     this.calls = calls;
   }
@@ -57,6 +68,19 @@ final class BackupChoicesEndpoint {
           }
           asked.stacks().forEach(stack -> schedules.choose(stack, !asked.off()));
           return BackupChoices.of(schedules);
+        });
+  }
+
+  CompletableFuture<Reply> choosePlaces(Call call) {
+    String stack = call.at("stack");
+    BackupPlacesChoose asked = call.body().as(BackupPlacesChoose.class);
+    return calls.answer(
+        host -> {
+          Coverage coverage = host.apps().backups().coverage();
+          coverage.choose(stack, asked.places(), !asked.off());
+          var unused = host.apps().schedules().cover(stack);
+          return new BackupPlacesChosen(
+              coverage.of(stack).declined().stream().map(Printable::of).toList());
         });
   }
 }

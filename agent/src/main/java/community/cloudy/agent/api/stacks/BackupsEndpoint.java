@@ -12,6 +12,7 @@ import community.cloudy.base.Printable;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.backup.Backups;
 import community.cloudy.containers.backup.Manifest;
+import community.cloudy.containers.backup.Restored;
 import community.cloudy.containers.backup.Retention;
 import community.cloudy.containers.backup.SavedFiles;
 import community.cloudy.containers.backup.SavedStack;
@@ -73,7 +74,13 @@ final class BackupsEndpoint {
               .map(part -> new BackupFile(Printable.of(part.name()), part.size()))
               .toList(),
           manifest.data().stream()
-              .map(one -> new BackupVolume(one.volume(), one.part().size(), one.part().sha256()))
+              .map(
+                  one ->
+                      new BackupVolume(
+                          one.volume(),
+                          one.part().size(),
+                          one.part().sha256(),
+                          Optional.of(Printable.of(one.shared())).filter(it -> !it.isEmpty())))
               .toList(),
           manifest.savedImages().stream()
               .map(one -> new BackupImage(one.name(), one.part().size(), one.part().sha256()))
@@ -90,7 +97,9 @@ final class BackupsEndpoint {
       String volume,
       long size,
       @Doc("Of an archive's part; empty in the repository, which has one for each piece.")
-          String sha256) {}
+          String sha256,
+      @Doc("The host folder or external volume that it is, if it is one.")
+          Optional<String> shared) {}
 
   record BackupImage(String image, long size, String sha256) {}
 
@@ -98,7 +107,18 @@ final class BackupsEndpoint {
       @Doc("A volume or a folder of the node.") String place,
       @Doc("Bytes on the disk; -1 where they could not be counted.") long size) {}
 
-  private record Created(@Flat SavedStack saved, @Flat Held held) {}
+  private record Created(@Flat SavedStack saved, @Flat Held held, List<String> missing) {}
+
+  private record RestoreResult(String id, List<String> kept, List<BackupPlace> leftOut) {
+    static RestoreResult of(String id, Restored restored) {
+      return new RestoreResult(
+          id,
+          restored.kept().stream().map(Printable::of).toList(),
+          restored.leftOut().stream()
+              .map(it -> new BackupPlace(Printable.of(it.place()), it.size()))
+              .toList());
+    }
+  }
 
   record BackupCreate(String stack) {}
 
@@ -111,6 +131,9 @@ final class BackupsEndpoint {
               "Whether the data of a stack of that name are replaced, or those that a removed one"
                   + " left. They are saved first.")
           boolean replace,
+      @Doc(
+              "Whether host folders and external volumes that have files are replaced too. They are saved first. Otherwise the job's result names them in `kept`.")
+          boolean overwriteShared,
       @Doc(value = StackBody.ALLOW, max = 64) List<Grant> allow) {}
 
   record BackupFileAsked(
@@ -215,7 +238,12 @@ final class BackupsEndpoint {
             stack,
             progress -> {
               SavedStack saved = apps.backups().create(stack, "asked", progress);
-              return new Created(saved, Held.of(apps.backups().manifest(saved.id())));
+              return new Created(
+                  saved,
+                  Held.of(apps.backups().manifest(saved.id())),
+                  apps.backups().coverage().of(stack).missing().keySet().stream()
+                      .map(Printable::of)
+                      .toList());
             });
   }
 
@@ -232,10 +260,18 @@ final class BackupsEndpoint {
             "backup.restore",
             id,
             asked.as().orElseGet(() -> SavedStack.stackOf(id).orElse(id)),
-            progress -> {
-              apps.backups().restore(id, asked.as(), asked.replace(), allow, by, progress);
-              return new BackupId(id);
-            });
+            progress ->
+                RestoreResult.of(
+                    id,
+                    apps.backups()
+                        .restore(
+                            id,
+                            asked.as(),
+                            asked.replace(),
+                            asked.overwriteShared(),
+                            allow,
+                            by,
+                            progress)));
   }
 
   CompletableFuture<Reply> delete(Call call) {

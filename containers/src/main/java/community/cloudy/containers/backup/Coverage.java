@@ -1,0 +1,238 @@
+package community.cloudy.containers.backup;
+
+import community.cloudy.base.RefusedException;
+import community.cloudy.base.SafeFile;
+import community.cloudy.containers.data.Place;
+import community.cloudy.containers.data.Sizes;
+import community.cloudy.containers.engine.Engine;
+import community.cloudy.containers.engine.EngineException;
+import community.cloudy.containers.stacks.StackException;
+import community.cloudy.containers.stacks.Stacks;
+import community.cloudy.gossip.discovery.store.Sha256;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Which shared places backups hold: the host folders and external volumes that a stack may write.
+ * All are saved unless the owner declines. Thread-safe.
+ */
+public final class Coverage {
+  private static final Logger LOG = LoggerFactory.getLogger(Coverage.class);
+
+  /** What the system makes anew on each box; no app's data. */
+  private static final List<String> SYSTEM =
+      List.of(
+          "/dev",
+          "/proc",
+          "/sys",
+          "/run",
+          "/var/run",
+          "/boot",
+          "/lib",
+          "/usr/lib",
+          "/usr/bin",
+          "/var/lib/docker");
+
+  private final Engine engine;
+  private final Stacks stacks;
+  private final Path backups;
+
+  /**
+   * What was decided and seen of one stack. Places are named by their path or volume name.
+   *
+   * @param open whether the stack is older than this rule, and its owner has not answered yet
+   * @param declined places that the owner wants in no backup
+   * @param missing bytes by place, of those that are neither declined nor in the newest backup
+   */
+  public record State(boolean open, Set<String> declined, Map<String, Long> missing) {
+    /** Copies and sorts both. */
+    public State {
+      declined = Collections.unmodifiableSet(new TreeSet<>(declined));
+      missing = Collections.unmodifiableMap(new TreeMap<>(missing));
+    }
+  }
+
+  Coverage(Engine engine, Stacks stacks, Path backups) {
+    this.engine = engine;
+    this.stacks = stacks;
+    this.backups = backups.toAbsolutePath();
+    Path upgraded = stacks.work().resolveSibling("backups.shared");
+    try {
+      if (!Files.exists(upgraded)) {
+        for (String stack : stacks.names()) {
+          file(stack).changeOrFail(it -> new State(true, it.declined(), it.missing()));
+        }
+        SafeFile.write(upgraded, new byte[0], "rw-------");
+      }
+    } catch (IOException e) {
+      LOG.warn("Could not write {}: {}", upgraded, e.getMessage());
+    }
+  }
+
+  private JsonFile<State> file(String stack) {
+    return new JsonFile<>(
+        stacks.storage().stateFile(stack, "backup-places.json"),
+        State.class,
+        new State(false, Set.of(), Map.of()));
+  }
+
+  /** Returns what is known of a stack, without asking the engine. */
+  public State of(String stack) {
+    return file(stack).get();
+  }
+
+  /** Returns a shared place with the key under which backups have it. */
+  static Place keyed(Place place) {
+    String hash = Sha256.of(place.source().getBytes(StandardCharsets.UTF_8)).substring(0, 8);
+    String words = ("shared/" + place.source()).replaceAll("[^A-Za-z0-9]+", "-");
+    return new Place(
+        place.kind(),
+        words.substring(0, Math.min(100, words.length())) + "-" + hash,
+        place.source());
+  }
+
+  static boolean isShared(Place place) {
+    return place.equals(keyed(place));
+  }
+
+  /** Tells whether a place is one of {@code saved}, or lies in one. */
+  static boolean holds(Collection<Place> saved, Place place) {
+    return saved.stream().anyMatch(it -> Path.of(place.source()).startsWith(it.source()));
+  }
+
+  /** Returns the shared places of a stack that may have data. */
+  private List<Place> shared(String stack) {
+    return stacks.data(stack).others().stream().filter(this::hasData).toList();
+  }
+
+  private boolean hasData(Place place) {
+    if (place.kind() == Place.Kind.VOLUME) {
+      return engine.volumes().find(place.source()).isPresent();
+    }
+    Path path = Path.of(place.source());
+    boolean isSystem = !path.startsWith("/run/media") && SYSTEM.stream().anyMatch(path::startsWith);
+    boolean isSpecial =
+        Files.exists(path) && !Files.isDirectory(path) && !Files.isRegularFile(path);
+    return !isSystem && !isSpecial && !Files.notExists(path);
+  }
+
+  /** A restore exchanges folders; one that holds the backups or the node itself cannot be. */
+  private boolean canBeSaved(Place place) {
+    Path path = Path.of(place.source());
+    return place.kind() == Place.Kind.VOLUME
+        || !(Files.isRegularFile(path)
+            || Files.exists(path.resolve("cloudy-copies"))
+            || Stream.of(backups, stacks.work(), Path.of("/etc"), Path.of(engine.info().root()))
+                .anyMatch(own -> own.startsWith(path)));
+  }
+
+  /** Returns the shared places that a backup of the stack is to hold. */
+  List<Place> wanted(String stack) {
+    State state = of(stack);
+    List<Place> wanted = new ArrayList<>();
+    // Sorted by path, so a folder comes before those in it.
+    for (Place place : shared(stack)) {
+      if (!state.open()
+          && !state.declined().contains(place.source())
+          && canBeSaved(place)
+          && !holds(wanted, place)) {
+        wanted.add(keyed(place));
+      }
+    }
+    return wanted;
+  }
+
+  /** Notes what a new backup lacks. */
+  void saved(String stack, Manifest manifest) {
+    Map<String, Long> missing = new TreeMap<>();
+    for (Place place : manifest.leftOut().isEmpty() ? List.<Place>of() : shared(stack)) {
+      manifest.leftOut().stream()
+          .filter(it -> it.place().equals(place.toString()))
+          .forEach(it -> missing.put(place.source(), it.size()));
+    }
+    noteMissing(stack, missing);
+  }
+
+  private void noteMissing(String stack, Map<String, Long> missing) {
+    missing.keySet().removeAll(of(stack).declined());
+    file(stack).change(it -> new State(it.open() && !missing.isEmpty(), it.declined(), missing));
+  }
+
+  /** Measures the places that the owner of an upgraded node is asked about, once. */
+  void measureOpen(String stack) {
+    State state = of(stack);
+    try {
+      if (state.open() && state.missing().isEmpty()) {
+        noteMissing(stack, sizes(shared(stack)));
+      }
+    } catch (StackException | EngineException e) {
+      LOG.debug("shared places not measured name={} reason={}", stack, e.getMessage());
+    }
+  }
+
+  private Map<String, Long> sizes(List<Place> places) {
+    Map<String, Long> sizes = new TreeMap<>();
+    Sizes.of(engine, places).forEach((place, size) -> sizes.put(place.source(), size));
+    return sizes;
+  }
+
+  /**
+   * Says whether shared places of a stack are backed up. This answers the question of an upgraded
+   * node: places that were not declined are saved from then on.
+   *
+   * @param names paths or names of volumes; none means all
+   * @throws BackupException if the stack has no such place, or it cannot be saved
+   */
+  public void choose(String stack, List<String> names, boolean saved) {
+    List<Place> shared = shared(stack);
+    List<Place> chosen =
+        names.isEmpty() ? shared : names.stream().map(name -> find(stack, shared, name)).toList();
+    State before = of(stack);
+    Set<String> declined = new TreeSet<>(before.declined());
+    Map<String, Long> missing = new TreeMap<>(before.missing());
+    for (Place place : chosen) {
+      if (!saved) {
+        declined.add(place.source());
+        missing.remove(place.source());
+      } else if (!canBeSaved(place)) {
+        throw new BackupException(
+            RefusedException.Code.UNFIT,
+            "%s cannot be backed up: it is a single file, or holds backups or the node itself. Mount a folder of its own, or exclude it."
+                .formatted(place));
+      } else if (declined.remove(place.source())) {
+        missing.putAll(sizes(List.of(place)));
+      }
+    }
+    try {
+      file(stack).changeOrFail(it -> new State(false, declined, missing));
+    } catch (IOException e) {
+      throw Shelf.failed("keep the choice", e);
+    }
+  }
+
+  private static Place find(String stack, List<Place> shared, String name) {
+    String plain = name.replaceAll("/+", "/").replaceFirst("(?<=.)/$", "");
+    return shared.stream()
+        .filter(it -> it.source().equals(plain))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new BackupException(
+                    RefusedException.Code.NOT_FOUND,
+                    "%s is no host folder or external volume of this stack. See which it has: cloudy stack data %s"
+                        .formatted(name, stack)));
+  }
+}

@@ -1,0 +1,57 @@
+package community.cloudy.containers.data;
+
+import community.cloudy.containers.engine.Engine;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.List;
+
+/** Creates folders and files of the node as root, where the agent's own user may not. */
+public final class HostWrites {
+  private HostWrites() {}
+
+  /** Returns {@code path}, or the nearest folder above it that exists. */
+  public static Path existing(Path path) {
+    Path parent = path.getParent();
+    return parent == null || !Files.notExists(path) ? path : existing(parent);
+  }
+
+  /** Creates a folder with its parents, if it is missing. */
+  public static void createFolder(Engine engine, Path folder) throws IOException {
+    Path above = existing(folder);
+    if (!above.equals(folder)) {
+      try (Carrier carrier = Carrier.at(engine, List.of(Place.folder("", above.toString())))) {
+        carrier.run("mkdir", "--parents", carrier.within(0, above.relativize(folder).toString()));
+      }
+    }
+  }
+
+  /** Copies files from one folder into another, with their owners and modes. */
+  public static void copy(Engine engine, Path from, Collection<String> files, Path to)
+      throws IOException {
+    List<Place> places =
+        List.of(Place.folder("", from.toString()), Place.folder("", to.toString()));
+    try (Carrier carrier = Carrier.at(engine, places)) {
+      carrier.runOn(
+          List.copyOf(files),
+          "env",
+          "--chdir=" + carrier.within(0, ""),
+          "cp",
+          "--archive",
+          "--parents",
+          "--remove-destination",
+          "--target-directory=" + carrier.within(1, ""),
+          "--");
+    }
+  }
+
+  /** Tells whether a place that exists holds anything but empty folders. */
+  public static boolean hasFiles(Engine engine, Place place) throws IOException {
+    try (Carrier carrier = Carrier.at(engine, List.of(place))) {
+      return !carrier
+          .run("find", carrier.within(0, ""), "!", "-type", "d", "-print", "-quit")
+          .isEmpty();
+    }
+  }
+}

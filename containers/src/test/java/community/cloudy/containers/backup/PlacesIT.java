@@ -1,0 +1,177 @@
+package community.cloudy.containers.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import community.cloudy.base.SafeFile;
+import community.cloudy.containers.Exec;
+import community.cloudy.containers.Progress;
+import community.cloudy.containers.data.Moved;
+import community.cloudy.containers.policy.Grant;
+import community.cloudy.containers.policy.PolicyException;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Data outside plain volumes: host folders, bound volumes and volumes on another disk. */
+final class PlacesIT {
+  @TempDir static Path temp;
+  private static SavingNode node;
+
+  @BeforeAll
+  static void start() throws Exception {
+    node = SavingNode.withRepository(temp);
+  }
+
+  @AfterAll
+  static void stop() throws IOException {
+    if (node != null) {
+      node.close();
+    }
+  }
+
+  private static List<Grant> create(String name, Path granted, String mounts, String volumes) {
+    Grant grant = new Grant(Grant.Kind.BIND, granted.toString());
+    node.stacks().grant(name, grant, "anna");
+    node.createIdle(name, mounts, volumes);
+    return List.of(grant);
+  }
+
+  private static String save(String stack) {
+    return node.backups().create(stack, "asked", Progress.NONE).id();
+  }
+
+  private static Restored restore(String id, boolean overwrite, List<Grant> allow) {
+    return node.backups()
+        .restore(id, Optional.empty(), true, overwrite, allow, "anna", Progress.NONE);
+  }
+
+  private static Backups restarted(DiskFloor floor) {
+    return new Backups(
+        node.saved(),
+        SavingNode.repository(temp),
+        node.engine(),
+        node.stacks(),
+        floor,
+        InstantSource.system());
+  }
+
+  @Test
+  void aHostFolderIsOverwrittenOnlyWhenAskedAndSavedBefore() throws Exception {
+    Path photos = Files.createDirectories(temp.resolve("srv/photos"));
+    Path roof = Files.writeString(photos.resolve("roof"), "old");
+    create("gallery", photos, "'" + photos + ":/photos'", "");
+    String id = save("gallery");
+    Files.writeString(roof, "new");
+
+    assertThat(restore(id, false, List.of()).kept()).containsExactly(photos.toString());
+    assertThat(roof).hasContent("new");
+
+    assertThat(restore(id, true, List.of()).kept()).isEmpty();
+    assertThat(roof).hasContent("old");
+    ByteArrayOutputStream replaced = new ByteArrayOutputStream();
+    node.backups().writeFile(node.backups().list().get(0).id(), "/roof", replaced);
+    assertThat(replaced.toString(StandardCharsets.UTF_8)).isEqualTo("new");
+
+    node.stacks().remove("gallery", false, Progress.NONE);
+    Files.delete(roof);
+    assertThatThrownBy(() -> restore(id, true, List.of())).isInstanceOf(PolicyException.class);
+    assertThat(photos).as("without a grant").isEmptyDirectory();
+  }
+
+  @Test
+  void anUpgradedNodeAsksOnceAndWhatIsDeclinedIsNamed() throws Exception {
+    Path films = Files.createDirectories(temp.resolve("films"));
+    Files.write(films.resolve("film"), new byte[200_000]);
+    create("cinema", films, "'" + films + ":/films'", "");
+    Files.delete(node.stacks().work().resolveSibling("backups.shared"));
+    Coverage coverage = restarted(new DiskFloor(1)).coverage();
+
+    coverage.measureOpen("cinema");
+    assertThat(coverage.wanted("cinema")).isEmpty();
+    assertThat(coverage.of("cinema").missing().get(films.toString())).isGreaterThan(200_000);
+
+    assertThatThrownBy(() -> coverage.choose("cinema", List.of("/film"), false))
+        .hasMessageContaining("is no host folder");
+    coverage.choose("cinema", List.of(films + "/"), false);
+    assertThat(node.backups().manifest(save("cinema")).leftOut())
+        .extracting(Manifest.LeftOut::place)
+        .containsExactly(films.toString());
+    assertThat(restarted(new DiskFloor(1)).coverage().of("cinema"))
+        .isEqualTo(new Coverage.State(false, Set.of(films.toString()), Map.of()));
+
+    coverage.choose("cinema", List.of(), true);
+    assertThat(coverage.wanted("cinema")).hasSize(1);
+    assertThat(coverage.of("cinema").missing()).as("until the next backup").hasSize(1);
+  }
+
+  @Test
+  void aBoundVolumeIsMadeAsDeclaredWithItsAttributesAndLinks() throws Exception {
+    Path scans = Files.createDirectories(temp.resolve("scans"));
+    Files.writeString(scans.resolve("letter"), "dear");
+    Files.setAttribute(scans, "user:colour", new byte[] {7});
+    Exec.run("sh", "-c", "ln -s \"$(printf 'caf\\351')\" \"$0/link\"", scans.toString());
+    Path target = Files.readSymbolicLink(scans.resolve("link"));
+    List<Grant> allow =
+        create(
+            "scans",
+            scans,
+            "'in:/in'",
+            "in: {driver_opts: {type: none, o: bind, device: " + scans + "}}");
+    String id = save("scans");
+    node.stacks().remove("scans", false, Progress.NONE);
+    SafeFile.deleteTree(scans);
+
+    assertThat(restore(id, false, allow).kept()).isEmpty();
+
+    assertThat(scans.resolve("letter")).hasContent("dear");
+    assertThat(Files.getAttribute(scans, "user:colour")).isEqualTo(new byte[] {7});
+    assertThat(Files.readSymbolicLink(scans.resolve("link"))).isEqualTo(target);
+  }
+
+  @Test
+  void aMovedVolumeIsCountedFoundAndRestoredOnItsOwnDisk() throws Exception {
+    Path big = Files.createDirectories(temp.resolve("big"));
+    // Only what is written takes memory.
+    Exec.run("mount", "-t", "tmpfs", "-o", "size=200t", "big", big.toString());
+    try {
+      node.createIdle("album", "'pics:/pics'", "pics: {}");
+      node.stacks().move("album", big, "anna", Progress.NONE);
+      Path pics = Moved.folder(node.engine().volumes().inspect("album_pics")).orElseThrow();
+      Path roof = Files.writeString(pics.resolve("roof"), "tiles");
+      String id = save("album");
+      assertThat(restarted(new DiskFloor(100L << 40)).tryOut(id, Progress.NONE))
+          .as("with no space on the engine's disk")
+          .isPositive();
+
+      // The engine of a new box knows no volume, and the disk comes later.
+      node.dockerd().docker("rm", "-f", node.dockerd().docker("ps", "-q", "-f", "name=album"));
+      node.dockerd().docker("volume", "rm", "album_pics");
+      Path away = Files.move(big.resolve("cloudy-data"), big.resolve("away"));
+      node.stacks().restore();
+      assertThat(node.stacks().get("album").problem()).contains(pics + ", which is not there");
+      assertThat(node.engine().volumes().find("album_pics")).isEmpty();
+      Files.move(away, big.resolve("cloudy-data"));
+      node.stacks().restore();
+      assertThat(Moved.folder(node.engine().volumes().inspect("album_pics"))).contains(pics);
+
+      node.stacks().down("album", Progress.NONE);
+      SafeFile.deleteTree(big.resolve("cloudy-data"));
+      restore(id, false, List.of());
+      assertThat(roof).as("on an empty disk").hasContent("tiles");
+    } finally {
+      Exec.run("umount", "--lazy", big.toString());
+    }
+  }
+}
