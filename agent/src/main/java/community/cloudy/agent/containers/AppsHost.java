@@ -277,6 +277,7 @@ public final class AppsHost implements AutoCloseable {
   /** Makes no more backups; one that is being made is given up. */
   @Override
   public void close() {
+    schedules.stop();
     timer.shutdownNow();
   }
 }

@@ -58,6 +58,7 @@ public final class Backups {
   private final SavedFiles files;
   private final BackupDisk disk;
   private final Coverage coverage;
+  private final Integrity integrity;
   private final Engine engine;
   private final Stacks stacks;
   private final DiskFloor floor;
@@ -85,6 +86,7 @@ public final class Backups {
     shelf = new Shelf(folder, repository, clock);
     files = new SavedFiles(shelf, repository);
     coverage = new Coverage(engine, stacks, folder);
+    integrity = new Integrity(folder, repository, shelf);
     disk = new BackupDisk(folder, stacks.work().resolveSibling("backups.disk"));
   }
 
@@ -110,6 +112,26 @@ public final class Backups {
   /** Returns which host folders and external volumes backups hold. */
   public Coverage coverage() {
     return coverage;
+  }
+
+  /** Returns what knows whether backups can still be read. */
+  public Integrity integrity() {
+    return integrity;
+  }
+
+  Eviction eviction() {
+    return new Eviction(shelf, repository, stacks.work().resolveSibling("backups.evicted"), clock);
+  }
+
+  /** Returns about how many bytes a stack's data have grown since its last good backup. */
+  long growth(String stack) {
+    return Baseline.bytes(census(stack, stacks.files(stack)).values())
+        - Baseline.bytes(baseline(stack).places().values());
+  }
+
+  /** Returns by how many bytes the disk is fuller than it may be. */
+  long overdraft() {
+    return Math.max(0, floor.bytes() - DiskFloor.free(folder).orElse(Long.MAX_VALUE));
   }
 
   Baseline baseline(String stack) {
@@ -173,9 +195,10 @@ public final class Backups {
   }
 
   private void putBackData(String stack, String id, Progress progress) {
-    try (Opened archive = shelf.open(id)) {
+    List<String> damaged = new ArrayList<>();
+    try (Opened archive = integrity.open(id)) {
       archive.verify(progress);
-      Restoring restoring = restoring(stack, archive, false, progress);
+      Restoring restoring = restoring(stack, archive, false, progress).passingOver(damaged);
       restoring.plan(stacks.storage().lastRun(stack));
       restoring.exchange();
       restoring.done();
@@ -184,6 +207,9 @@ public final class Backups {
           .kept()
           .forEach(place -> progress.note(place + " is shared, and was not put back."));
       LOG.info("data put back stack={} id={}", stack, id);
+    }
+    if (!damaged.isEmpty()) {
+      progress.note(integrity.notRestored(id, damaged));
     }
   }
 
@@ -417,12 +443,17 @@ public final class Backups {
   private SavedStack store(
       Content what, Supplier<Quiet> silence, boolean goOn, Progress watched, Progress progress)
       throws IOException {
+    repository.scrub().quick();
+    if (!repository.scrub().damage().pending().isEmpty()) {
+      throw new IOException("damaged files of the backups are not repaired yet. Try again later");
+    }
     boolean saved = false;
     try {
       SavedStack made =
           new Storing(repository, engine, stacks, clock)
               .run(what, silence, goOn, shelf::has, watched, progress);
       saved = true;
+      repository.scrub().reassess(what.stack());
       return made;
     } finally {
       if (!saved) {
@@ -446,10 +477,7 @@ public final class Backups {
    * @throws BackupException if anything of it is missing or is not what was saved
    */
   public Manifest check(String id, Progress progress) {
-    try (Opened backup = shelf.open(id)) {
-      backup.check(progress);
-      return backup.manifest();
-    }
+    return integrity.check(id, progress);
   }
 
   /** Returns the places of a stack that are saved; of an app's volumes, those that it names. */
@@ -505,6 +533,7 @@ public final class Backups {
    *
    * @param overwriteShared whether host folders and external volumes that have files are replaced
    *     too; they are saved first. Missing and empty ones are always filled
+   * @throws BackupException DAMAGED, after all else is restored, if files of the backup are damaged
    */
   public Restored restore(
       String id,
@@ -514,23 +543,31 @@ public final class Backups {
       List<Grant> allow,
       String by,
       Progress progress) {
-    try (Opened archive = shelf.open(id)) {
+    List<String> damaged = new ArrayList<>();
+    Restored restored;
+    try (Opened archive = integrity.open(id)) {
       String stack = as.orElse(archive.manifest().stack());
       Restoring restoring =
-          restoring(stack, archive, !stack.equals(archive.manifest().stack()), progress);
+          restoring(stack, archive, !stack.equals(archive.manifest().stack()), progress)
+              .passingOver(damaged);
       if (overwriteShared) {
         restoring.overwriteShared();
       }
-      return stacks.alone(
-          stack,
-          () -> {
-            archive.verify(progress);
-            stacks.allowing(
-                stack, allow, by, () -> restore(restoring, stack, replace, by, progress));
-            LOG.info("backup restored id={} stack={} by={}", id, stack, by);
-            return restoring.result();
-          });
+      restored =
+          stacks.alone(
+              stack,
+              () -> {
+                archive.verify(progress);
+                stacks.allowing(
+                    stack, allow, by, () -> restore(restoring, stack, replace, by, progress));
+                LOG.info("backup restored id={} stack={} by={}", id, stack, by);
+                return restoring.result();
+              });
     }
+    if (!damaged.isEmpty()) {
+      throw new BackupException(RefusedException.Code.DAMAGED, integrity.notRestored(id, damaged));
+    }
+    return restored;
   }
 
   void restore(Restoring restoring, String stack, boolean replace, String by, Progress progress) {

@@ -15,7 +15,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Makes a restic repository like another by its files, each of which is named by its hash. */
 record Mirror(Path repository, Path work, DiskFloor floor) {
@@ -42,19 +41,9 @@ record Mirror(Path repository, Path work, DiskFloor floor) {
   }
 
   private List<String> paths(String part) throws IOException {
-    List<String> paths = new ArrayList<>();
-    // Not by a walk, which fails at each file that restic renames meanwhile.
-    try (Stream<Path> files = Files.list(repository.resolve(part))) {
-      for (Path file : files.toList()) {
-        String name = String.valueOf(file.getFileName());
-        if (name.matches("[0-9a-f]{64}")) {
-          paths.add(part + "/" + name);
-        } else if (part.equals("data") && name.matches("[0-9a-f]{2}")) {
-          paths.addAll(paths(part + "/" + name));
-        }
-      }
-    }
-    return paths;
+    return Packs.files(repository, part).stream()
+        .map(file -> repository.relativize(file).toString())
+        .toList();
   }
 
   /** Fetches what is missing. All that is here goes first if it is of another repository. */

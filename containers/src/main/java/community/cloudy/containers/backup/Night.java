@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -30,14 +31,12 @@ final class Night implements Opened {
   private static final int MAX_FILE = 4 << 20;
 
   /**
-   * Restores {@code $2} into {@code $1}, and digs the holes again that restic filled; their files
-   * keep their time. Restic 0.14 garbles link targets that are not UTF-8; those are set again.
+   * After a restore into {@code $1}, digs the holes again that restic filled; their files keep
+   * their time. Restic 0.14 garbles link targets that are not UTF-8; those are set again.
    */
-  private static final String RESTORE =
+  private static final String FINISH =
       """
-      restic=$1 snapshot=$2 folder=$3 path=$4 holes=$5
-      "$restic" --no-cache --no-lock --quiet restore "$snapshot" --target "$folder" \
-        --include "$path" --include "$holes" --include "$holes.links"
+      folder=$1 holes=$2
       [ ! -s "$folder$holes.links" ] || xargs --null -n 2 --arg-file="$folder$holes.links" sh -euc '
         link=$0$1
         [ "$(realpath -m "${link%/*}")" = "${link%/*}" ] || exit 0
@@ -191,20 +190,35 @@ final class Night implements Opened {
 
   @Override
   public Data data(Manifest.Data place) {
+    return data(place, Optional.empty());
+  }
+
+  @Override
+  public Data data(Manifest.Data place, Optional<List<String>> damaged) {
     String path = place(manifest.stack(), place.volume());
+    String holes = beside(manifest.stack()) + "/" + HOLES;
     return new Data(
         (carrier, folder) -> {
-          String unused =
-              carrier.run(
-                  "sh",
-                  "-euc",
-                  RESTORE,
-                  "sh",
+          List<String> restore =
+              List.of(
                   repository.program(),
+                  "--no-cache",
+                  "--no-lock",
+                  "--quiet",
+                  "restore",
                   snapshot.name(),
-                  folder,
-                  path,
-                  beside(manifest.stack()) + "/" + HOLES);
+                  "--target=" + folder,
+                  "--include=" + path,
+                  "--include=" + holes + "*");
+          List<String> lost =
+              new PartialRestore(repository, snapshot).run(carrier, restore, folder, path);
+          for (String file : lost) {
+            String name = (place.shared().isEmpty() ? Spot.key(place) : place.shared()) + file;
+            damaged
+                .orElseThrow(() -> new IOException(name + " is damaged in the backup"))
+                .add(name);
+          }
+          String unused = carrier.run("sh", "-euc", FINISH, "sh", folder, holes);
         },
         path.substring(1));
   }

@@ -148,6 +148,38 @@ final class Notes {
     Files.deleteIfExists(snapshots().resolve(snapshot));
     known.remove(snapshot);
     Files.deleteIfExists(note(snapshot));
+    Files.deleteIfExists(folder.resolve(snapshot));
+  }
+
+  /**
+   * Keeps a second copy of each snapshot's file: it is tiny, and nothing else says what it does.
+   */
+  synchronized void keepSpares() {
+    try {
+      for (Path file : Packs.files(restic.repository(), "snapshots")) {
+        Path spare = folder.resolve(file.getFileName());
+        if (!Files.exists(spare) && Packs.damaged(List.of(file)).isEmpty()) {
+          SafeFile.write(spare, SafeFile.read(file, MAX), "rw-------");
+        }
+      }
+    } catch (IOException e) {
+      LOG.info("spare snapshot not written reason={}", e.getMessage());
+    }
+  }
+
+  /** Replaces a damaged snapshot's file; without a sound spare the snapshot is lost. */
+  void replaceBySpare(Path file) throws IOException {
+    Path spare = folder.resolve(file.getFileName());
+    if (Files.isReadable(spare) && Packs.damaged(List.of(spare)).isEmpty()) {
+      SafeFile.write(file, SafeFile.read(spare, MAX), Origin.SHARED);
+    } else {
+      remove(String.valueOf(file.getFileName()));
+    }
+  }
+
+  /** Has those tried again that could not be read. */
+  void retry() {
+    unreadable.clear();
   }
 
   /** Notes that a backup is being made: until {@link #ended} a snapshot of that ID is none. */

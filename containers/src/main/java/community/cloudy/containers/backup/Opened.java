@@ -7,6 +7,8 @@ import community.cloudy.containers.stacks.StackFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.List;
+import java.util.Optional;
 
 /** A backup that is open to be read, in whatever form it is kept. */
 sealed interface Opened extends AutoCloseable permits Archive, Night {
@@ -35,6 +37,13 @@ sealed interface Opened extends AutoCloseable permits Archive, Night {
 
   /** Returns what brings the data of a place. */
   Data data(Manifest.Data place);
+
+  /**
+   * Returns the same, which passes over damaged files where it can, if there is a list for them.
+   */
+  default Data data(Manifest.Data place, Optional<List<String>> damaged) {
+    return data(place);
+  }
 
   /** Returns what a carrier needs for that. */
   Tools tools();

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 record Origin(Path folder) {
   private static final String CONFIG = "config";
   private static final String KEYS = "keys";
-  private static final String SHARED = "r--r-----";
+  static final String SHARED = "r--r-----";
   private static final int MOST = 64 * 1024;
 
   /** Returns that of the repository whose password is in {@code key}. */
@@ -38,6 +38,37 @@ record Origin(Path folder) {
       // The configuration comes last: without it nothing is kept.
       copy(repository, folder, "rw-------");
     }
+  }
+
+  /**
+   * Puts back the configuration and key files of a repository, and tells whether one was damaged.
+   */
+  boolean repair(Restic restic) throws IOException {
+    Path repository = restic.repository();
+    boolean repaired = false;
+    boolean same = false;
+    for (Path kept : isKept() ? keys(folder) : List.<Path>of()) {
+      Path key = repository.resolve(KEYS).resolve(kept.getFileName());
+      // Another node's repository in this folder has other keys, and must not be touched.
+      same |= Files.exists(key);
+      if (Packs.damaged(List.of(key, kept)).equals(List.of(key))) {
+        copyFile(kept, key, SHARED);
+        repaired = true;
+      }
+    }
+    if (same && Files.mismatch(folder.resolve(CONFIG), repository.resolve(CONFIG)) >= 0) {
+      try {
+        String unused = restic.run("cat", "config", "--no-lock");
+        copyFile(repository.resolve(CONFIG), folder.resolve(CONFIG), "rw-------");
+      } catch (IOException e) {
+        if (!String.valueOf(e.getMessage()).contains("verification failed")) {
+          throw e;
+        }
+        copyFile(folder.resolve(CONFIG), repository.resolve(CONFIG), SHARED);
+        repaired = true;
+      }
+    }
+    return repaired;
   }
 
   /** Makes an empty repository the one that is kept. */

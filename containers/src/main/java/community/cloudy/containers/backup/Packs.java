@@ -24,26 +24,48 @@ final class Packs {
     before = all();
   }
 
-  private Packs(Path repository, Set<Path> before) {
-    this.repository = repository;
-    this.before = before;
-  }
-
-  /** Returns what takes all of them for new. */
-  static Packs unread(Path repository) {
-    return new Packs(repository, Set.of());
-  }
-
   private Set<Path> all() throws IOException {
     Set<Path> all = new HashSet<>();
     for (String folder : FOLDERS) {
-      try (Stream<Path> files = Files.walk(repository.resolve(folder), 2)) {
-        files
-            .filter(file -> String.valueOf(file.getFileName()).matches("[0-9a-f]{64}"))
-            .forEach(all::add);
-      }
+      all.addAll(files(repository, folder));
     }
     return all;
+  }
+
+  /** Returns the files of one kind, such as {@code data}, in order of their names. */
+  static List<Path> files(Path repository, String kind) throws IOException {
+    List<Path> found = new ArrayList<>();
+    // Not by a walk, which fails at each file that restic renames meanwhile.
+    try (Stream<Path> files = Files.list(repository.resolve(kind))) {
+      for (Path file : files.sorted().toList()) {
+        String name = String.valueOf(file.getFileName());
+        if (name.matches("[0-9a-f]{64}") && !name.equals(LostBlobs.PLACEHOLDER)) {
+          found.add(file);
+        } else if (kind.equals("data") && name.matches("[0-9a-f]{2}")) {
+          found.addAll(files(repository, kind + "/" + name));
+        }
+      }
+    }
+    return found;
+  }
+
+  /** Returns where the pack of that name lies. */
+  static Path pack(Path repository, String name) {
+    return repository.resolve("data").resolve(name.substring(0, 2)).resolve(name);
+  }
+
+  /** Reads files, and returns which are not what their names say. */
+  static List<Path> damaged(List<Path> files) throws IOException {
+    List<Path> damaged = new ArrayList<>();
+    for (Path file : files) {
+      if (!isWhole(file) && Files.exists(file)) {
+        if (Thread.currentThread().isInterrupted() || !Files.isReadable(file)) {
+          throw new IOException(file + " was not read");
+        }
+        damaged.add(file);
+      }
+    }
+    return damaged;
   }
 
   /** Reads those that came since, and returns which are not what was written. */
@@ -54,9 +76,7 @@ final class Packs {
     long done = 0;
     for (Path file : added) {
       progress.report("check what was saved", done++, added.size());
-      if (!isWhole(file)) {
-        damaged.add(file);
-      }
+      damaged.addAll(damaged(List.of(file)));
     }
     return damaged;
   }

@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -21,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -101,6 +101,14 @@ final class Repository {
 
   Notes notes() {
     return notes;
+  }
+
+  Scrub scrub() {
+    return new Scrub(this, restic, clock);
+  }
+
+  boolean isHeldByThisThread() {
+    return use.getReadHoldCount() > 0;
   }
 
   /** Returns another one that is kept in the same way. */
@@ -250,8 +258,28 @@ final class Repository {
     return new Claim(folder.resolve("claimed"));
   }
 
-  private interface Chore {
+  interface Chore {
     void run() throws IOException;
+  }
+
+  /** Does something as soon as nobody uses the repository, and waits a minute for that. */
+  void exclusively(Chore chore) throws IOException {
+    try {
+      if (use.writeLock().tryLock(1, TimeUnit.MINUTES)) {
+        try {
+          if (alone(this::unlock) && alone(chore)) {
+            return;
+          }
+        } finally {
+          use.writeLock().unlock();
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    throw new BackupException(
+        RefusedException.Code.UNAVAILABLE,
+        "The backups need maintenance, and are being read or copied. Try again later.");
   }
 
   /** Does something if nobody uses the repository; returns whether it was done. */
@@ -333,10 +361,8 @@ final class Repository {
               () -> {
                 unlock();
                 removeUnfinished();
-                String unused =
-                    now
-                        ? restic.run("prune", "--max-repack-size", "0")
-                        : restic.run("prune", "--max-unused", "10%");
+                mend();
+                prune(now);
                 tidied = clock.instant();
                 if (!now) {
                   Files.deleteIfExists(freed());
@@ -345,6 +371,24 @@ final class Repository {
       LOG.info("repository of backups tidied done={}", done);
     } catch (IOException e) {
       LOG.warn("repository of backups not tidied reason={}", e.getMessage());
+    }
+  }
+
+  private void prune(boolean now) throws IOException {
+    boolean lacks = !scrub().damage().incomplete().isEmpty();
+    try {
+      if (lacks) {
+        SafeFile.write(spoilt(), new byte[0], "rw-------");
+        LostBlobs.find(restic).declare(restic.repository().resolve("index"));
+      }
+      String unused =
+          now || lacks
+              ? restic.run("prune", "--max-repack-size", "0")
+              : restic.run("prune", "--max-unused", "10%");
+    } finally {
+      if (lacks) {
+        reindex();
+      }
     }
   }
 
@@ -369,31 +413,7 @@ final class Repository {
     }
   }
 
-  /** Lays what is damaged aside, so that it counts as missing and comes again. */
-  void layAside(List<Path> damaged) throws IOException {
-    if (damaged.isEmpty()) {
-      return;
-    }
-    SafeFile.createFolder(aside());
-    SafeFile.write(spoilt(), new byte[0], "rw-------");
-    for (Path file : damaged) {
-      Files.move(file, aside().resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
-      LOG.warn("damaged file of the backups laid aside file={}", file);
-    }
-  }
-
-  /** Puts that back, for nothing came in its place: some of it may be good. */
-  void putBack(List<Path> damaged) throws IOException {
-    if (!damaged.isEmpty()) {
-      for (Path file : damaged) {
-        Files.move(aside().resolve(file.getFileName()), file);
-      }
-      SafeFile.write(spoilt(), new byte[0], "rw-------");
-      boolean unused = isIndexed();
-    }
-  }
-
-  private Path aside() {
+  Path aside() {
     return folder.resolve("damaged");
   }
 
@@ -409,20 +429,21 @@ final class Repository {
     if (!Files.exists(spoilt())) {
       return;
     }
-    if (!isIndexed()) {
+    if (!alone(this::reindex)) {
       throw new IOException(
           "the disk spoilt some of the backups, and others are being read. Try again later");
     }
     LOG.warn("index of the repository of backups made anew folder={}", restic.repository());
   }
 
-  private boolean isIndexed() throws IOException {
-    return alone(
-        () -> {
-          unlock();
-          String unused = restic.run("rebuild-index");
-          Files.deleteIfExists(spoilt());
-        });
+  /** Has the index list the packs that are there. Nobody else may use the repository. */
+  void reindex() throws IOException {
+    unlock();
+    Files.deleteIfExists(Packs.pack(restic.repository(), LostBlobs.PLACEHOLDER));
+    // Newer restics keep this name for "repair index".
+    String unused = restic.run("rebuild-index");
+    Files.deleteIfExists(spoilt());
+    notes.retry();
   }
 
   /** Makes a folder for what is on the way; {@link #sweep} removes it after a crash. */

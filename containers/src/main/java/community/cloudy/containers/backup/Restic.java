@@ -1,9 +1,11 @@
 package community.cloudy.containers.backup;
 
 import community.cloudy.containers.process.Command;
+import java.io.BufferedReader;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -80,6 +82,16 @@ record Restic(Path program, Path repository, Path key, Path work) {
     return start(argv);
   }
 
+  /** Returns its output and its errors in the same way, line by line. */
+  BufferedReader messages(String... arguments) throws IOException {
+    checkProgram();
+    List<String> argv =
+        new ArrayList<>(
+            List.of("/bin/sh", "-c", "exec \"$@\" 2>&1", "sh", program.toString(), "--no-cache"));
+    argv.addAll(List.of(arguments));
+    return new BufferedReader(new InputStreamReader(start(argv), StandardCharsets.UTF_8));
+  }
+
   /** Runs a shell's script that uses restic to its good end. */
   void script(String script, String... arguments) throws IOException {
     List<String> argv = new ArrayList<>(List.of("/bin/sh", "-euc", script, "sh"));
@@ -99,7 +111,8 @@ record Restic(Path program, Path repository, Path key, Path work) {
     if (odd.isEmpty()) {
       argv.addAll(arguments);
     }
-    ProcessBuilder builder = new ProcessBuilder(argv).redirectError(errors.toFile());
+    ProcessBuilder builder =
+        new ProcessBuilder(argv).directory(work.toFile()).redirectError(errors.toFile());
     builder.environment().clear();
     builder.environment().putAll(variables(repository.toString(), key.toString(), work.toString()));
     builder.environment().put("PATH", "/usr/bin:/bin");
@@ -183,6 +196,8 @@ record Restic(Path program, Path repository, Path key, Path work) {
         errors
             .lines()
             .map(line -> line.replaceAll("\\p{Cntrl}", " ").strip())
+            // Of a Go stack trace only the lines before it say something.
+            .takeWhile(line -> !line.matches("(github\\.com|golang\\.org|runtime|main)[./]\\S+"))
             .filter(line -> !line.isEmpty())
             .toList();
     return lines.stream()

@@ -1,11 +1,12 @@
 package community.cloudy.containers.backup;
 
+import community.cloudy.base.SafeFile;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.engine.Engine;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
+import java.nio.file.StandardCopyOption;
 import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -125,46 +126,52 @@ public final class ResticBackups {
     if (there.isPresent() && isWhole(there.get())) {
       return there.get().saved().orElseThrow();
     }
-    List<Path> damaged = there.isPresent() ? damaged(there.get()) : List.of();
-    repository.layAside(damaged);
-    boolean taken = false;
-    try {
-      SavedStack saved = copied(id, coming);
-      taken = true;
-      return saved;
-    } finally {
-      if (!taken) {
-        repository.putBack(damaged);
-        repository.mark();
-      }
+    if (there.isEmpty()) {
+      repository.scrub().quick();
+    } else if (!repository.scrub().damage().incomplete().containsKey(id)) {
+      repository.scrub().all();
     }
+    // Restic skips a snapshot that it has copied before, whatever that lacks by now.
+    Optional<Path> own =
+        repository.find(id).map(it -> place().folder().resolve("snapshots").resolve(it.name()));
+    Path aside = repository.aside().resolve(id);
+    if (own.isPresent()) {
+      SafeFile.createFolder(repository.aside());
+    }
+    repository.mend();
+    return repository.using(() -> replaced(id, coming, own, aside));
   }
 
-  /** Returns the damaged files, and that which says what the backup has: it comes again, too. */
-  private List<Path> damaged(Snapshot backup) throws IOException {
-    List<Path> damaged = new ArrayList<>(Packs.unread(place().folder()).damaged(Progress.NONE));
-    Path own = place().folder().resolve("snapshots").resolve(backup.name());
-    if (!damaged.contains(own)) {
-      damaged.add(own);
+  private SavedStack replaced(String id, Coming coming, Optional<Path> own, Path aside)
+      throws IOException {
+    if (own.isPresent()) {
+      Files.move(own.get(), aside, StandardCopyOption.REPLACE_EXISTING);
     }
-    return damaged;
+    SavedStack saved;
+    try {
+      saved = copied(id, coming);
+    } catch (IOException | RuntimeException e) {
+      if (own.isPresent()) {
+        Files.move(aside, own.get());
+      }
+      repository.mark();
+      throw e;
+    }
+    repository.scrub().reassess(saved.stack());
+    return saved;
   }
 
   private SavedStack copied(String id, Coming coming) throws IOException {
-    repository.mend();
     Runnable watch = () -> floor.check("bring back " + id, place().folder(), 0);
     watch.run();
-    return repository.using(
-        () -> {
-          Packs packs = new Packs(place().folder());
-          coming.copy(place(), watch);
-          Snapshot made =
-              repository
-                  .find(id)
-                  .orElseThrow(() -> new IOException("the backup " + id + " did not come"));
-          repository.verify(made, packs, Progress.NONE);
-          return made.saved().orElseThrow();
-        });
+    Packs packs = new Packs(place().folder());
+    coming.copy(place(), watch);
+    Snapshot made =
+        repository
+            .find(id)
+            .orElseThrow(() -> new IOException("the backup " + id + " did not come"));
+    repository.verify(made, packs, Progress.NONE);
+    return made.saved().orElseThrow();
   }
 
   private boolean isWhole(Snapshot backup) throws IOException {

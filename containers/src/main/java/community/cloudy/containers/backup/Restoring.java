@@ -47,6 +47,7 @@ final class Restoring {
   private final Progress progress;
   private final DiskFloor floor;
   private boolean overwrite;
+  private Optional<List<String>> damaged = Optional.empty();
   private Optional<RestoreTargets> targets = Optional.empty();
   private Optional<Exchanges> exchanges = Optional.empty();
   private OwnImages.Loaded loaded = OwnImages.Loaded.NONE;
@@ -78,6 +79,12 @@ final class Restoring {
   boolean replacesFiles() {
     List<Place> own = stacks.data(stack).own();
     return targets.orElseThrow().written().stream().anyMatch(it -> own.contains(it.place()));
+  }
+
+  /** Has damaged files passed over and added to {@code list}; otherwise one fails it all. */
+  Restoring passingOver(List<String> list) {
+    damaged = Optional.of(list);
+    return this;
   }
 
   /** Returns what it has not brought back. */
@@ -315,7 +322,7 @@ final class Restoring {
       long done = 0;
       for (int i = 0; i < data.size(); i++) {
         progress.report("restore " + data.get(i).volume(), done, archive.manifest().size());
-        Opened.Data one = archive.data(data.get(i));
+        Opened.Data one = archive.data(data.get(i), damaged);
         made.prepare(i, one.filling());
         roots.add(one.root());
         done += data.get(i).part().size();

@@ -92,6 +92,8 @@ final class Saver {
         backups.list().stream()
             .filter(saved -> saved.stack().equals(stack))
             .findFirst()
+            // The next archive is as large as the last; what the repository took then says nothing.
+            .filter(saved -> saved.form() == Form.ARCHIVE)
             .map(SavedStack::size)
             .orElse(0L);
     boolean unused = makeRoom(wanted, yielding);
@@ -99,9 +101,11 @@ final class Saver {
       try {
         return backups.create(stack, SCHEDULED, Progress.NONE);
       } catch (BackupException e) {
-        // It has grown since the last one.
-        wanted = Math.max(wanted, room.getAsLong()) / 2 * 3 + 1;
-        if (e.reason() != RefusedException.Code.FULL || !makeRoom(wanted, yielding)) {
+        if (e.reason() != RefusedException.Code.FULL) {
+          throw e;
+        }
+        wanted = Math.max(Math.max(wanted, room.getAsLong()) / 4 * 5 + 4, backups.growth(stack));
+        if (!makeRoom(wanted, yielding)) {
           throw e;
         }
       }
@@ -124,17 +128,7 @@ final class Saver {
             .map(History.Made::saved)
             .sorted(Comparator.comparing(SavedStack::made))
             .toList();
-    if (oldest.stream().mapToLong(SavedStack::size).sum() < missing) {
-      return false;
-    }
-    for (SavedStack one : oldest) {
-      if (missing > 0) {
-        LOG.info("backup removed for want of room id={}", one.id());
-        backups.delete(one.id());
-        missing -= one.size();
-      }
-    }
-    return true;
+    return !oldest.isEmpty() && backups.eviction().free(missing + backups.overdraft(), oldest);
   }
 
   /** Returns those that a schedule or a person has made, but none of a clock that was ahead. */

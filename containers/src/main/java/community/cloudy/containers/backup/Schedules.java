@@ -45,6 +45,7 @@ public final class Schedules {
   private static final Logger LOG = LoggerFactory.getLogger(Schedules.class);
   private static final ObjectMapper MAPPER = new ObjectMapper();
   private static final int MAX_FILE = 64 * 1024;
+  private static final int MOST_ATTEMPTS = 3;
 
   /** Data may come into the folder of a stack that had none. */
   private static final Duration LOOK_AGAIN = Duration.ofHours(1);
@@ -60,6 +61,17 @@ public final class Schedules {
   private final Map<String, Entry> entries = new TreeMap<>();
   private final Map<String, Look> looks = new ConcurrentHashMap<>();
   private volatile String saving = "";
+  private volatile boolean stopped;
+
+  /** How often the backup of a stack was begun and has not ended. */
+  private final Map<String, Integer> attempts = new ConcurrentHashMap<>();
+
+  /**
+   * Backups that were deleted for lack of space.
+   *
+   * @param at when, in epoch seconds; 0 if none ever was
+   */
+  public record Evicted(long at, List<String> ids) {}
 
   /**
    * A schedule and how it went.
@@ -207,6 +219,16 @@ public final class Schedules {
                 new Loss(baseline.lost(), SavedStack.idOf(stack, made), made, baseline.empty()));
   }
 
+  /** Returns which backups were last deleted for lack of space. */
+  public Evicted evicted() {
+    return backups.eviction().last();
+  }
+
+  /** Says that the agent ends: a backup that fails from now on is made up for at the next start. */
+  public void stop() {
+    stopped = true;
+  }
+
   /** Tells whether the scheduled backup of a stack is being made. */
   public boolean isSaving(String stack) {
     return stack.equals(saving);
@@ -318,6 +340,8 @@ public final class Schedules {
   /** Makes the backups that are due, one after the other, and removes those that may go. */
   public void run() {
     coverAll();
+    // Just ahead of the night's backups, which store again what is found damaged.
+    backups.integrity().nightly(Duration.ofHours(list().stream().anyMatch(this::isDue) ? 12 : 30));
     for (Entry entry : list()) {
       Schedule schedule = entry.schedule();
       // Those before took their time: it may have been turned off, or removed.
@@ -326,21 +350,60 @@ public final class Schedules {
       // What a power cut has stopped is brought up first.
       if (holds
           && stacks.isRestored(schedule.stack())
-          && schedule.isDue(entry.last(), clock.instant(), zone)) {
+          && !stopped
+          && (isDue(entry) || isNewlyDamaged(entry))) {
         run(entry);
       }
     }
   }
 
+  private boolean isDue(Entry entry) {
+    return entry.schedule().isDue(entry.last(), clock.instant(), zone);
+  }
+
+  private boolean isNewlyDamaged(Entry entry) {
+    Integrity.Report report = backups.integrity().report();
+    return !report.incomplete().isEmpty()
+        && report
+            .damagedAt()
+            .filter(
+                at -> at.isAfter(entry.last().orElse(Instant.MIN)) && !at.isAfter(clock.instant()))
+            .isPresent()
+        && backups.list().stream()
+            .filter(it -> it.stack().equals(entry.schedule().stack()))
+            .limit(1)
+            .anyMatch(it -> report.incomplete().contains(it.id()));
+  }
+
   private void run(Entry entry) {
-    // First the mark: a run that fails is not tried again before its next time.
-    Entry begun = new Entry(entry.schedule(), Optional.of(clock.instant()), "", entry.byItself());
-    saving = entry.schedule().stack();
-    mark(begun);
+    String stack = entry.schedule().stack();
+    Optional<Instant> begun = Optional.of(clock.instant());
+    // A run that was cut short is repeated, but not for ever: it may be what brings the box down.
+    int attempt = attempts.getOrDefault(stack, 0) + 1;
+    if (attempt > MOST_ATTEMPTS) {
+      attempts.remove(stack);
+      mark(
+          new Entry(
+              entry.schedule(),
+              begun,
+              "The node went down during this backup three times. See whether it lacks memory or power.",
+              entry.byItself()));
+      return;
+    }
+    attempts.put(stack, attempt);
+    try {
+      mark(entry);
+    } finally {
+      attempts.remove(stack);
+    }
+    saving = stack;
     try {
       String problem = saver.save(entry.schedule(), yielding());
       boolean isGone = !stacks.keeps(entry.schedule().stack());
-      mark(new Entry(entry.schedule(), begun.last(), isGone ? "" : problem, entry.byItself()));
+      mark(
+          stopped && !problem.isEmpty()
+              ? entry
+              : new Entry(entry.schedule(), begun, isGone ? "" : problem, entry.byItself()));
     } catch (NotNowException e) {
       LOG.info("backup waits stack={} reason={}", entry.schedule().stack(), e.getMessage());
       mark(entry);
@@ -403,6 +466,9 @@ public final class Schedules {
           node.put("weekly", schedule.retention().weekly());
           node.put("monthly", schedule.retention().monthly());
           node.put("by_itself", entry.byItself());
+          if (attempts.containsKey(stack)) {
+            node.put("attempts", attempts.get(stack));
+          }
         });
     try {
       SafeFile.createFolder(file.toAbsolutePath().resolveSibling(".").normalize());
@@ -418,6 +484,7 @@ public final class Schedules {
       JsonNode root = MAPPER.readTree(SafeFile.read(file, MAX_FILE));
       for (Map.Entry<String, JsonNode> field : root.properties()) {
         JsonNode node = field.getValue();
+        attempts.put(field.getKey(), node.path("attempts").asInt());
         Schedule schedule =
             new Schedule(
                 field.getKey(),

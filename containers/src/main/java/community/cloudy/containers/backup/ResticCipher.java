@@ -1,0 +1,87 @@
+package community.cloudy.containers.backup;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.security.SecureRandom;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import javax.crypto.Cipher;
+import javax.crypto.spec.IvParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
+import org.bouncycastle.crypto.engines.AESLightEngine;
+import org.bouncycastle.crypto.macs.Poly1305;
+import org.bouncycastle.crypto.params.KeyParameter;
+import org.bouncycastle.crypto.params.ParametersWithIV;
+
+/** AES-256-CTR with Poly1305-AES, as restic's design document has it for all files and blobs. */
+final class ResticCipher {
+  static final int KEY_BYTES = 64;
+
+  /** What nonce and MAC add to a plain text. */
+  static final int OVERHEAD = 32;
+
+  private static final int AES_KEY = 32;
+  private static final int BLOCK = 16;
+
+  private final byte[] keys;
+
+  /** Takes the AES key, followed by the MAC's k and r. */
+  ResticCipher(byte[] keys) {
+    this.keys = keys.clone();
+  }
+
+  /** Returns that of a repository's master key. */
+  static ResticCipher of(Restic restic) throws IOException {
+    JsonNode key = new ObjectMapper().readTree(restic.run("cat", "masterkey", "--no-lock"));
+    ByteBuffer keys = ByteBuffer.allocate(KEY_BYTES);
+    for (String part : List.of("/encrypt", "/mac/k", "/mac/r")) {
+      keys.put(Base64.getDecoder().decode(key.at(part).asText()));
+    }
+    if (keys.hasRemaining()) {
+      throw new IOException("restic does not say its master key");
+    }
+    return new ResticCipher(keys.array());
+  }
+
+  /** Returns nonce, cipher text and MAC. */
+  byte[] seal(byte[] plain) {
+    byte[] nonce = new byte[BLOCK];
+    new SecureRandom().nextBytes(nonce);
+    ByteBuffer sealed = ByteBuffer.allocate(plain.length + OVERHEAD).put(nonce);
+    try {
+      Cipher aes = Cipher.getInstance("AES/CTR/NoPadding");
+      aes.init(
+          Cipher.ENCRYPT_MODE,
+          new SecretKeySpec(keys, 0, AES_KEY, "AES"),
+          new IvParameterSpec(nonce));
+      sealed.put(aes.doFinal(plain));
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("this Java lacks AES", e);
+    }
+    return sealed.put(mac(sealed.array())).array();
+  }
+
+  /** Tells whether something sealed is unchanged. */
+  boolean isAuthentic(byte[] sealed) {
+    return sealed.length >= OVERHEAD
+        && MessageDigest.isEqual(
+            mac(sealed), Arrays.copyOfRange(sealed, sealed.length - BLOCK, sealed.length));
+  }
+
+  /** Restic has its k before its r, and Bouncy Castle after it. */
+  private byte[] mac(byte[] sealed) {
+    ByteBuffer key = ByteBuffer.allocate(2 * BLOCK);
+    key.put(keys, AES_KEY + BLOCK, BLOCK).put(keys, AES_KEY, BLOCK);
+    Poly1305 poly = new Poly1305(new AESLightEngine());
+    poly.init(new ParametersWithIV(new KeyParameter(key.array()), sealed, 0, BLOCK));
+    poly.update(sealed, BLOCK, sealed.length - OVERHEAD);
+    byte[] mac = new byte[BLOCK];
+    poly.doFinal(mac, 0);
+    return mac;
+  }
+}
