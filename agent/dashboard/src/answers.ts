@@ -213,6 +213,20 @@ export interface BackupChoices {
   stacks: BackupChoice[];
 }
 
+export interface BackupContent {
+  id: string;
+  stack: string;
+  made: string;
+  reason: string;
+  unpacked_size: number;
+  files: BackupFile[];
+  data: BackupVolume[];
+  /** Images that were made on this node: no registry has them. */
+  images: BackupImage[];
+  /** Places where the stack may have data that are not in the backup. */
+  left_out: BackupPlace[];
+}
+
 export interface BackupEntry {
   /** To be shown. */
   name: string;
@@ -224,6 +238,11 @@ export interface BackupEntry {
   modified: string;
 }
 
+export interface BackupFile {
+  name: string;
+  size: number;
+}
+
 export interface BackupFolder {
   /** Where it is, with the volume's name. */
   path: string;
@@ -233,6 +252,19 @@ export interface BackupFolder {
   files: BackupEntry[];
   /** By what to ask for the next page, if there is one. */
   next?: string;
+}
+
+export interface BackupImage {
+  image: string;
+  size: number;
+  sha256: string;
+}
+
+export interface BackupPlace {
+  /** A volume or a folder of the node. */
+  place: string;
+  /** Bytes on the disk; -1 where they could not be counted. */
+  size: number;
 }
 
 export interface BackupSchedule {
@@ -252,6 +284,45 @@ export interface BackupSchedules {
   schedules: BackupSchedule[];
 }
 
+export interface BackupSheet {
+  node: string;
+  /** The restic repository on this box. */
+  repository: string;
+  /** What opens it. */
+  password?: string;
+  /** What confirms that this sheet is saved. */
+  code: string;
+  /** All of the sheet, with the key of off-site backups, as a text to print. */
+  text: string;
+}
+
+export interface BackupVerdict {
+  stack: string;
+  /** Whether there is evidence for all that it takes to get it back on a new box. */
+  comes_back: boolean;
+  /** The time of the data that a new box would get. */
+  as_of?: string;
+  check: DoctorCheck;
+  /** When its newest backup on this box was made. */
+  saved?: string;
+  /** Since when all of that was read from the disk. */
+  read?: string;
+  /** When the backup was made that its newest off-site copy is of. */
+  copied?: string;
+  /** When its last restore test was run, if it passed. */
+  tested?: string;
+  /** Places that the owner or the app's author wants in no backup. */
+  left_out: string[];
+  /** Those of them that the owner has excluded. */
+  declined: string[];
+}
+
+export interface BackupVerdicts {
+  stacks: BackupVerdict[];
+  /** When a recovery sheet with today's keys was saved. */
+  sheet_saved?: string;
+}
+
 export interface BackupVersion {
   /** The newest backup that has the file so. */
   id: string;
@@ -262,6 +333,15 @@ export interface BackupVersion {
 
 export interface BackupVersions {
   versions: BackupVersion[];
+}
+
+export interface BackupVolume {
+  volume: string;
+  size: number;
+  /** Of an archive's part; empty in the repository, which has one for each piece. */
+  sha256: string;
+  /** The host folder or external volume that it is, if it is one. */
+  shared?: string;
 }
 
 export interface Backups {

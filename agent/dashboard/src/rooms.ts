@@ -35,8 +35,8 @@ export type Attention = (module: Module | undefined) => Line[];
 
 /** What its `backups.tsx` gives, if it has one: a hook that tells of copies that are not on this box. */
 export type Elsewhere = () => {
-  /** When the newest was made, by stack. */
-  newest: Record<string, string>;
+  /** Fetches its part of the recovery sheet. */
+  sheet: () => Promise<ComponentChildren>;
   card: ComponentChildren;
 };
 

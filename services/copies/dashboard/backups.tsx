@@ -1,5 +1,6 @@
 /** Where the copies are, beside the backups. */
 
+import { get } from 'cloudy/api';
 import { bytes, texts } from 'cloudy/i18n';
 import { ofModule, useLive } from 'cloudy/live';
 import { plain } from 'cloudy/plain';
@@ -41,14 +42,11 @@ export default function useCopies(): ReturnType<Elsewhere> {
     ofModule('copies'),
   ).value;
   const places = (view?.neighbours ?? []).filter((one) => one.said === 'yes');
-  const all = places
-    .filter((one) => !one.damage)
-    .flatMap((one) => one.copies)
-    .filter((copy) => !copy.node)
-    .sort((a, b) => Date.parse(a.made) - Date.parse(b.made));
   const isKnown = view !== undefined || module?.enabled === false;
   return {
-    newest: Object.fromEntries(all.map((copy) => [copy.name, copy.made])),
+    sheet: async () =>
+      (await get<Module>('/v1/modules/copies')).phase === 'running' &&
+      (await import('./sheet')).paper(),
     card: operator && (
       <Card title={t.title}>
         {isKnown && places.length === 0 && <p class="dim">{t.none}</p>}

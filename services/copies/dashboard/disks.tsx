@@ -22,18 +22,23 @@ export function useDisks(runs: boolean) {
   const t = copiesAtHome();
   const admin = useMay('admin');
   const disks = useLive<{ disks: UsbDisk[] }>(admin ? '/v1/disks' : undefined, ofModule('copies'));
-  const places = useLive<{ neighbours: { address: string }[] }>(
-    admin && runs ? `${MODULE}/copies` : undefined,
-    ofModule('copies'),
-  );
-  const used = places.value?.neighbours.map((one) => one.address) ?? [];
+  const places = useLive<{
+    neighbours: { node: string; address: string; problem_said?: { code: string } }[];
+  }>(admin && runs ? `${MODULE}/copies` : undefined, ofModule('copies'));
+  const known = places.value?.neighbours ?? [];
+  // Another disk may be at the folder of one that is away, and have its label too.
+  const used = known
+    .filter((one) => one.problem_said?.code !== 'copies-disk-missing')
+    .map((one) => one.address);
+  const unused = (name: string) =>
+    known.some((one) => one.node === name) ? `${name}-${known.length + 1}` : name;
   const keep = async (disk: UsbDisk) => {
     if (!runs) {
       const config = await get<object>(`${MODULE}/config`);
       await call('PUT', `${MODULE}/config`, { ...config, enabled: true });
     }
     await call('POST', `${MODULE}/disks`, {
-      name: called(disk),
+      name: unused(called(disk)),
       folder: disk.folder,
     });
     toast(t.kept(plain(disk.name)), 'ok');

@@ -57,7 +57,7 @@ describe(
     });
 
     it('shows the recovery sheet to print, and forgets it', async () => {
-      const t = words('es').copies;
+      const t = words('es').recovery;
       const page = await open({ locale: 'es', size: 'phone' });
       await goTo(page, 'modules/copies');
       await button(card(page, t.sheet), t.show).click();
@@ -73,6 +73,23 @@ describe(
       await page.emulateMedia({ media: 'screen' });
       await button(card(page, t.sheet), t.hide).click();
       await paper.waitFor({ state: 'detached' });
+      await closed(page);
+    });
+
+    it('asks for the recovery sheet until it is saved', async () => {
+      const t = words('en').recovery;
+      const page = await open({ locale: 'en' });
+      await goTo(page, 'doctor');
+      await page.getByRole('link', { name: t.sheet }).click();
+      const sheet = card(page, t.sheet);
+      await sheet.getByText(t.notSaved).waitFor();
+      await button(sheet, t.show).click();
+      await sheet.getByText('cloudy restore --from roof').waitFor();
+      await looked(page, 'apps/backups-sheet', 'desk');
+      await button(sheet, t.confirm).click();
+      await sheet.getByText(t.isSaved, { exact: true }).waitFor();
+      const { checks } = await stage.attic.get('/v1/doctor');
+      assert.ok(checks.every((check) => check.code !== 'backup-sheet'));
       await closed(page);
     });
 

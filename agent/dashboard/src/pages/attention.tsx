@@ -18,6 +18,7 @@ import { Way } from '../ui/way';
 import { asked, Question, useChoices } from './nightly';
 import { nightly } from './nightly.lang';
 import { overview } from './overview.lang';
+import { recovery } from './recovery.lang';
 import { pressFor } from './remedies';
 import { useUpdates } from './updateall';
 import { useWaiting } from './waiting';
@@ -59,9 +60,15 @@ export function Attention({
       ![...ADVICE, ...OWN_LINES].includes(check.code) && !idle.includes(check.seen.module ?? ''),
   );
   const newer = found.filter((check) => /^release-(old|tried)$/.test(check.code));
+  // These may last for weeks, and must not hide what waits for an answer today.
+  const gaps = faults.filter(
+    (check) => check.code.startsWith('backup') && check.state === 'warning',
+  );
+  // A new backup would accept the loss; its own line asks first.
+  const lost = found.filter((check) => check.code === 'backup-loss').map((check) => check.name);
   const lines: Line[] = [
-    ...apps.flatMap((app) => ofApp(app, operator)),
-    ...faults.map((check) => ofCheck(check, live.reload)),
+    ...apps.flatMap((app) => ofApp(app, operator)).filter((line) => !lost.includes(line.id)),
+    ...faults.filter((check) => !gaps.includes(check)).map((check) => ofCheck(check, live.reload)),
     // The checks look at modules, too, for those who may ask for them.
     ...(operator
       ? []
@@ -89,6 +96,7 @@ export function Attention({
       way: <Way to={['doctor']} word={common().details} />,
     })),
   ];
+  lines.push(...gaps.map((check) => ofCheck(check, live.reload)));
   if (advice.length > 0) {
     lines.push({
       id: 'advice',
@@ -99,8 +107,10 @@ export function Attention({
     });
   }
   const shown = all || lines.length <= FEW + 1 ? lines : lines.slice(0, FEW);
-  const saved = found.filter((check) => check.name.startsWith('backup'));
-  const count = saved
+  const leftOut = found
+    .filter((check) => check.code === 'backup-left-out')
+    .map((check) => check.seen.places);
+  const count = found
     .find((check) => check.code === 'backups-well')
     ?.seen.stacks?.split(',').length;
   return (
@@ -150,9 +160,10 @@ export function Attention({
           <li>
             <Mark state="ok" />
             <p>
-              <a href={link('apps', 'backups')}>
-                {saved.length === 1 ? t.allSaved(count) : t.saved(count)}
-              </a>
+              <a href={link('apps', 'backups')}>{recovery().comeBack(count)}</a>
+              {leftOut.length > 0 && (
+                <span class="dim">. {recovery().leftOut(leftOut.join(', '))}</span>
+              )}
             </p>
           </li>
         )}

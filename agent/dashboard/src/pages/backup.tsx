@@ -1,13 +1,14 @@
 /** What several pages say of backups, and how one is restored. */
-import { path } from '../api';
+import { get, path } from '../api';
 import { bytes, clock, day } from '../i18n';
 import { begin, ended } from '../jobs';
 import { useLive } from '../live';
 import { useMay } from '../session';
-import type { Backup } from '../types';
-import { Ago, ask, Button } from '../ui';
+import type { Backup, BackupContent } from '../types';
+import { Ago, ask, Button, toast } from '../ui';
 import { apps } from './apps.lang';
 import { nights } from './nights.lang';
+import { recovery } from './recovery.lang';
 
 const MORNING = 6;
 const DAY = 86_400_000;
@@ -42,9 +43,21 @@ export const sizeOf = (backup: Backup) => bytes(backup.unpacked_size ?? backup.s
 /** Puts a backup in the place of what is there, once somebody has read what that means. */
 export async function restore(backup: Backup, title = apps().restore) {
   const loses = nights().restoreLoses(backup.stack, `${called(backup)}, ${clock(backup.made)}`);
-  if (await ask(title, loses, title)) {
-    await ended(await begin('POST', path`/v1/backups/${backup.id}/restore`, { replace: true }));
-  }
+  const t = recovery();
+  const { data, left_out } = await get<BackupContent>(path`/v1/backups/${backup.id}`);
+  const leftOut = left_out.map((one) => one.place).join(', ');
+  if (!(await ask(title, leftOut ? `${loses} ${t.leftOut(leftOut)}` : loses, title))) return;
+  const shared = data.flatMap((one) => one.shared ?? []).join(', ');
+  const overwrite_shared =
+    shared !== '' && (await ask(t.overwrite, t.overwriteLoses(shared), t.overwrite));
+  const job = await ended(
+    await begin('POST', path`/v1/backups/${backup.id}/restore`, {
+      replace: true,
+      overwrite_shared,
+    }),
+  );
+  const kept = (job.result as { kept?: string[] } | undefined)?.kept ?? [];
+  if (kept.length > 0) toast(t.kept(kept.join(', ')));
 }
 
 /** The way back from the last restore of an app. */

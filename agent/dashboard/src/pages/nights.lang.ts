@@ -1,11 +1,8 @@
-import { plural, texts } from '../i18n';
+import { texts } from '../i18n';
 
 export const nights = texts(
   {
     safe: 'If this box broke now, you would lose only today',
-    savedHere: 'All apps have a backup of the last day, on this box',
-    late: (count: number) =>
-      plural(count, '# app has no backup of the last day', '# apps have no backup of the last day'),
     nightByNight: 'Night by night',
     has: 'saved',
     hasNone: 'none kept',
@@ -47,13 +44,6 @@ export const nights = texts(
   },
   {
     safe: 'Si l’equip s’espatllés ara, només perdríeu el dia d’avui',
-    savedHere: 'Totes les aplicacions tenen còpia de l’últim dia, en aquest equip',
-    late: (count) =>
-      plural(
-        count,
-        '# aplicació no té còpia de l’últim dia',
-        '# aplicacions no tenen còpia de l’últim dia',
-      ),
     nightByNight: 'Nit a nit',
     has: 'amb còpia',
     hasNone: 'sense còpia',
@@ -94,13 +84,6 @@ export const nights = texts(
   },
   {
     safe: 'Si el equipo se rompiera ahora, solo perdería el día de hoy',
-    savedHere: 'Todas las aplicaciones tienen copia del último día, en este equipo',
-    late: (count) =>
-      plural(
-        count,
-        '# aplicación no tiene copia del último día',
-        '# aplicaciones no tienen copia del último día',
-      ),
     nightByNight: 'Noche a noche',
     has: 'con copia',
     hasNone: 'sin copia',

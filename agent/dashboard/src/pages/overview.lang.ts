@@ -8,10 +8,6 @@ export const overview = texts(
     mend: 'Fix',
     others: (count: number) => plural(count, '# more', '# more'),
     newer: (version: string) => `Cloudy ${version} is out`,
-    allSaved: (count: number) =>
-      plural(count, 'Your app was backed up last night', 'All # apps were backed up last night'),
-    saved: (count: number) =>
-      plural(count, '# app was backed up last night', '# apps were backed up last night'),
     updates: (count: number) =>
       plural(count, '# app has a new version', '# apps have new versions'),
     updateAll: 'Update all',
@@ -77,18 +73,6 @@ export const overview = texts(
     mend: 'Arregla-ho',
     others: (count) => plural(count, '# més', '# més'),
     newer: (version) => `Ja hi ha Cloudy ${version}`,
-    allSaved: (count) =>
-      plural(
-        count,
-        'Aquesta nit s’ha fet còpia de l’aplicació',
-        'Aquesta nit s’ha fet còpia de totes # aplicacions',
-      ),
-    saved: (count) =>
-      plural(
-        count,
-        'Aquesta nit s’ha fet còpia d’# aplicació',
-        'Aquesta nit s’ha fet còpia de # aplicacions',
-      ),
     updates: (count) =>
       plural(count, '# aplicació té una versió nova', '# aplicacions tenen versions noves'),
     updateAll: 'Actualitza-ho tot',
@@ -155,18 +139,6 @@ export const overview = texts(
     mend: 'Arreglar',
     others: (count) => plural(count, '# más', '# más'),
     newer: (version) => `Ya está Cloudy ${version}`,
-    allSaved: (count) =>
-      plural(
-        count,
-        'Anoche se hizo copia de la aplicación',
-        'Anoche se hizo copia de las # aplicaciones',
-      ),
-    saved: (count) =>
-      plural(
-        count,
-        'Anoche se hizo copia de # aplicación',
-        'Anoche se hizo copia de # aplicaciones',
-      ),
     updates: (count) =>
       plural(
         count,

@@ -11,8 +11,9 @@ import { useMay, usePerson } from '../session';
 import type { Check } from '../types';
 import { ask, Button, Field, State, toast } from '../ui';
 import { Way } from '../ui/way';
-import { nightly } from './nightly.lang';
+import { recovery } from './recovery.lang';
 import { remedies } from './remedies.lang';
+import { backupPress } from './verdicts';
 
 const KEY_BYTES = 32;
 const RESTART_MILLIS = 10_000;
@@ -43,7 +44,10 @@ async function turnOnHttps() {
 }
 
 /** Returns the one press that mends a finding, or leads to where it is mended. */
-export function pressFor({ code, seen }: Check, again: () => Promise<void>): ComponentChildren {
+export function pressFor(check: Check, again: () => Promise<void>): ComponentChildren {
+  const { code, seen } = check;
+  const ofBackups = backupPress(check, again);
+  if (ofBackups) return ofBackups;
   const t = remedies();
   const details = common().details;
   const post = (to: string) => () => call('POST', to, {}).then(again);
@@ -86,14 +90,15 @@ export function pressFor({ code, seen }: Check, again: () => Promise<void>): Com
           <Way to={['stacks', 'of', seen.stack!]} word={details} />
         </div>
       );
-    case 'backup-late':
-    case 'backup-gone':
-    case 'backup-missed':
-      return (
-        <Button onClick={() => begin('POST', '/v1/backups', { stack: seen.stack })}>
-          {nightly().now}
-        </Button>
-      );
+    case 'backup-sheet':
+      return <Way to={['apps', 'backups']} word={recovery().sheet} />;
+    case 'backups-due':
+    case 'backups-only-here':
+    case 'backups-untested':
+    case 'backups-incomplete':
+    case 'backup-copy-old':
+    case 'backup-test-failed':
+      return <Way to={['apps', 'backups']} word={details} />;
     case 'secrets-open':
       return <AdminButton word={t.close} press={post('/v1/doctor/permissions')} />;
     case 'gossip-left':

@@ -4,18 +4,19 @@ import hooks from 'rooms:backups.tsx';
 import { app } from '../app.lang';
 import { clock, day, language } from '../i18n';
 import { begin } from '../jobs';
-import { useLive } from '../live';
 import { link } from '../router';
 import { useMay } from '../session';
-import type { Backup, BackupSchedule } from '../types';
+import type { Backup } from '../types';
 import { Await, Button, Card, Empty, Page } from '../ui';
 import { Picture } from '../ui/tile';
 import { apps } from './apps.lang';
 import { called, restore, useBackups } from './backup';
 import { useInstalled } from './myapps';
-import { useChoices } from './nightly';
 import { nightly } from './nightly.lang';
 import { nights } from './nights.lang';
+import { SheetCard, useVerdicts } from './recovery';
+import { recovery } from './recovery.lang';
+import { Verdicts } from './verdicts';
 
 const NIGHTS = 14;
 /** A day, and the time that a night's backups may take. */
@@ -27,27 +28,32 @@ export function Safe() {
   const t = nights();
   const operator = useMay('operator');
   const live = useBackups();
-  const unsaved = useChoices().value?.stacks;
-  const schedules = useLive<{ schedules: BackupSchedule[] }>('/v1/backup-schedules', ['job']).value
-    ?.schedules;
+  const admin = useMay('admin');
+  const verdicts = useVerdicts();
+  const all = verdicts.value?.stacks ?? [];
   // The same hooks in the same order each time: the list is made by the build.
   const elsewhere = Object.entries(hooks).map(([id, useCopies]) => ({ id, ...useCopies() }));
   const backups = live.value?.backups ?? [];
-  const due = (schedules ?? []).map((one) => one.stack);
-  const late = due.filter((stack) => !isFresh(backups.find((one) => one.stack === stack)?.made));
+  const wanted = all.filter((one) => one.check.code !== 'backup-left-out');
+  const unsure = wanted.filter((one) => !one.comes_back).length;
   const answer = () => {
-    if (!live.value || !unsaved || !schedules) return app().pages.backups;
-    if (unsaved.length > 0) return nightly().missing(unsaved.length);
-    if (due.length === 0) return app().pages.backups;
-    if (late.length > 0) return t.late(late.length);
-    return due.every((stack) => elsewhere.some(({ newest }) => isFresh(newest[stack])))
+    if (wanted.length === 0) return app().pages.backups;
+    if (unsure > 0) return recovery().unsure(unsure);
+    return all.every((one) => isFresh(one.as_of) && one.declined.length === 0)
       ? t.safe
-      : t.savedHere;
+      : recovery().comeBack(wanted.length);
   };
   const saveAll = async () => {
-    for (const stack of [...due, ...(unsaved ?? []).map((one) => one.stack)])
-      await begin('POST', '/v1/backups', { stack });
+    // A backup by hand would accept a loss of files.
+    for (const { stack, check } of wanted)
+      if (check.code !== 'backup-loss') await begin('POST', '/v1/backups', { stack });
   };
+  const sheet = verdicts.value && (
+    <SheetCard
+      verdicts={verdicts}
+      offSite={() => Promise.all(elsewhere.map((one) => one.sheet()))}
+    />
+  );
   return (
     <Page
       title={answer()}
@@ -57,17 +63,18 @@ export function Safe() {
           <a class="button quiet" href={link('apps', 'schedules')}>
             {apps().schedules}
           </a>
-          {operator && due.length + (unsaved?.length ?? 0) > 0 && (
-            <Button onClick={saveAll}>{nightly().now}</Button>
-          )}
+          {wanted.length > 0 && <Button onClick={saveAll}>{nightly().now}</Button>}
         </>
       }
     >
       <div class="grid">
+        {all.length > 0 && <Verdicts all={all} again={verdicts.reload} />}
+        {admin && all.length > 0 && sheet}
         <Card title={t.nightByNight} kind="most">
           <Await live={live}>{() => <Calendar backups={backups} />}</Await>
         </Card>
         {elsewhere.map(({ card }) => card)}
+        {admin && all.length === 0 && sheet}
         {operator && backups.length > 0 && <Newest backups={backups} />}
       </div>
     </Page>

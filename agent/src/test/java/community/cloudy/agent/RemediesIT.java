@@ -142,7 +142,11 @@ final class RemediesIT {
             + LocalTime.now(ZoneId.systemDefault())
                 .plusSeconds(70)
                 .truncatedTo(ChronoUnit.MINUTES));
-    await().atMost(SOON).until(() -> remedy("backups-well").isPresent());
+    await().atMost(SOON).until(() -> remedy("backups-only-here").isPresent());
+    // The run is over once it is noted.
+    await()
+        .atMost(SOON)
+        .until(() -> node.run("backup", "schedules", "-o", "json").output().contains("\"last\""));
     does("backup rm " + node.run("backup", "ls").output().replaceAll("(?s).*(notes_\\S+).*", "$1"));
     mends("backup-gone", 0);
 

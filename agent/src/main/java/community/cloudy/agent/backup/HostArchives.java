@@ -46,6 +46,7 @@ public final class HostArchives implements Archives {
     this.configFile = configFile;
     this.version = version;
     this.containers = containers;
+    RecoverySheet.createKey(config);
     floor = new DiskFloor(config.containers().apps().keepFree());
     tried = folder(config).toAbsolutePath().resolve("trial");
   }
@@ -95,6 +96,18 @@ public final class HostArchives implements Archives {
   @Override
   public Optional<Instant> emptiedAfter(String stack) {
     return containers.flatMap(host -> host.apps().schedules().emptiedAfter(stack));
+  }
+
+  @Override
+  public Set<String> damaged() {
+    return containers
+        .map(host -> host.apps().backups().integrity().report().incomplete())
+        .orElse(Set.of());
+  }
+
+  @Override
+  public String sheetEnd(Optional<String> recoveryKey) {
+    return new RecoverySheet(config, recoveryKey).text();
   }
 
   @Override

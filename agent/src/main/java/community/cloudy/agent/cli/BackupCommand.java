@@ -219,8 +219,46 @@ final class BackupCommand implements Runnable {
     new BackupFiles(cloudy).versions(SavedPath.read(what), asOf);
   }
 
-  @Command(name = "check", description = "Verifies a backup by reading all of it.")
-  void check(@Parameters(paramLabel = "ID") String id) {
+  @Command(
+      name = "status",
+      description = "Tells for each app whether it would come back on a new box, and as of when.")
+  void status() {
+    new BackupRecovery(cloudy).status();
+  }
+
+  @Command(
+      name = "sheet",
+      description = "Prints the recovery sheet, which opens all backups. It is secret.")
+  void sheet(
+      @Option(
+              names = "--saved",
+              paramLabel = "CODE",
+              description = "Confirms that the sheet with this code is stored away from the box.")
+          Optional<String> code) {
+    BackupRecovery recovery = new BackupRecovery(cloudy);
+    code.ifPresentOrElse(recovery::saved, recovery::sheet);
+  }
+
+  @Command(
+      name = "unlock",
+      description = "Opens the backups that an earlier box left in the folder of backups.")
+  void unlock(
+      @Option(
+              names = "--sheet",
+              paramLabel = "FILE",
+              description = "The text of its recovery sheet, instead of typing the password.")
+          Optional<Path> sheet) {
+    new BackupRecovery(cloudy).unlock(sheet);
+  }
+
+  @Command(
+      name = "check",
+      description = "Verifies a backup, or all of them, by reading it. Repairs what it can.")
+  void check(@Parameters(paramLabel = "ID", arity = "0..1") Optional<String> id) {
+    id.ifPresentOrElse(this::checkOne, new BackupRecovery(cloudy)::checkAll);
+  }
+
+  private void checkOne(String id) {
     JsonNode answer = cloudy.client().post(path(id) + "/check", Json.object());
     JsonNode job = new FollowedJob(cloudy).await(answer);
     cloudy.print(job, "The backup " + id + " is whole.");

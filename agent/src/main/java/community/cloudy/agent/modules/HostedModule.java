@@ -9,6 +9,7 @@ import community.cloudy.services.spi.ServiceException.Code;
 import community.cloudy.services.spi.ServiceInstance;
 import community.cloudy.services.spi.ServiceModule;
 import community.cloudy.services.spi.Status;
+import community.cloudy.services.spi.restore.OffSite;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -250,6 +251,10 @@ final class HostedModule<C extends Record, I extends ServiceInstance<C>> {
 
   private static Health.State health(Phase phase) {
     return phase == Phase.WAITING ? Health.State.FAILING : Health.State.UNKNOWN;
+  }
+
+  Optional<OffSite> offSite() {
+    return instance.flatMap(ServiceInstance::offSite);
   }
 
   /** Returns what its owner is to be told of. A module that fails at that hides no other's. */

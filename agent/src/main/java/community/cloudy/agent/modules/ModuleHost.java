@@ -22,6 +22,7 @@ import community.cloudy.services.spi.ServiceInstance;
 import community.cloudy.services.spi.ServiceModule;
 import community.cloudy.services.spi.carry.Doorway;
 import community.cloudy.services.spi.render.ManagedFolder;
+import community.cloudy.services.spi.restore.OffSite;
 import community.cloudy.services.spi.workload.Times;
 import community.cloudy.services.spi.workload.Workloads;
 import java.io.IOException;
@@ -321,6 +322,11 @@ public final class ModuleHost implements AutoCloseable {
   /** Returns how all are, by id. */
   public List<ModuleState> states() {
     return modules.values().stream().map(HostedModule::state).toList();
+  }
+
+  /** Returns what is known of off-site backups, if a module runs that keeps any. */
+  public Optional<OffSite> offSite() {
+    return modules.values().stream().flatMap(module -> module.offSite().stream()).findFirst();
   }
 
   /** Returns what the modules want the node's owner to be told of: sentences, by name. */

@@ -128,7 +128,8 @@ public final class FetchedBackups {
     Path there = folder.resolve(REPOSITORY);
     boolean isNew = Files.exists(beside());
     Optional<Path> aside = Optional.empty();
-    if (Files.exists(there) && (isNew || (before.isPresent() && isOther(before.get(), identity)))) {
+    if (Files.exists(there)
+        && (isNew || (before.isPresent() && isOther(before.get(), identity) && !isOpened(there)))) {
       aside =
           Stream.iterate(1, i -> i + 1)
               .map(this::aside)
@@ -155,7 +156,10 @@ public final class FetchedBackups {
   private boolean isOther(Path before, Path identity) throws IOException {
     Path old = before.resolve(key.getFileName());
     Path own = identity.resolve(key.getFileName());
-    return Files.exists(old) && !(Files.exists(own) && Files.mismatch(old, own) < 0);
+    // Each box has a key from its first start; only one that made a repository has its origin.
+    return Origin.beside(old).isKept()
+        && Files.exists(old)
+        && !(Files.exists(own) && Files.mismatch(old, own) < 0);
   }
 
   private Path aside(int number) {

@@ -68,16 +68,42 @@ public final class Integrity {
   }
 
   /**
-   * Reads the whole repository, and repairs what can be repaired.
+   * Reads the whole repository and all archives, and repairs what can be repaired.
    *
    * @throws BackupException if it cannot be read or written
    */
-  public Report readAll() {
+  public Report readAll(Progress progress) {
+    for (SavedStack saved : shelf.list()) {
+      if (saved.form() == Form.ARCHIVE) {
+        attempt(() -> check(saved.id(), progress));
+      }
+    }
+    progress.report("check the backup", 0, Progress.UNKNOWN);
     try {
       repository.scrub().all();
       return report();
     } catch (IOException e) {
       throw Shelf.failed("check the backups", e);
+    }
+  }
+
+  /**
+   * Makes the repository that an earlier box left in the folder of backups this node's.
+   *
+   * @throws BackupException if the password does not open it; then nothing has changed
+   */
+  public void unlock(String password, Instant now) {
+    if (!repository.isThere()) {
+      throw new BackupException(
+          RefusedException.Code.NOT_FOUND,
+          "There is no repository in %s. Mount its disk, and set containers.backups.folder."
+              .formatted(repository.restic().repository()));
+    }
+    try {
+      repository.exclusively(() -> BackupKey.replace(repository.restic(), password, now));
+      repository.notes().retry();
+    } catch (IOException e) {
+      throw Shelf.failed("open the backups", e);
     }
   }
 

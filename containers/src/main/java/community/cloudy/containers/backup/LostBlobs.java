@@ -27,8 +27,8 @@ import java.util.TreeSet;
  * @param any whether anything is lost, packs and lists of files included
  */
 record LostBlobs(Restic restic, Set<String> data, boolean any) {
-  /** The name of the placeholder pack, which is no hash of anything. */
-  static final String PLACEHOLDER = "0".repeat(64);
+  /** The name of the placeholder pack, which is no hash of anything. Restic panics at all zeros. */
+  static final String PLACEHOLDER = "0".repeat(63) + "1";
 
   private static final Pattern BLOB = Pattern.compile("blob ([0-9a-f]{64}) not found in index$");
   private static final Pattern LOST =

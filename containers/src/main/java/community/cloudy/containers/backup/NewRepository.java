@@ -46,13 +46,17 @@ record NewRepository(Restic restic) {
                 + restic.key()
                 + ". Bring it back from a backup of the node");
       }
+      if (!origin.isKept()) {
+        // It may be another node's, whose origin this key does not open.
+        String unused = restic.run("cat", "config", "--no-lock");
+      }
       origin.keep(repository);
       return;
     }
     if (!Files.exists(restic.key())) {
       // What another password opened is of no use.
       SafeFile.deleteTree(origin.folder());
-      makeKey();
+      makeKey(restic.key());
     }
     int user = (int) Files.getAttribute(restic.key(), "unix:uid");
     int group = (int) Files.getAttribute(restic.key(), "unix:gid");
@@ -76,11 +80,11 @@ record NewRepository(Restic restic) {
     String unused = there.run("cat", "config", "--no-lock");
   }
 
-  private void makeKey() throws IOException {
+  static void makeKey(Path file) throws IOException {
     byte[] random = new byte[32];
     new SecureRandom().nextBytes(random);
     String password = Base64.getUrlEncoder().withoutPadding().encodeToString(random) + "\n";
-    SafeFile.createFolder(restic.key().resolveSibling("."));
-    SafeFile.write(restic.key(), password.getBytes(StandardCharsets.US_ASCII), "rw-------");
+    SafeFile.createFolder(file.resolveSibling("."));
+    SafeFile.write(file, password.getBytes(StandardCharsets.US_ASCII), "rw-------");
   }
 }

@@ -197,13 +197,22 @@ record Restic(Path program, Path repository, Path key, Path work) {
             .lines()
             .map(line -> line.replaceAll("\\p{Cntrl}", " ").strip())
             // Of a Go stack trace only the lines before it say something.
-            .takeWhile(line -> !line.matches("(github\\.com|golang\\.org|runtime|main)[./]\\S+"))
+            .takeWhile(
+                line ->
+                    !line.matches(
+                        "(github\\.com|golang\\.org|runtime|main)[./]\\S+|goroutine [0-9]+ .*"))
             .filter(line -> !line.isEmpty())
             .toList();
     return lines.stream()
         .filter(line -> line.startsWith("Fatal: "))
         .findFirst()
         .map(line -> line.substring(7))
+        .map(
+            line ->
+                line.startsWith("wrong password")
+                    ? line
+                        + ". For the backups of an earlier box, take its recovery sheet: cloudy backup unlock"
+                    : line)
         .orElse(lines.isEmpty() ? "restic failed" : lines.get(lines.size() - 1));
   }
 }

@@ -175,7 +175,7 @@ final class BitRotIT {
 
     backups.thin("album", "asked", made -> Set.of(backups.manifest(first).made()));
     assertThat(firstPacks).anyMatch(Files::notExists);
-    assertThat(backups.integrity().readAll().incomplete()).containsExactly(old);
+    assertThat(backups.integrity().readAll(Progress.NONE).incomplete()).containsExactly(old);
 
     assertThatThrownBy(() -> restore(old)).hasMessageContaining("except for 1 damaged");
     String lost =

@@ -33,6 +33,7 @@ final class FetchedBackupsTest {
   @Test
   void whatAnotherKeyOpensGoesAsideWhole() throws IOException {
     Files.writeString(before.resolve("backups.key"), "of the new box");
+    newBoxMadeIt();
     Files.writeString(own.resolve("backups.key"), "of the node");
 
     assertThat(settle()).contains(folder.resolve("repository.before-restore"));
@@ -43,6 +44,7 @@ final class FetchedBackupsTest {
   @Test
   void aNodeWithoutAnyKeyDoesNotMeetWhatItCannotOpen() throws IOException {
     Files.writeString(before.resolve("backups.key"), "of the new box");
+    newBoxMadeIt();
 
     assertThat(settle()).contains(folder.resolve("repository.before-restore"));
   }
@@ -56,8 +58,14 @@ final class FetchedBackupsTest {
     assertThat(folder.resolve("repository/a")).hasContent("backup");
   }
 
+  private void newBoxMadeIt() throws IOException {
+    Files.createFile(
+        Files.createDirectory(before.resolve("backups.key.repository")).resolve("config"));
+  }
+
   @Test
   void aDiskThatOutlivedTheBoxStaysInUse() throws IOException {
+    Files.writeString(before.resolve("backups.key"), "from the new box's first start");
     Files.writeString(own.resolve("backups.key"), "of the node");
 
     assertThat(settle()).isEmpty();

@@ -1,56 +1,90 @@
 package community.cloudy.agent.api.node;
 
+import community.cloudy.agent.api.call.Node;
+import community.cloudy.agent.backup.RecoverySheet;
 import community.cloudy.agent.containers.AppsHost;
-import community.cloudy.base.Printable;
+import community.cloudy.agent.containers.ContainerHost;
 import community.cloudy.containers.backup.BackupDisk;
+import community.cloudy.containers.backup.Integrity;
 import community.cloudy.containers.backup.SavedStack;
 import community.cloudy.containers.backup.Schedules;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/**
- * What the doctor finds of the backups of stacks: which have one, and which should.
- *
- * @param entries the schedules; of a stack whose backup is being made, as it was before
- * @param unsaved the stacks with data that have none
- * @param newest when the newest backup was made, by stack
- * @param now the time
- */
-record BackupFindings(
-    List<Schedules.Entry> entries,
-    List<Schedules.Unsaved> unsaved,
-    Map<String, Instant> newest,
-    Instant now) {
-  /** A day, and the time that a night's backups may take. */
-  private static final Duration NIGHT = Duration.ofHours(30);
+/** What the doctor says of backups: the verdict of each app, and what concerns all of them. */
+final class BackupFindings {
+  /** For so long people are told of what has happened and is over. */
+  private static final Duration TOLD = Duration.ofDays(7);
+
+  private BackupFindings() {}
 
   /** Returns what is found on a node. */
-  static List<Finding> of(AppsHost apps, Instant now) {
-    BackupDisk disk = apps.backups().disk();
-    Optional<Path> missing = disk.missing();
+  static List<Finding> of(Node node) {
+    Optional<AppsHost> apps = node.containers().map(ContainerHost::apps);
+    Optional<BackupDisk> disk = apps.map(it -> it.backups().disk());
+    Optional<Path> missing = disk.flatMap(BackupDisk::missing);
     if (missing.isPresent()) {
-      Map<String, String> seen =
-          Map.of("disk", missing.get().toString(), "file", disk.note().toString());
-      return List.of(new Finding("backup", Diagnosis.BACKUP_DISK, seen));
+      return List.of(
+          new Finding(
+              "backup",
+              Diagnosis.BACKUP_DISK,
+              Map.of(
+                  "disk", missing.get().toString(), "file", disk.orElseThrow().note().toString())));
     }
-    Schedules schedules = apps.schedules();
-    Map<String, Instant> newest = newest(apps);
-    List<Schedules.Entry> done =
-        schedules.list().stream()
-            .filter(entry -> !schedules.isSaving(entry.schedule().stack()))
-            .toList();
-    List<Finding> found = new BackupFindings(done, schedules.unsaved(), newest, now).look();
-    return found.isEmpty() && schedules.isLooked() && schedules.list().isEmpty()
-        ? List.of(new Finding("backup", Diagnosis.BACKUPS_NEEDLESS, Map.of()))
-        : found;
+    BackupEvidence evidence = new BackupEvidence(node);
+    List<Verdict> verdicts = evidence.verdicts();
+    Set<Finding> found = new LinkedHashSet<>(grouped(verdicts));
+    RecoverySheet sheet = evidence.sheet();
+    boolean isNeeded =
+        sheet.recoveryKey().isPresent()
+            || Files.exists(RecoverySheet.key(node.config()).repository());
+    if (isNeeded && sheet.saved().isEmpty()) {
+      found.add(Verdict.sheetMissing());
+    }
+    if (verdicts.isEmpty() && apps.filter(it -> it.schedules().isLooked()).isPresent()) {
+      found.add(new Finding("backup", Diagnosis.BACKUPS_NEEDLESS, Map.of()));
+    }
+    apps.ifPresent(it -> found.addAll(events(it, node.clock().instant().minus(TOLD))));
+    return List.copyOf(found);
+  }
+
+  private static List<Finding> events(AppsHost apps, Instant since) {
+    List<Finding> found = new ArrayList<>();
+    Integrity.Report report = apps.backups().integrity().report();
+    if (!report.incomplete().isEmpty()) {
+      found.add(
+          new Finding(
+              "backup",
+              Diagnosis.BACKUPS_INCOMPLETE,
+              Map.of("backups", String.join(", ", report.incomplete()))));
+    }
+    report
+        .damagedAt()
+        .filter(since::isBefore)
+        .ifPresent(
+            at ->
+                found.add(
+                    new Finding("backup", Diagnosis.BACKUP_ROT, Map.of("time", at.toString()))));
+    Schedules.Evicted evicted = apps.schedules().evicted();
+    if (!evicted.ids().isEmpty() && evicted.at() > since.getEpochSecond()) {
+      found.add(
+          new Finding(
+              "backup",
+              Diagnosis.BACKUPS_EVICTED,
+              Map.of("backups", String.join(", ", evicted.ids()))));
+    }
+    return found;
   }
 
   /** Returns when the newest backup of each stack was made. */
@@ -59,71 +93,41 @@ record BackupFindings(
         .collect(Collectors.toMap(SavedStack::stack, SavedStack::made, (one, older) -> one));
   }
 
-  List<Finding> look() {
-    List<Finding> found = new ArrayList<>();
-    List<String> well = new ArrayList<>();
-    List<String> due = new ArrayList<>();
-    for (Schedules.Entry entry : entries) {
-      Optional<Finding> ill = ill(entry);
-      ill.ifPresent(found::add);
-      if (ill.isEmpty()) {
-        (isOfLastNight(entry) ? well : due).add(entry.schedule().stack());
+  /** Says in one finding what holds for several apps alike. */
+  static List<Finding> grouped(List<Verdict> verdicts) {
+    Set<Finding> found = new LinkedHashSet<>();
+    Map<Diagnosis, Map<String, String>> groups = new EnumMap<>(Diagnosis.class);
+    for (Verdict verdict : verdicts) {
+      Finding one = verdict.finding();
+      if (one.diagnosis().evidence(Map.of()).contains("{stacks}")) {
+        groups.merge(one.diagnosis(), one.seen(), BackupFindings::merged);
+      } else {
+        found.add(one);
       }
     }
-    for (boolean open : List.of(true, false)) {
-      List<Schedules.Unsaved> some = unsaved.stream().filter(it -> it.open() == open).toList();
-      long size = some.stream().mapToLong(it -> Math.max(0, it.size())).sum();
-      add(
-          open ? Diagnosis.BACKUPS_OPEN : Diagnosis.BACKUPS_OFF,
-          some.stream().map(Schedules.Unsaved::stack).toList(),
-          Map.of("size", Long.toString(size >> 20)),
-          found);
-    }
-    add(Diagnosis.BACKUPS_WELL, well, Map.of(), found);
-    add(Diagnosis.BACKUPS_DUE, due, Map.of(), found);
-    return found;
+    groups.forEach((diagnosis, seen) -> found.add(new Finding("backup", diagnosis, seen)));
+    verdicts.stream()
+        .filter(it -> !it.leftOut().isEmpty())
+        .map(Verdict::exclusions)
+        .forEach(found::add);
+    return List.copyOf(found);
   }
 
-  private Optional<Finding> ill(Schedules.Entry entry) {
-    String stack = entry.schedule().stack();
-    if (!entry.problem().isEmpty()) {
-      Map<String, String> seen = Map.of("reason", Printable.of(entry.problem()));
-      return Optional.of(finding(Diagnosis.BACKUP_MISSED, stack, seen));
-    }
-    Optional<Instant> made = Optional.ofNullable(newest.get(stack));
-    if (made.isEmpty()) {
-      return entry.last().map(last -> finding(Diagnosis.BACKUP_GONE, stack, Map.of()));
-    }
-    Instant early = now.minus(NIGHT.multipliedBy(entry.schedule().day().isEmpty() ? 2 : 12));
-    return made.filter(time -> time.isBefore(early) && entry.schedule().since().isBefore(early))
-        .map(time -> finding(Diagnosis.BACKUP_LATE, stack, Map.of("time", time.toString())));
-  }
-
-  /** Tells whether the last night's succeeded, and is there. */
-  private boolean isOfLastNight(Schedules.Entry entry) {
-    Instant made = newest.getOrDefault(entry.schedule().stack(), Instant.MIN);
-    return entry
-        .last()
-        .filter(last -> last.isAfter(now.minus(NIGHT)))
-        // Backups are named by the second.
-        .filter(last -> !made.isBefore(last.truncatedTo(ChronoUnit.SECONDS)))
-        .isPresent();
-  }
-
-  private static Finding finding(Diagnosis diagnosis, String stack, Map<String, String> seen) {
-    Map<String, String> all = new TreeMap<>(seen);
-    all.put("stack", Printable.of(stack));
-    return new Finding("backup " + Printable.of(stack), diagnosis, all);
-  }
-
-  /** Adds what is to be said of several stacks, if there are any. */
-  private static void add(
-      Diagnosis diagnosis, List<String> stacks, Map<String, String> seen, List<Finding> found) {
-    if (!stacks.isEmpty()) {
-      Map<String, String> all = new TreeMap<>(seen);
-      all.put("stacks", Printable.of(String.join(", ", stacks)));
-      all.put("stack", Printable.of(stacks.get(0)));
-      found.add(new Finding("backup", diagnosis, all));
-    }
+  private static Map<String, String> merged(Map<String, String> first, Map<String, String> next) {
+    Map<String, String> all = new TreeMap<>(first);
+    next.forEach(
+        (name, value) ->
+            all.merge(
+                name,
+                value,
+                (one, other) ->
+                    switch (name) {
+                      case "stacks" -> one + ", " + other;
+                      case "size" -> Long.toString(Long.parseLong(one) + Long.parseLong(other));
+                      case "time" ->
+                          Instant.parse(one).isBefore(Instant.parse(other)) ? one : other;
+                      default -> one;
+                    }));
+    return all;
   }
 }

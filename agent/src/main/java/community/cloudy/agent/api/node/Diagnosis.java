@@ -119,8 +119,64 @@ enum Diagnosis {
       State.FAILING,
       "the container engine does not answer",
       "Start it, and look with: cloudy engine"),
-  BACKUPS_WELL(State.OK, "backed up last night: {stacks}", ""),
-  BACKUPS_DUE(State.OK, "scheduled, and not due yet: {stacks}", ""),
+  BACKUPS_WELL(State.OK, "would come back on a new box, as of {time}: {stacks}", ""),
+  BACKUPS_DUE(
+      State.WARNING,
+      "no backup yet; the first is scheduled: {stacks}",
+      "To make one now: cloudy backup create {stack}"),
+  BACKUP_LEFT_OUT(State.OK, "left out of backups on purpose: {places}", ""),
+  BACKUPS_ONLY_HERE(
+      State.WARNING,
+      "backed up on this box only: {stacks}",
+      "Keep copies at a neighbour or on a USB disk: see Backups on the dashboard."),
+  BACKUP_SHEET(
+      State.WARNING,
+      "the recovery sheet is not saved, so the key to the backups would be lost with this box",
+      "Print it, keep it elsewhere, and confirm as it says: cloudy backup sheet"),
+  BACKUP_COPY_OLD(
+      State.WARNING,
+      "its newest off-site copy is of {time}, and lacks what came since",
+      "See what holds it up: cloudy copies now"),
+  BACKUPS_UNREAD(
+      State.WARNING,
+      "the backups on this box were not all reread lately: {stacks}",
+      "A part is read each night. To read all now: cloudy backup check"),
+  BACKUPS_UNTESTED(
+      State.WARNING,
+      "copied off this box, but without a recent restore test: {stacks}",
+      "Run one: cloudy copies trial {stack}"),
+  BACKUP_TEST_FAILED(
+      State.FAILING,
+      "its last restore test failed: {reason}",
+      "Fix that, then: cloudy copies trial {stack}"),
+  BACKUP_PLACES_OPEN(
+      State.WARNING,
+      "in no backup until you decide: {places}, at least {size} MiB",
+      "To back it up: cloudy backup include {stack}. Not to: cloudy backup exclude {stack}"),
+  BACKUP_PLACES_MISSING(
+      State.WARNING,
+      "not in its newest backup: {places}, at least {size} MiB",
+      "See that there is space for it, then: cloudy backup create {stack}. Or leave it out: cloudy backup exclude {stack}"),
+  BACKUP_LOSS(
+      State.FAILING,
+      "most files in {places} vanished or changed; the backup {backup} from before is kept",
+      "To get them back: cloudy backup restore {backup} --replace. If it is intended: cloudy backup create {stack}"),
+  BACKUP_DAMAGED(
+      State.FAILING,
+      "its newest backup is damaged",
+      "A new one stores again what was lost: cloudy backup create {stack}"),
+  BACKUP_ROT(
+      State.WARNING,
+      "damaged files were found among the backups at {time}",
+      "See whether the disk is failing, and read all backups: cloudy backup check"),
+  BACKUPS_INCOMPLETE(
+      State.WARNING,
+      "the disk has lost files of these backups: {backups}",
+      "They are repaired from an off-site copy if one has them. Otherwise delete those that you do not need."),
+  BACKUPS_EVICTED(
+      State.WARNING,
+      "deleted early for lack of space: {backups}",
+      "Free space, or set containers.backups.folder to a larger disk."),
   BACKUPS_NEEDLESS(State.OK, "no app has data to be backed up", ""),
   BACKUPS_OPEN(
       State.WARNING,

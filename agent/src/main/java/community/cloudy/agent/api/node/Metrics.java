@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
@@ -89,6 +90,19 @@ public final class Metrics {
     family(text, "cloudy_stack_failing", "stack", "Whether it fails.", own.failingStacks());
     family(text, "cloudy_backup_age_seconds", "stack", "Since the newest.", own.backupAges());
     family(text, "cloudy_backup_period_seconds", "stack", "As scheduled.", own.backupPeriods());
+    List<Verdict> verdicts = new BackupEvidence(node).verdicts();
+    family(
+        text,
+        "cloudy_backup_comes_back",
+        "stack",
+        "1 if it would on a new box.",
+        OwnFigures.comeBack(verdicts));
+    family(
+        text,
+        "cloudy_backup_recovery_point_seconds",
+        "stack",
+        "Age of what a new box would get.",
+        OwnFigures.recoveryPoints(verdicts));
   }
 
   private static void family(

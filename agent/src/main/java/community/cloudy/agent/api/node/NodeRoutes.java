@@ -31,6 +31,7 @@ public final class NodeRoutes {
   public static List<Route> of(Node node, Waiting waiting, Blocking blocking, Jobs jobs) {
     Metrics metrics = new Metrics(node);
     DoctorEndpoint doctor = new DoctorEndpoint(node, blocking);
+    RecoveryEndpoint recovery = new RecoveryEndpoint(node, blocking);
     UpdatesEndpoint updates = new UpdatesEndpoint(node, blocking);
     JobsEndpoint work = new JobsEndpoint(jobs, waiting.jobs());
     SettingsEndpoint settings = new SettingsEndpoint(node, blocking);
@@ -70,6 +71,21 @@ public final class NodeRoutes {
             "/v1/doctor/permissions",
             Deed.of("node.configure"),
             doctor::closeSecrets),
+        Route.get("backupVerdicts", OPERATOR, "/v1/backup-verdicts", recovery::list),
+        Route.post(
+            "backupSheet", ADMIN, "/v1/backup-sheet", Deed.of("backup.sheet"), recovery::sheet),
+        Route.post(
+            "confirmBackupSheet",
+            ADMIN,
+            "/v1/backup-sheet/saved",
+            Deed.of("backup.sheet-saved"),
+            recovery::saved),
+        Route.post(
+            "unlockBackups",
+            ADMIN,
+            "/v1/backup-sheet/unlock",
+            Deed.of("backup.unlock"),
+            recovery::unlock),
         Route.get("doctor", OPERATOR, "/v1/doctor", doctor::answer),
         Route.get("supportBundle", ADMIN, "/v1/doctor/bundle", doctor::bundle));
   }

@@ -67,6 +67,24 @@ public final class NodeWords {
         "closeSecrets",
         "Takes from other users what they may do with the agent's secrets, and looks again.",
         DoctorEndpoint.Findings.class);
+    api.tells(
+        "backupVerdicts",
+        "Tells for each stack whether it would come back on a new box, and as of when.",
+        RecoveryEndpoint.BackupVerdicts.class);
+    api.tells(
+        "backupSheet",
+        "Returns the recovery sheet, which is secret.",
+        RecoveryEndpoint.BackupSheet.class);
+    api.tells(
+            "confirmBackupSheet",
+            "Records that the recovery sheet is stored away from the box.",
+            RecoveryEndpoint.BackupVerdicts.class)
+        .asks(RecoveryEndpoint.BackupSheetSaved.class);
+    api.tells(
+            "unlockBackups",
+            "Takes over the repository that an earlier box left in the folder of backups.",
+            RecoveryEndpoint.BackupVerdicts.class)
+        .asks(RecoveryEndpoint.BackupUnlock.class);
     api.tells("doctor", "Looks for what is wrong with the node.", DoctorEndpoint.Findings.class);
     api.tells(
             "supportBundle",

@@ -91,6 +91,25 @@ final class OwnFigures {
     return all;
   }
 
+  /** Returns 1 for each stack with data that would come back on a new box. */
+  static Map<String, Long> comeBack(List<Verdict> verdicts) {
+    Map<String, Long> all = new TreeMap<>();
+    verdicts.forEach(it -> all.put(it.stack(), flag(it.comesBack())));
+    return all;
+  }
+
+  /** Returns how many seconds old the data are that a new box would get. */
+  static Map<String, Long> recoveryPoints(List<Verdict> verdicts) {
+    Map<String, Long> all = new TreeMap<>();
+    for (Verdict it : verdicts) {
+      it.asOf()
+          .ifPresent(
+              time ->
+                  all.put(it.stack(), Math.max(0, Duration.between(time, it.now()).toSeconds())));
+    }
+    return all;
+  }
+
   /** Returns the free bytes of the disk with the node's state; nothing if it does not tell. */
   Map<String, Long> freeBytes() {
     try {

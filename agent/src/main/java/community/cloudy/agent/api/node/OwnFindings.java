@@ -30,12 +30,8 @@ final class OwnFindings {
 
   List<Finding> look() {
     List<Finding> found = new ArrayList<>(services());
-    node.containers()
-        .ifPresent(
-            host -> {
-              found.addAll(stacks(host));
-              found.addAll(BackupFindings.of(host.apps(), node.clock().instant()));
-            });
+    node.containers().ifPresent(host -> found.addAll(stacks(host)));
+    found.addAll(BackupFindings.of(node));
     return found;
   }
 

@@ -118,6 +118,12 @@ public final class AppRoutes {
             "/v1/backups/{id}",
             Deed.of("backup.delete"),
             backups::delete),
+        Route.post(
+            "checkBackups",
+            OPERATOR,
+            "/v1/backup-check",
+            Deed.of("backup.check"),
+            backups::checkAll),
         Route.get("backupSchedules", VIEWER, "/v1/backup-schedules", backups::schedules),
         Route.put(
             "putBackupSchedule",

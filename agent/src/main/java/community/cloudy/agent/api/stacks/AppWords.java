@@ -96,6 +96,8 @@ public final class AppWords {
     api.does(
         "checkBackup",
         "Reads a backup to its end, and tells whether all of it is as it was saved.");
+    api.does("checkBackups", "Reads all backups and repairs the repository.")
+        .more("The job's result names in `incomplete` the backups that still lack something.");
     api.tells(
         "backupSchedules",
         "Lists when stacks are saved by themselves.",

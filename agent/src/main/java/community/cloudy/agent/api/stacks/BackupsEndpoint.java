@@ -11,6 +11,7 @@ import community.cloudy.agent.containers.AppsHost;
 import community.cloudy.base.Printable;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.backup.Backups;
+import community.cloudy.containers.backup.Integrity;
 import community.cloudy.containers.backup.Manifest;
 import community.cloudy.containers.backup.Restored;
 import community.cloudy.containers.backup.Retention;
@@ -225,6 +226,22 @@ final class BackupsEndpoint {
     String path = call.query().as(BackupFileAsked.class).path();
     Backups backups = calls.host().apps().backups();
     return Download.begin(out -> backups.writeFile(id, path, out));
+  }
+
+  private record Checked(List<String> incomplete, Optional<Instant> damagedAt) {}
+
+  CompletableFuture<Reply> checkAll(Call call) {
+    call.body().end();
+    Backups backups = calls.host().apps().backups();
+    return jobs.start(
+        call.caller(),
+        "backup.check",
+        "",
+        progress -> {
+          backups.disk().check("check the backups");
+          Integrity.Report report = backups.integrity().readAll(progress);
+          return new Checked(List.copyOf(report.incomplete()), report.damagedAt());
+        });
   }
 
   CompletableFuture<Reply> create(Call call) {

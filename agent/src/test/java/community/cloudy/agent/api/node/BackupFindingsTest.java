@@ -2,79 +2,129 @@ package community.cloudy.agent.api.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import community.cloudy.containers.backup.Coverage;
 import community.cloudy.containers.backup.Retention;
 import community.cloudy.containers.backup.Schedule;
 import community.cloudy.containers.backup.Schedules;
+import community.cloudy.services.spi.restore.OffSite;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
+/** Each piece of evidence is taken from an app that would come back. */
 final class BackupFindingsTest {
   private static final Instant NOW = Instant.parse("2026-03-20T09:00:00Z");
-  private static final Instant LAST_NIGHT = Instant.parse("2026-03-20T03:40:00.4Z");
+  private static final Instant NIGHT = Instant.parse("2026-03-20T03:40:00Z");
+  private static final Instant OLD = NOW.minus(Duration.ofDays(80));
 
-  private static Schedules.Entry entry(String stack, Instant last, String problem) {
+  private static final class App {
+    String problem = "";
+    Optional<Instant> last = Optional.of(NIGHT);
+    Optional<Schedules.Unsaved> unsaved = Optional.empty();
+    Coverage.State places = new Coverage.State(false, Set.of(), Map.of());
+    Optional<Schedules.Loss> loss = Optional.empty();
+    Optional<Instant> made = Optional.of(NIGHT);
+    boolean damaged;
+    boolean exceedsCopy;
+    Optional<Instant> read = Optional.of(NIGHT);
+    Optional<Instant> copied = Optional.of(NIGHT);
+    Optional<OffSite.Tested> test = Optional.of(new OffSite.Tested(NIGHT, ""));
+    Optional<Instant> sheet = Optional.of(OLD);
+  }
+
+  private static Verdict verdict(String stack, Consumer<App> change) {
+    App app = new App();
+    change.accept(app);
     Schedule schedule =
-        new Schedule(
-            stack,
-            Optional.empty(),
-            LocalTime.of(3, 40),
-            NOW.minus(Duration.ofDays(60)),
-            Retention.USUAL);
-    return new Schedules.Entry(schedule, Optional.of(last), problem, true);
+        new Schedule(stack, Optional.empty(), LocalTime.of(3, 40), OLD, Retention.USUAL);
+    return new Verdict(
+        stack,
+        Optional.of(new Schedules.Entry(schedule, app.last, app.problem, true)),
+        app.unsaved,
+        app.places,
+        app.loss,
+        app.made.map(
+            it -> new Verdict.Local(it, app.damaged, app.read, List.of(), app.exceedsCopy)),
+        app.copied.map(it -> new OffSite.Held("cellar", "", it)),
+        app.test,
+        app.sheet,
+        NOW);
   }
 
-  private static List<String> said(List<Schedules.Entry> entries, Map<String, Instant> newest) {
-    return new BackupFindings(entries, List.of(), newest, NOW)
-        .look().stream()
-            .map(it -> it.diagnosis().code() + ": " + it.diagnosis().evidence(it.seen()))
-            .toList();
+  private static void lacks(String code, Consumer<App> change) {
+    Verdict verdict = verdict("photos", change);
+    Finding found = verdict.finding();
+    assertThat(found.diagnosis().code()).isEqualTo(code);
+    assertThat(found.diagnosis().state()).isNotEqualTo(Diagnosis.State.OK);
+    assertThat(found.diagnosis().sentences(found.seen())).doesNotContain("{");
+    assertThat(OwnFigures.comeBack(List.of(verdict))).containsEntry("photos", 0L);
+  }
+
+  private static List<String> said(Verdict... verdicts) {
+    return BackupFindings.grouped(List.of(verdicts)).stream()
+        .map(it -> it.diagnosis().evidence(it.seen()))
+        .toList();
   }
 
   @Test
-  void saysThatAllWereBackedUpWhereTheyAreThere() {
-    List<Schedules.Entry> two =
-        List.of(entry("photos", LAST_NIGHT, ""), entry("wiki", LAST_NIGHT, ""));
-    Instant made = LAST_NIGHT.minusMillis(400);
-
-    assertThat(said(two, Map.of("photos", made, "wiki", made)))
-        .containsExactly("backups-well: backed up last night: photos, wiki");
-    assertThat(said(two, Map.of("photos", made)))
-        .containsExactly(
-            "backup-gone: it is scheduled, but there is none",
-            "backups-well: backed up last night: photos");
+  void noAppComesBackWithoutEachPieceOfEvidence() {
+    assertThat(verdict("photos", app -> {}).comesBack()).isTrue();
+    lacks(
+        "backup-loss",
+        app -> app.loss = Optional.of(new Schedules.Loss(List.of("pics"), "id", NIGHT, false)));
+    lacks("backup-missed", app -> app.problem = "no room");
+    lacks("backup-damaged", app -> app.damaged = true);
+    lacks(
+        "backup-test-failed", app -> app.test = Optional.of(new OffSite.Tested(NIGHT, "it ended")));
+    lacks(
+        "backup-places-open",
+        app -> app.places = new Coverage.State(true, Set.of(), Map.of("/srv", 1L)));
+    lacks(
+        "backup-places-missing",
+        app -> app.places = new Coverage.State(false, Set.of(), Map.of("/srv", 1L)));
+    lacks("backup-gone", app -> app.made = Optional.empty());
+    lacks("backups-due", app -> app.last = app.made = Optional.empty());
+    lacks("backup-late", app -> app.made = Optional.of(OLD));
+    lacks("backups-only-here", app -> app.copied = Optional.empty());
+    lacks("backup-sheet", app -> app.sheet = Optional.empty());
+    lacks("backup-copy-old", app -> app.copied = Optional.of(OLD));
+    lacks("backup-copy-old", app -> app.exceedsCopy = true);
+    lacks("backups-unread", app -> app.read = Optional.of(OLD));
+    lacks("backups-untested", app -> app.test = Optional.of(new OffSite.Tested(OLD, "")));
   }
 
   @Test
-  void saysWhatFailedAndWhatIsOld() {
-    Instant old = NOW.minus(Duration.ofDays(4));
+  void severalAreAsOfTheOldestAndWhatIsDeclinedIsNamed() {
     assertThat(
             said(
-                List.of(entry("photos", LAST_NIGHT, "no room"), entry("wiki", old, "")),
-                Map.of("photos", old, "wiki", old)))
+                verdict(
+                    "films",
+                    app -> app.places = new Coverage.State(false, Set.of("/srv/films"), Map.of())),
+                verdict("wiki", app -> app.copied = Optional.of(NIGHT.minusSeconds(60)))))
         .containsExactly(
-            "backup-missed: the last one failed: no room",
-            "backup-late: it is scheduled, but the newest is of " + old);
+            "would come back on a new box, as of 2026-03-20T03:39:00Z: films, wiki",
+            "left out of backups on purpose: /srv/films");
   }
 
   @Test
   void asksAboutSomeAndWarnsOfOthersWithoutABackup() {
-    List<Schedules.Unsaved> unsaved =
-        List.of(
-            new Schedules.Unsaved("photos", 3L << 30, true),
-            new Schedules.Unsaved("radio", 1, false),
-            new Schedules.Unsaved("wiki", -1, true));
-    List<Finding> found = new BackupFindings(List.of(), unsaved, Map.of(), NOW).look();
-
-    assertThat(found)
-        .extracting(it -> it.diagnosis().evidence(it.seen()))
+    assertThat(
+            said(
+                Stream.of(
+                        new Schedules.Unsaved("photos", 3L << 30, true),
+                        new Schedules.Unsaved("radio", 1, false),
+                        new Schedules.Unsaved("wiki", -1, true))
+                    .map(it -> verdict(it.stack(), app -> app.unsaved = Optional.of(it)))
+                    .toArray(Verdict[]::new)))
         .containsExactly(
             "not backed up automatically yet: photos, wiki, at least 3072 MiB",
             "not backed up automatically, as somebody chose: radio");
-    assertThat(found).allMatch(it -> it.diagnosis().state() == Diagnosis.State.WARNING);
   }
 }

@@ -12,6 +12,7 @@ import community.cloudy.services.spi.ServiceException.Code;
 import community.cloudy.services.spi.ServiceInstance;
 import community.cloudy.services.spi.Status;
 import community.cloudy.services.spi.Tally;
+import community.cloudy.services.spi.restore.OffSite;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
@@ -136,6 +137,11 @@ final class Copies implements ServiceInstance<CopiesSettings> {
         "Keeps encrypted copies of neighbours' backups",
         List.of(new ServiceEndpoint("http", "", offered.port(), "")),
         attributes);
+  }
+
+  @Override
+  public Optional<OffSite> offSite() {
+    return Optional.of(own.offSite());
   }
 
   @Override

@@ -5,6 +5,7 @@ import static community.cloudy.services.spi.Access.OPERATOR;
 
 import community.cloudy.services.copies.keys.Sheet;
 import community.cloudy.services.copies.neighbours.AllCopies;
+import community.cloudy.services.copies.neighbours.OwnCopies;
 import community.cloudy.services.copies.neighbours.View;
 import community.cloudy.services.copies.store.Store;
 import community.cloudy.services.spi.Access;
@@ -41,15 +42,18 @@ final class Resources {
       String node,
       @Doc("The recovery key: whoever has it can read all copies.") String key,
       List<SheetPlace> places,
+      @Doc("What plain restic opens the copies with.") String password,
       @Doc("All of it as a text to print.") String text,
       @Doc("Node, key and places as a QR code: a text for each row, with # for a dark square.")
           List<String> squares) {
-    static SheetText of(Sheet sheet) {
+    static SheetText of(OwnCopies own) {
+      Sheet sheet = own.sheet();
       return new SheetText(
           sheet.node(),
           sheet.key(),
           sheet.places().stream().map(it -> new SheetPlace(it.node(), it.toString())).toList(),
-          sheet.text(),
+          sheet.password(),
+          own.offSite().sheetText(),
           sheet.squares());
     }
   }
@@ -132,7 +136,7 @@ final class Resources {
                 ADMIN,
                 "sheet",
                 "Returns the recovery sheet.",
-                (it, call) -> Answer.json(SheetText.of(it.own().sheet())))
+                (it, call) -> Answer.json(SheetText.of(it.own())))
             .taking()
             .answering(SheetText.class),
         post(

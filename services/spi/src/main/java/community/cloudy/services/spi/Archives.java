@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The backups of this node, for a module that keeps copies of them elsewhere. Those in the node's
@@ -88,5 +89,20 @@ public interface Archives {
   default Duration tryOut(String id, ResticBackups.Coming coming) throws IOException {
     throw new ServiceException(
         ServiceException.Code.UNAVAILABLE, "This node keeps no backups in a repository.");
+  }
+
+  /** Returns the IDs of backups that the disk has damaged; {@link #take} replaces them. */
+  default Set<String> damaged() {
+    return Set.of();
+  }
+
+  /**
+   * Returns the end of the recovery sheet: what opens the backups on this box, and how its owner
+   * confirms that the sheet is saved. A secret.
+   *
+   * @param recoveryKey as {@code OffSite.recoveryKey} returns it
+   */
+  default String sheetEnd(Optional<String> recoveryKey) {
+    return "";
   }
 }

@@ -1,7 +1,9 @@
 package community.cloudy.services.spi;
 
+import community.cloudy.services.spi.restore.OffSite;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 
 /**
@@ -30,6 +32,11 @@ public interface ServiceInstance<C extends Record> extends AutoCloseable {
    */
   default SortedMap<String, String> alerts() {
     return Collections.emptySortedMap();
+  }
+
+  /** Returns what it knows of off-site backups, if it keeps any. */
+  default Optional<OffSite> offSite() {
+    return Optional.empty();
   }
 
   /** Returns the last lines, at most {@code lines}, that the service has logged. */

@@ -2,6 +2,7 @@ package community.cloudy.services.copies.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import community.cloudy.services.copies.store.DiskStore;
 import community.cloudy.services.copies.store.Store;
 import community.cloudy.services.spi.cli.CliException;
 import community.cloudy.services.spi.cli.FollowedJob;
@@ -77,7 +78,13 @@ public final class CopiesCommand implements Runnable {
   /** Returns the disks on USB that have no copies yet. */
   private List<JsonNode> pluggedIn(JsonNode copies) {
     List<String> used = new ArrayList<>();
-    copies.path("neighbours").forEach(place -> used.add(place.path("address").asText()));
+    for (JsonNode place : copies.path("neighbours")) {
+      String address = place.path("address").asText();
+      // Another disk may be at the folder of one that is away.
+      if (!place.path("problem").asText().startsWith(DiskStore.missing(address, ""))) {
+        used.add(address);
+      }
+    }
     List<JsonNode> disks = new ArrayList<>();
     cloudy.client().get("/v1/disks").path("disks").forEach(disks::add);
     disks.removeIf(disk -> used.contains(disk.path("folder").asText()));
@@ -281,6 +288,9 @@ public final class CopiesCommand implements Runnable {
       cloudy.printJson(job);
     } else {
       job.path("result").path("said").asText().lines().forEach(cloudy::say);
+    }
+    if (!job.path("result").path("lacking").isEmpty()) {
+      throw new CliException(Terminal.FAILED, "Not all was copied.");
     }
   }
 

@@ -107,8 +107,19 @@ public record Sheet(String node, String key, List<Place> places) {
       cloudy restore --from %s
 
     The old box must not run any more.
+
+        Without Cloudy: the folder of this node's copies, on a disk below cloudy-copies or
+        handed over by a neighbour, is a restic repository with this password:
+
+          %s
+          restic --repo FOLDER snapshots
     """
-        .formatted(node, key, copies(), first);
+        .formatted(node, key, copies(), first, password());
+  }
+
+  /** Returns what plain restic opens the copies with. */
+  public String password() {
+    return RecoveryKey.read(key).password();
   }
 
   /**

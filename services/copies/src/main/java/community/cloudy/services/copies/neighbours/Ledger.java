@@ -1,6 +1,8 @@
 package community.cloudy.services.copies.neighbours;
 
 import community.cloudy.services.copies.keys.Sheet;
+import community.cloudy.services.copies.store.DiskStore;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -182,6 +184,11 @@ record Ledger(List<Neighbour> neighbours, Map<String, Trial> trials) {
           node, host, port, Terms.ASKED, Map.of(), Proof.NONE, last, List.of(), Map.of());
     }
 
+    /** Tells whether it is a disk that was not plugged in at the last visit. */
+    boolean unplugged() {
+      return last.problem().startsWith(DiskStore.missing(host, ""));
+    }
+
     /** Returns where it answers, as people read it. */
     Sheet.Place place() {
       return new Sheet.Place(node, host, port);
@@ -273,6 +280,18 @@ record Ledger(List<Neighbour> neighbours, Map<String, Trial> trials) {
     Map<String, Trial> tried = new TreeMap<>(trials);
     tried.replaceAll((stack, trial) -> trial.notAheadOf(now));
     return new Ledger(neighbours.stream().map(it -> it.notAheadOf(now)).toList(), tried);
+  }
+
+  /** Tells whether a disk is away while another takes its turn; after five weeks it is missed. */
+  boolean isResting(Neighbour disk, Instant now) {
+    return disk.unplugged()
+        && disk.last().since().plus(Duration.ofDays(35)).isAfter(now)
+        && neighbours.stream()
+            .anyMatch(
+                it ->
+                    it.host().startsWith("/")
+                        && it.last().problem().isEmpty()
+                        && !it.copies().isEmpty());
   }
 
   Optional<Neighbour> find(String node) {

@@ -20,6 +20,7 @@ import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
 import community.cloudy.services.spi.Tally;
 import community.cloudy.services.spi.json.StateFile;
+import community.cloudy.services.spi.restore.OffSite;
 import community.cloudy.services.spi.settings.Times;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -48,6 +49,7 @@ public final class OwnCopies implements AutoCloseable {
   public static final String TYPE = "copies";
 
   private static final String DISK = "unix:dev";
+  private static final String COPIED = "has copies of all backups";
   private static final Duration MONTH = Duration.ofDays(30);
   private static final Duration DAY = Duration.ofHours(23);
   // Before this no clock is right.
@@ -58,6 +60,7 @@ public final class OwnCopies implements AutoCloseable {
   private final StateFile<Ledger> ledger;
   private final Works works;
   private final OwnKey key;
+  private final KnownDisks disks;
   private volatile Optional<Session> open = Optional.empty();
   private volatile boolean isAsked;
   private Instant awake = Instant.EPOCH;
@@ -70,6 +73,7 @@ public final class OwnCopies implements AutoCloseable {
     ledger = new StateFile<>(context.folder().resolve("copies.json"), Ledger.class, Ledger.NONE);
     works = new Works(context.clock(), context::changed);
     key = new OwnKey(context);
+    disks = new KnownDisks(context.folder(), context.random());
   }
 
   /** Where a neighbour announces its store, if the announcement is signed. */
@@ -124,13 +128,26 @@ public final class OwnCopies implements AutoCloseable {
   private Session own(Neighbour disk) throws IOException {
     Path folder = context.folder().resolve("restic");
     try {
-      return Session.own(key.read(), disk.place(), settings, folder, context.random());
+      return Session.own(key.read(), located(disk), settings, folder, context.random());
     } catch (NoSuchFileException e) {
       String now = context.clock().instant().truncatedTo(ChronoUnit.SECONDS).toString();
       String missing = DiskStore.missing(disk.host(), now);
       String before = disk.last().problem();
       throw new IOException(before.startsWith(missing.replace(now, "")) ? before : missing, e);
     }
+  }
+
+  private Place located(Neighbour own) throws IOException {
+    if (!own.host().startsWith("/")) {
+      return own.place();
+    }
+    String at =
+        disks
+            .find(own.node(), Path.of(own.host()), key.read().access().id())
+            .orElseThrow(() -> new NoSuchFileException(own.host()))
+            .toString();
+    note(own.node(), it -> it.at(at, 0));
+    return Place.own(own.node(), at);
   }
 
   /**
@@ -152,7 +169,7 @@ public final class OwnCopies implements AutoCloseable {
       throw new ServiceException(
           Code.INVALID, "The folder on the disk must begin with /, such as /media/usb.");
     } else if (at.startsWith("/")) {
-      prepare(Path.of(at));
+      prepare(name, Path.of(at));
     } else {
       reach(name, at);
     }
@@ -162,7 +179,7 @@ public final class OwnCopies implements AutoCloseable {
     context.changed();
   }
 
-  private void prepare(Path folder) {
+  private void prepare(String name, Path folder) {
     try {
       if (Files.getAttribute(folder, DISK).equals(Files.getAttribute(context.folder(), DISK))) {
         throw new ServiceException(
@@ -170,7 +187,16 @@ public final class OwnCopies implements AutoCloseable {
             "%s is on the disk of this node, with which a copy there would go. Mount the other disk first."
                 .formatted(folder));
       }
+      Optional<String> known = disks.placeAt(folder);
+      if (known.flatMap(ledger.get()::find).isPresent()) {
+        throw new ServiceException(
+            Code.CONFLICT,
+            "This disk gets copies already, as %s. Plug in the other one first."
+                .formatted(known.get()));
+      }
+      known.ifPresent(disks::forget);
       DiskStore.prepare(folder, key.read().access().id());
+      disks.claim(name, folder);
     } catch (IOException e) {
       throw new ServiceException(
           Code.FAILED,
@@ -245,6 +271,7 @@ public final class OwnCopies implements AutoCloseable {
   public void leave(String node) {
     String name = known(node).node();
     Ledger unused = ledger.change(all -> all.without(name));
+    disks.forget(name);
     context.changed();
   }
 
@@ -299,7 +326,13 @@ public final class OwnCopies implements AutoCloseable {
     if (!isCalledOff()) {
       tryNext();
     }
-    return Outcome.of(visits);
+    Ledger after = ledger.get();
+    return Outcome.of(
+        visits,
+        after.neighbours().stream()
+            .filter(it -> !COPIED.equals(visits.get(it.node())) && !after.isResting(it, now))
+            .map(Neighbour::node)
+            .toList());
   }
 
   private static boolean isCalledOff() {
@@ -341,7 +374,7 @@ public final class OwnCopies implements AutoCloseable {
     String problem = visitor(node, session).run(isAsked);
     Terms then = session.remote().terms();
     note(node, it -> it.with(then));
-    return new Visited(problem.isEmpty() ? "has copies of all backups" : problem, problem);
+    return new Visited(problem.isEmpty() ? COPIED : problem, problem);
   }
 
   private Visit visitor(String node, Session session) {
@@ -501,6 +534,11 @@ public final class OwnCopies implements AutoCloseable {
             .filter(it -> it.terms().said() == Terms.Said.YES)
             .map(Neighbour::place)
             .toList());
+  }
+
+  /** Returns what is known of the copies of each stack. */
+  public OffSite offSite() {
+    return new CopyEvidence(ledger.get(), this::sheet, context.archives());
   }
 
   /** Returns three parts of the recovery key, of which any two suffice. Secrets. */

@@ -4,6 +4,7 @@ import community.cloudy.base.SafeFile;
 import community.cloudy.containers.backup.ResticBackups;
 import community.cloudy.containers.backup.ResticBackups.Lent;
 import community.cloudy.containers.backup.ResticKey;
+import community.cloudy.gossip.discovery.store.Sha256;
 import community.cloudy.services.copies.http.Caller.Answer;
 import community.cloudy.services.copies.http.Wire;
 import community.cloudy.services.copies.keys.RecoveryKey;
@@ -15,6 +16,7 @@ import community.cloudy.services.spi.restore.Copy;
 import java.io.IOException;
 import java.io.Reader;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,6 +25,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.regex.Matcher;
@@ -42,6 +45,7 @@ public final class Session implements Copies {
   private final Keys keys;
   private final Optional<OwnStore> own;
   private final String password;
+  private final SessionCache cache;
   private boolean cut;
   private boolean unlocked;
   private volatile Optional<NoMoreException> refusal = Optional.empty();
@@ -80,6 +84,9 @@ public final class Session implements Copies {
     password = key.password();
     restic = new Restic(settings, folder, gate::repository, password);
     stock = new Stock(remote);
+    cache =
+        new SessionCache(
+            folder.resolve("said").resolve(Sha256.of(neighbour.getBytes(StandardCharsets.UTF_8))));
     keys = new Keys(stock, folder.resolve("keys"));
   }
 
@@ -166,12 +173,23 @@ public final class Session implements Copies {
 
   /**
    * Opens the copies once by the key that lies there, as a new box would. Later runs of restic are
-   * shown one that takes no time.
+   * shown one that takes no time, until the files of the keys there change.
    */
   private void unlock() throws IOException {
     if (!unlocked) {
+      StringBuilder state = new StringBuilder(password).append(Sha256.of(stock.config()));
+      for (String name : stock.names("keys")) {
+        state.append(Sha256.of(stock.read("keys", name)));
+      }
       gate.show(
-          ResticKey.of(call(restic -> restic.run("cat", "masterkey", "--no-lock")), password));
+          new ResticKey(
+              cache.get(
+                  "key",
+                  state.toString(),
+                  () ->
+                      ResticKey.of(
+                              call(restic -> restic.run("cat", "masterkey", "--no-lock")), password)
+                          .json())));
       unlocked = true;
     }
   }
@@ -191,7 +209,12 @@ public final class Session implements Copies {
   public List<Snapshot> snapshots() throws IOException {
     // All work of several steps begins with this list.
     unlock();
-    String list = call(restic -> restic.run("snapshots", "--json", "--no-lock"));
+    Set<String> names = stock.names("snapshots");
+    SessionCache.Source source =
+        () -> call(restic -> restic.run("snapshots", "--json", "--no-lock"));
+    String kept = cache.get("snapshots", names.toString(), source);
+    // Restic passes over a snapshot that did not come whole.
+    String list = names.stream().allMatch(kept::contains) ? kept : source.get();
     return Snapshot.read(list, Instant.now());
   }
 
@@ -226,7 +249,7 @@ public final class Session implements Copies {
     }
     run(restic -> restic.send(backup.place(), "copy", "--no-lock", backup.snapshot()));
     String marks = "--set=" + id + "," + Snapshot.mark(arrival);
-    run(restic -> restic.run("tag", marks, host, tag));
+    run(restic -> restic.run("tag", "--no-lock", marks, host, tag));
   }
 
   private void run(Deed<String> deed) throws IOException {

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -119,6 +120,9 @@ public record View(
     List<String> wrong = new ArrayList<>();
     List<String> behind = new ArrayList<>();
     for (Neighbour it : ledger.neighbours()) {
+      if (ledger.isResting(it, now)) {
+        continue;
+      }
       Instant newest =
           it.copies().values().stream()
               .map(Ledger.Copy::copied)
@@ -169,10 +173,15 @@ public record View(
             .filter(
                 it -> it.proof().since().filter(at -> at.plus(OVERDUE).isAfter(now)).isPresent())
             .count();
+    List<String> started =
+        ledger.trials().entrySet().stream()
+            .filter(it -> it.getValue().problem().isEmpty())
+            .map(Map.Entry::getKey)
+            .toList();
     return "copies at %s; all read again: %s; started from them: %s"
         .formatted(
             having.size() == 1 ? having.get(0).node() : having.size() + " neighbours",
             read == having.size() ? "yes" : read == 0 ? "not yet" : "at " + read,
-            ledger.trials().isEmpty() ? "none yet" : String.join(", ", ledger.trials().keySet()));
+            started.isEmpty() ? "none yet" : String.join(", ", started));
   }
 }

@@ -1,11 +1,13 @@
 package community.cloudy.services.copies.neighbours;
 
+import community.cloudy.containers.backup.SavedStack;
 import community.cloudy.services.copies.neighbours.Ledger.Trial;
 import community.cloudy.services.spi.ServiceException;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -50,12 +52,35 @@ final class Visit {
     if (!errand.known().last().unfinished()) {
       tidy();
     }
+    if (isAsked || errand.known().proof().last().plus(DAY).isBefore(errand.now())) {
+      replaceDamaged();
+    }
     Map<String, String> problems = bringing.all(isAsked);
     tidy();
     if (lost.isEmpty() && errand.known().proof().last().plus(DAY).isBefore(errand.now())) {
       proving.read(errand.known().proof().next());
     }
     return text(problems);
+  }
+
+  /** Fetches what the backups on this box have lost; only the missing pieces cross the network. */
+  private void replaceDamaged() throws IOException {
+    for (Snapshot copy :
+        errand.archives().damaged().isEmpty()
+            ? List.<Snapshot>of()
+            : errand.session().snapshots()) {
+      Optional<String> id = copy.backup().filter(errand.archives().damaged()::contains);
+      if (id.isPresent()) {
+        try {
+          SavedStack unused = errand.archives().take(id.get(), errand.session().coming(copy));
+          errand.works().tell("repaired the backup %s from %s".formatted(id.get(), errand.node()));
+        } catch (IOException e) {
+          errand
+              .works()
+              .tell("could not repair the backup %s: %s".formatted(id.get(), e.getMessage()));
+        }
+      }
+    }
   }
 
   private void tidy() throws IOException {

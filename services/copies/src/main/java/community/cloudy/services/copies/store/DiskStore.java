@@ -12,7 +12,10 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
+import java.util.HexFormat;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.random.RandomGenerator;
 
 /** This node's copies on another disk of its box. */
 public final class DiskStore implements OwnStore.Place {
@@ -20,6 +23,7 @@ public final class DiskStore implements OwnStore.Place {
   static final String FOLDER = "cloudy-copies";
 
   private static final String NOTE = "README.txt";
+  private static final String ID = "disk-id";
   private static final String TEXT =
       """
       Encrypted copies of the backups of a Cloudy node. Do not change or rename anything here.
@@ -30,6 +34,7 @@ public final class DiskStore implements OwnStore.Place {
   private final String access;
   private final Path disk;
   private final Blobs blobs;
+  private final Optional<String> id;
 
   /**
    * Opens it.
@@ -41,6 +46,7 @@ public final class DiskStore implements OwnStore.Place {
   DiskStore(Path disk, String access) throws IOException {
     this.disk = disk;
     this.access = access;
+    id = id(disk);
     if (!isThere()) {
       throw new NoSuchFileException(
           disk.toString(), null, "there are no copies that this key opens");
@@ -49,7 +55,34 @@ public final class DiskStore implements OwnStore.Place {
   }
 
   private boolean isThere() {
+    return isPrepared(disk, access) && id.equals(id(disk));
+  }
+
+  /** Tells whether a disk has a place for the copies of that key. */
+  public static boolean isPrepared(Path disk, String access) {
     return Files.exists(folder(disk, access).resolve(NOTE));
+  }
+
+  /** Returns the ID of the disk that is at a folder now, if it has one. */
+  public static Optional<String> id(Path disk) {
+    try {
+      return Optional.of(
+          new String(SafeFile.read(disk.resolve(FOLDER).resolve(ID), 64), StandardCharsets.UTF_8));
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Returns the ID of a prepared disk, which gets one if it has none. */
+  public static String identify(Path disk, RandomGenerator random) throws IOException {
+    Optional<String> known = id(disk);
+    if (known.isPresent()) {
+      return known.get();
+    }
+    String made = HexFormat.of().toHexDigits(random.nextLong());
+    SafeFile.write(
+        disk.resolve(FOLDER).resolve(ID), made.getBytes(StandardCharsets.UTF_8), "rw-r--r--");
+    return made;
   }
 
   private static Path folder(Path disk, String access) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import community.cloudy.base.SafeFile;
+import community.cloudy.containers.Progress;
 import community.cloudy.services.copies.keys.RecoveryKey;
 import community.cloudy.services.copies.keys.Sheet;
 import java.io.IOException;
@@ -74,6 +75,30 @@ final class DiskIT extends AtticAndCellar {
     assertThat(done(copies.now())).isEqualTo(COPIED_THERE);
     assertThat(held("wiki").bytes()).isEqualTo(2 * MIB);
     assertThat(place().problem()).isEmpty();
+  }
+
+  @Test
+  void twoDisksTakeTurnsAtOneFolder() throws Exception {
+    archives.save("wiki", FIRST, photos(MIB));
+    copies.add("usb", disk.toString());
+    assertThat(done(copies.now())).isEqualTo(COPIED_THERE);
+    assertThatThrownBy(() -> copies.add("usb2", disk.toString()))
+        .hasMessageContaining("already, as usb");
+    Files.move(disk, unplugged());
+    Files.createDirectory(disk);
+    assertThat(((Outcome) copies.now().run(Progress.NONE)).lacking()).containsExactly("usb");
+
+    copies.add("usb2", disk.toString());
+    archives.save("wiki", FIRST.plus(Duration.ofDays(1)), photos(2 * MIB));
+    assertThat(done(copies.now())).contains("usb: the disk for copies", "usb2: has copies of all");
+    Path second = Files.move(disk, disk.resolveSibling(disk.getFileName() + "-second"));
+    Files.move(unplugged(), disk);
+    Files.move(second, unplugged());
+
+    Outcome swapped = (Outcome) copies.now().run(Progress.NONE);
+    assertThat(swapped.said()).contains(COPIED_THERE, "usb2: the disk for copies");
+    assertThat(swapped.lacking()).isEmpty();
+    assertThat(copies.view().neighbours()).allMatch(it -> it.damage().isEmpty());
   }
 
   @Test

@@ -1,0 +1,134 @@
+package community.cloudy.agent.api.node;
+
+import community.cloudy.agent.api.call.ApiException;
+import community.cloudy.agent.api.call.Blocking;
+import community.cloudy.agent.api.call.Call;
+import community.cloudy.agent.api.call.Node;
+import community.cloudy.agent.api.call.ProblemCode;
+import community.cloudy.agent.api.call.Reply;
+import community.cloudy.agent.api.containers.EngineCalls;
+import community.cloudy.agent.backup.RecoverySheet;
+import community.cloudy.base.Printable;
+import community.cloudy.containers.FileTrouble;
+import community.cloudy.services.spi.json.Doc;
+import community.cloudy.services.spi.restore.OffSite;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Tells whether apps would come back on a new box, and hands out the recovery sheet. */
+record RecoveryEndpoint(Node node, Blocking blocking) {
+  record BackupVerdicts(
+      List<BackupVerdict> stacks,
+      @Doc("When a recovery sheet with today's keys was saved.") Optional<Instant> sheetSaved) {}
+
+  record BackupVerdict(
+      String stack,
+      @Doc("Whether there is evidence for all that it takes to get it back on a new box.")
+          boolean comesBack,
+      @Doc("The time of the data that a new box would get.") Optional<Instant> asOf,
+      @Doc("The gravest thing that is lacking, or that nothing is.")
+          DoctorEndpoint.DoctorCheck check,
+      @Doc("When its newest backup on this box was made.") Optional<Instant> saved,
+      @Doc("Since when all of that was read from the disk.") Optional<Instant> read,
+      @Doc("When the backup was made that its newest off-site copy is of.")
+          Optional<Instant> copied,
+      @Doc("When its last restore test was run, if it passed.") Optional<Instant> tested,
+      @Doc("Places that the owner or the app's author wants in no backup.") List<String> leftOut,
+      @Doc("Those of them that the owner has excluded.") List<String> declined) {
+    static BackupVerdict of(Verdict it) {
+      return new BackupVerdict(
+          it.stack(),
+          it.comesBack(),
+          it.asOf(),
+          DoctorEndpoint.DoctorCheck.of(it.finding()),
+          it.newest().map(Verdict.Local::made),
+          it.newest().flatMap(Verdict.Local::read),
+          it.copy().map(OffSite.Held::made),
+          it.test().filter(test -> test.problem().isEmpty()).map(OffSite.Tested::at),
+          it.leftOut().stream().map(Printable::of).toList(),
+          it.places().declined().stream().map(Printable::of).toList());
+    }
+  }
+
+  record BackupSheet(
+      String node,
+      @Doc("The restic repository on this box.") String repository,
+      @Doc("What opens it.") Optional<String> password,
+      @Doc("What confirms that this sheet is saved.") String code,
+      @Doc("All of the sheet, with the key of off-site backups, as a text to print.")
+          String text) {}
+
+  record BackupSheetSaved(@Doc("As on the sheet.") String code) {}
+
+  record BackupUnlock(
+      @Doc("The local password on the recovery sheet of the earlier box.") String password) {}
+
+  private Reply verdicts() {
+    BackupEvidence evidence = new BackupEvidence(node);
+    return Reply.json(
+        new BackupVerdicts(
+            evidence.verdicts().stream().map(BackupVerdict::of).toList(),
+            evidence.sheet().saved()));
+  }
+
+  CompletableFuture<Reply> list(Call call) {
+    return blocking.run(this::verdicts);
+  }
+
+  CompletableFuture<Reply> sheet(Call call) {
+    call.body().end();
+    return blocking.run(
+        () -> {
+          RecoverySheet sheet = new BackupEvidence(node).sheet();
+          String name = node.community().localMember().name();
+          String text =
+              node.modules()
+                  .offSite()
+                  .map(OffSite::sheetText)
+                  .orElseGet(
+                      () ->
+                          "RECOVERY SHEET OF "
+                              + name
+                              + "\n\nKeep this sheet secret, and not beside the box.\n\n"
+                              + sheet.text());
+          return Reply.json(
+              new BackupSheet(
+                  name,
+                  RecoverySheet.key(node.config()).repository().toString(),
+                  sheet.password(),
+                  sheet.code(),
+                  text));
+        });
+  }
+
+  CompletableFuture<Reply> saved(Call call) {
+    String code = call.body().as(BackupSheetSaved.class).code();
+    return blocking.run(
+        () -> {
+          try {
+            if (!new BackupEvidence(node).sheet().confirm(code, node.clock().instant())) {
+              throw new ApiException(
+                  ProblemCode.CONFLICT,
+                  "That is not the code of the current recovery sheet. Print the sheet again.");
+            }
+          } catch (IOException e) {
+            throw new ApiException(
+                ProblemCode.CONFLICT, "Could not record it: " + FileTrouble.of(e));
+          }
+          return verdicts();
+        });
+  }
+
+  CompletableFuture<Reply> unlock(Call call) {
+    String password = call.body().as(BackupUnlock.class).password();
+    return new EngineCalls(node.containers(), blocking)
+        .on(
+            host -> {
+              host.apps().backups().integrity().unlock(password, node.clock().instant());
+              return verdicts();
+            });
+  }
+}
