@@ -12,6 +12,7 @@ import people
 import usb
 from box import Box, run, until
 from first_day import upgrade
+from losses import bit_rot, dead_disk, wiped_volume
 from village import DAY, ZONE, Complaint, Village
 
 PROGRAMS = {
@@ -244,4 +245,7 @@ TROUBLES = [
     read_only,
     newer,
     newer,
+    bit_rot,
+    wiped_volume,
+    dead_disk,
 ]
