@@ -5,8 +5,6 @@ import community.cloudy.base.SafeFile;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.apps.App;
 import community.cloudy.containers.data.Carrier;
-import community.cloudy.containers.data.Census;
-import community.cloudy.containers.data.HostWrites;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.data.Sizes;
 import community.cloudy.containers.data.StackData;
@@ -34,7 +32,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -123,15 +120,8 @@ public final class Backups {
     return new Eviction(shelf, repository, stacks.work().resolveSibling("backups.evicted"), clock);
   }
 
-  /** Returns about how many bytes a stack's data have grown since its last good backup. */
-  long growth(String stack) {
-    return Baseline.bytes(census(stack, stacks.files(stack)).values())
-        - Baseline.bytes(baseline(stack).places().values());
-  }
-
-  /** Returns by how many bytes the disk is fuller than it may be. */
-  long overdraft() {
-    return Math.max(0, floor.bytes() - DiskFloor.free(folder).orElse(Long.MAX_VALUE));
+  Survey survey() {
+    return new Survey(engine, stacks, coverage, shelf, floor, folder);
   }
 
   Baseline baseline(String stack) {
@@ -267,7 +257,7 @@ public final class Backups {
 
   /** Returns where a stack has data, with what backups hold of it. */
   public List<Kept> places(String stack) {
-    List<Place> saved = wanted(stack, stacks.files(stack));
+    List<Place> saved = survey().wanted(stack, stacks.files(stack));
     StackData data = stacks.data(stack);
     List<Place> all = new ArrayList<>(data.own());
     all.addAll(data.others());
@@ -329,11 +319,8 @@ public final class Backups {
           "Could not save %s: it waits for its backup to be restored.".formatted(name));
     }
     disk.check("save " + name);
-    Map<Place, Census> census = census(name, files);
-    SavedStack saved = save(name, reason, files, List.copyOf(census.keySet()), goOn, progress);
-    Baseline.file(stacks, name).change(it -> it.after(saved.made(), reason, census));
-    coverage.saved(name, manifest(saved.id()));
-    return saved;
+    return survey()
+        .around(name, reason, files, places -> save(name, reason, files, places, goOn, progress));
   }
 
   private SavedStack save(
@@ -351,42 +338,6 @@ public final class Backups {
         name,
         progress,
         () -> write(what, () -> Quiet.begin(engine, stacks, name, app, progress), goOn, progress));
-  }
-
-  private List<Place> wanted(String stack, StackFiles files) {
-    return Stream.concat(
-            places(stack, App.among(files.content())).stream(), coverage.wanted(stack).stream())
-        .toList();
-  }
-
-  /**
-   * Counts the files that a backup is to hold. A shared place that was never saved and does not fit
-   * is left out: a film library must not keep the app's database from being saved.
-   */
-  private Map<Place, Census> census(String stack, StackFiles files) {
-    Path target = HostWrites.existing(folder.toAbsolutePath());
-    try {
-      Map<Place, Census> census = Census.of(engine, wanted(stack, files), stacks.work());
-      census
-          .entrySet()
-          .removeIf(
-              it ->
-                  Coverage.isShared(it.getKey())
-                      && it.getValue().bytes() > floor.room(target)
-                      && !wasSaved(stack, it.getKey()));
-      return census;
-    } catch (IOException e) {
-      floor.check("save " + stack, target, 0);
-      throw Shelf.failed("save " + stack, e);
-    }
-  }
-
-  private boolean wasSaved(String stack, Place place) {
-    return baseline(stack).places().containsKey(place.key())
-        || list().stream()
-            .filter(it -> it.stack().equals(stack) && it.form() == Form.REPOSITORY)
-            .flatMap(it -> manifest(it.id()).data().stream())
-            .anyMatch(it -> it.volume().equals(place.key()));
   }
 
   /** Saves volumes that a removed stack left; there are no files of it. */

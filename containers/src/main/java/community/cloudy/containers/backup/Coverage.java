@@ -155,6 +155,16 @@ public final class Coverage {
     return wanted;
   }
 
+  /** Returns the host folders that it would hold, and that are not there. */
+  List<Place> vanished(String stack) {
+    Set<String> declined = of(stack).declined();
+    return stacks.data(stack).others().stream()
+        .filter(it -> it.kind() == Place.Kind.FOLDER && Files.notExists(Path.of(it.source())))
+        .filter(it -> !declined.contains(it.source()))
+        .map(Coverage::keyed)
+        .toList();
+  }
+
   /** Notes what a new backup lacks. */
   void saved(String stack, Manifest manifest) {
     Map<String, Long> missing = new TreeMap<>();

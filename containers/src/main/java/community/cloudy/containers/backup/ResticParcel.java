@@ -3,9 +3,12 @@ package community.cloudy.containers.backup;
 import community.cloudy.base.SafeFile;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.apps.App;
+import community.cloudy.containers.backup.Parcel.Copy;
+import community.cloudy.containers.backup.Parcel.Piece;
 import community.cloudy.containers.data.Changes;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.engine.Engine;
+import community.cloudy.containers.policy.Source;
 import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.Stacks;
 import java.io.IOException;
@@ -214,7 +217,14 @@ final class ResticParcel implements Parcel {
   public void start(Copy copy, String stack, Progress progress) {
     stacks.relief().release(stack);
     restore(
-        copy, stack, progress, restoring -> backups.restore(restoring, stack, true, BY, progress));
+        copy,
+        stack,
+        progress,
+        restoring -> {
+          // A bound volume must not keep older data than the rest of the stack.
+          restoring.overwriteShared();
+          backups.restore(restoring, stack, true, BY, progress);
+        });
   }
 
   private void restore(Copy copy, String stack, Progress progress, Consumer<Restoring> how) {

@@ -69,13 +69,13 @@ final class RestoreTargets {
     this.overwrite = overwrite;
   }
 
-  /** Finds the target of each place of a backup. */
-  void find(Manifest manifest) throws IOException {
+  /** Finds the target of each of these places of a backup. */
+  void find(List<Manifest.Data> places) throws IOException {
     Map<String, Place> own = new TreeMap<>();
     if (stacks.keeps(stack)) {
       stacks.data(stack).own().forEach(place -> own.put(place.key(), place));
     }
-    for (Manifest.Data data : manifest.data()) {
+    for (Manifest.Data data : places) {
       if (!data.shared().isEmpty()) {
         findShared(data);
       } else if (data.volume().equals(Place.STACK_FOLDER)) {

@@ -47,6 +47,7 @@ final class Restoring {
   private final Progress progress;
   private final DiskFloor floor;
   private boolean overwrite;
+  private boolean trial;
   private Optional<List<String>> damaged = Optional.empty();
   private Optional<RestoreTargets> targets = Optional.empty();
   private Optional<Exchanges> exchanges = Optional.empty();
@@ -183,6 +184,7 @@ final class Restoring {
    * @param shown whether the node itself reaches it
    */
   void tryOut(String by, boolean shown) {
+    trial = true;
     String composeFile = archive.manifest().composeFile();
     if (composeFile.isEmpty()) {
       throw conflict("it holds only data that a stack left");
@@ -246,7 +248,10 @@ final class Restoring {
     RestoreTargets found = new RestoreTargets(engine, stacks, stack, run, copy, overwrite);
     targets = Optional.of(found);
     try {
-      found.find(archive.manifest());
+      found.find(
+          archive.manifest().data().stream()
+              .filter(it -> !trial || it.shared().isEmpty())
+              .toList());
       found.checkSpace(archive.manifest(), floor);
     } catch (IOException e) {
       throw failed(e);

@@ -104,7 +104,9 @@ final class Saver {
         if (e.reason() != RefusedException.Code.FULL) {
           throw e;
         }
-        wanted = Math.max(Math.max(wanted, room.getAsLong()) / 4 * 5 + 4, backups.growth(stack));
+        wanted =
+            Math.max(
+                Math.max(wanted, room.getAsLong()) / 4 * 5 + 4, backups.survey().growth(stack));
         if (!makeRoom(wanted, yielding)) {
           throw e;
         }
@@ -128,7 +130,8 @@ final class Saver {
             .map(History.Made::saved)
             .sorted(Comparator.comparing(SavedStack::made))
             .toList();
-    return !oldest.isEmpty() && backups.eviction().free(missing + backups.overdraft(), oldest);
+    return !oldest.isEmpty()
+        && backups.eviction().free(missing + backups.survey().overdraft(), oldest);
   }
 
   /** Returns those that a schedule or a person has made, but none of a clock that was ahead. */

@@ -117,6 +117,20 @@ final class PlacesIT {
   }
 
   @Test
+  void aHostFolderThatIsDeletedPinsTheBackupBefore() throws Exception {
+    Path music = Files.createDirectories(temp.resolve("music"));
+    Files.write(music.resolve("song"), new byte[2 << 20]);
+    create("radio", music, "'" + music + ":/music'", "");
+    String id = save("radio");
+    SafeFile.deleteTree(music);
+
+    node.backups().create("radio", "scheduled", Progress.NONE);
+
+    assertThat(node.backups().baseline("radio").pinned())
+        .contains(node.backups().manifest(id).made());
+  }
+
+  @Test
   void aBoundVolumeIsMadeAsDeclaredWithItsAttributesAndLinks() throws Exception {
     Path scans = Files.createDirectories(temp.resolve("scans"));
     Files.writeString(scans.resolve("letter"), "dear");

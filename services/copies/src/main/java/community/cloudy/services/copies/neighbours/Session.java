@@ -25,7 +25,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.regex.Matcher;
@@ -177,21 +176,23 @@ public final class Session implements Copies {
    */
   private void unlock() throws IOException {
     if (!unlocked) {
-      StringBuilder state = new StringBuilder(password).append(Sha256.of(stock.config()));
-      for (String name : stock.names("keys")) {
-        state.append(Sha256.of(stock.read("keys", name)));
-      }
       gate.show(
-          new ResticKey(
-              cache.get(
-                  "key",
-                  state.toString(),
-                  () ->
-                      ResticKey.of(
-                              call(restic -> restic.run("cat", "masterkey", "--no-lock")), password)
-                          .json())));
+          new ResticKey(cache.get("key", this::keyState, (state, key) -> true, this::quickKey)));
       unlocked = true;
     }
+  }
+
+  private String keyState() throws IOException {
+    StringBuilder state = new StringBuilder(password).append(Sha256.of(stock.config()));
+    for (String name : stock.names("keys")) {
+      state.append(Sha256.of(stock.read("keys", name)));
+    }
+    return state.toString();
+  }
+
+  private String quickKey() throws IOException {
+    return ResticKey.of(call(restic -> restic.run("cat", "masterkey", "--no-lock")), password)
+        .json();
   }
 
   /** Tells whether there are copies at all. */
@@ -209,12 +210,13 @@ public final class Session implements Copies {
   public List<Snapshot> snapshots() throws IOException {
     // All work of several steps begins with this list.
     unlock();
-    Set<String> names = stock.names("snapshots");
-    SessionCache.Source source =
-        () -> call(restic -> restic.run("snapshots", "--json", "--no-lock"));
-    String kept = cache.get("snapshots", names.toString(), source);
-    // Restic passes over a snapshot that did not come whole.
-    String list = names.stream().allMatch(kept::contains) ? kept : source.get();
+    String list =
+        cache.get(
+            "snapshots",
+            () -> String.join("\n", stock.names("snapshots")),
+            // Restic passes over a snapshot that did not come whole.
+            (names, kept) -> names.lines().allMatch(kept::contains),
+            () -> call(restic -> restic.run("snapshots", "--json", "--no-lock")));
     return Snapshot.read(list, Instant.now());
   }
 

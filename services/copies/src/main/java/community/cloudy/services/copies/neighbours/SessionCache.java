@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 
 /**
  * Keeps what restic said of a store for as long as the files there are the same. They are named by
@@ -14,15 +15,23 @@ import java.util.Optional;
 record SessionCache(Path folder) {
   private static final int MAX_BYTES = 16 << 20;
 
-  /** Has restic say something. */
+  /** Asks restic or the store. */
   interface Source {
     String get() throws IOException;
   }
 
-  /** Returns what was kept as {@code name} for the same {@code state}, or else asks and keeps. */
-  String get(String name, String state, Source source) throws IOException {
+  /** Returns what was kept as {@code name} for the same state, or else asks and keeps. */
+  String get(String name, Source stateNow, BiPredicate<String, String> isWhole, Source source)
+      throws IOException {
+    String state;
+    try {
+      state = stateNow.get();
+    } catch (IOException e) {
+      // Restic waits for a neighbour that is restarting.
+      return source.get();
+    }
     Path file = folder.resolve(hash(name));
-    Optional<String> kept = read(file, state);
+    Optional<String> kept = read(file, state).filter(text -> isWhole.test(state, text));
     if (kept.isPresent()) {
       return kept.get();
     }
