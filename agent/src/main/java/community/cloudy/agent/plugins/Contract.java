@@ -15,6 +15,7 @@ final class Contract {
           OURS + "base.",
           OURS + "settings.",
           OURS + "gossip.discovery.",
+          OURS + "containers.access.",
           OURS + "containers.engine.",
           OURS + "containers.process.",
           "com.fasterxml.jackson.core.",
