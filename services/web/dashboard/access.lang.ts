@@ -12,7 +12,8 @@ export const access = texts(
     logins: 'Usernames',
     loginsHint: 'With spaces between them.',
     groups: 'Groups',
-    groupsHint: 'One per line: viewer, operator, admin, or the name of a group in the directory.',
+    groupsHint:
+      'One per line: guest, viewer, operator, admin, or the name of a group in the directory.',
     around: 'The port of this app is open on the network, too, and nobody is asked there.',
     closed:
       'Nobody can open this app: its access rule is missing or names nobody here. Choose who may.',
@@ -33,7 +34,7 @@ export const access = texts(
     logins: 'Noms d’usuari',
     loginsHint: 'Amb espais entre ells.',
     groups: 'Grups',
-    groupsHint: 'Un per línia: viewer, operator, admin o el nom d’un grup del directori.',
+    groupsHint: 'Un per línia: guest, viewer, operator, admin o el nom d’un grup del directori.',
     around:
       'El port d’aquesta aplicació també està obert a la xarxa, i allà no es pregunta a ningú.',
     closed:
@@ -55,7 +56,8 @@ export const access = texts(
     logins: 'Nombres de usuario',
     loginsHint: 'Con espacios entre ellos.',
     groups: 'Grupos',
-    groupsHint: 'Uno por línea: viewer, operator, admin o el nombre de un grupo del directorio.',
+    groupsHint:
+      'Uno por línea: guest, viewer, operator, admin o el nombre de un grupo del directorio.',
     around:
       'El puerto de esta aplicación también está abierto en la red, y allí no se pregunta a nadie.',
     closed:

@@ -105,7 +105,7 @@ function Access({ site, show }: { site: Site; show: (invited: UserInvited) => vo
     const login = friend.current!.value.trim().toLowerCase();
     await call('POST', '/v1/users', {
       name: login,
-      role: 'viewer',
+      role: 'guest',
       password: crypto.getRandomValues(new Uint32Array(4)).join('-'),
     });
     const invited = await invite({ login });

@@ -42,7 +42,7 @@ final class WebAllowCommand implements Runnable {
       names = "--group",
       paramLabel = "GROUP",
       description =
-          "Whose members may: a group's distinguished name in the directory, or viewer, operator or"
+          "Whose members may: a group's distinguished name in the directory, or guest, viewer, operator or"
               + " admin. More than once for more.")
   private List<String> groups = new ArrayList<>();
 
