@@ -169,7 +169,8 @@ public final class Records {
     private static String escaped(byte[] bytes) {
       StringBuilder text = new StringBuilder();
       for (byte b : bytes) {
-        text.append("\\%03d".formatted(b & 0xff));
+        int value = b & 0xff;
+        text.append('\\').append(value / 100).append(value / 10 % 10).append(value % 10);
       }
       return text.toString();
     }
