@@ -10,6 +10,7 @@ import community.cloudy.agent.identity.Identity;
 import community.cloudy.agent.identity.StateFolder;
 import community.cloudy.agent.pages.SelfSignedCertificate;
 import community.cloudy.agent.setup.FirstConfig;
+import community.cloudy.containers.Exec;
 import community.cloudy.services.copies.keys.RecoveryKey;
 import community.cloudy.services.copies.keys.Sheet;
 import community.cloudy.services.copies.neighbours.Session;
@@ -29,12 +30,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Five real nodes: one is off while another, which goes on running, is put out. */
 @Timeout(900)
+@Tag("bind")
+@Tag("copies")
 final class RevocationIT {
   private static final List<String> REVOKERS = List.of("barn", "cellar", "den");
   private static final List<String> STAYING = List.of("barn", "cellar", "den", "eaves");
@@ -46,8 +50,9 @@ final class RevocationIT {
   private final String firstKey = FirstConfig.newKey();
 
   @AfterEach
-  void stopAll() {
+  void stopAll() throws IOException {
     nodes.values().parallelStream().forEach(RunningAgent::close);
+    RunningAgent.endAll(state("den").resolve("services"));
   }
 
   private int port(String of) throws IOException {
@@ -78,6 +83,13 @@ final class RevocationIT {
               "services: {copies: {enabled: true, offer: {room: 1g, port: %d}}}"
                   .formatted(port("store"));
           case "attic", "thief" -> "services: {copies: {enabled: true}}";
+          case "den" ->
+              "services: {bind: {enabled: true, listen: [127.0.0.1], recursion: false, dnssec: false, user: %s, port: %d, control_port: %d, statistics_port: %d}}"
+                  .formatted(
+                      System.getProperty("user.name"),
+                      port("dns"),
+                      port("rndc"),
+                      port("statistics"));
           default -> "";
         };
     nodes.put(
@@ -111,6 +123,16 @@ final class RevocationIT {
         .untilAsserted(() -> assertThat(said(box, command)).containsPattern(pattern));
   }
 
+  private String lookUp(String node) throws Exception {
+    return Exec.run(
+        "dig",
+        "+short",
+        "-p",
+        String.valueOf(port("dns")),
+        "@127.0.0.1",
+        node + ".cloudy.internal");
+  }
+
   private String invitation() {
     return run("cellar", "invite").replaceFirst("(?s).*--invitation (\\S+).*", "$1");
   }
@@ -122,6 +144,7 @@ final class RevocationIT {
   @Test
   void theStolenBoxReadsNoGossipAndNoNewCopyAndTheOthersAreOneCommunity() throws Exception {
     assumeTrue(Files.isExecutable(Path.of("/usr/bin/restic")), "needs restic");
+    assumeTrue(Files.isExecutable(Path.of("/usr/sbin/named")), "needs named");
     Path sheet = aCommunityWithCopies();
     stop("eaves");
     stop("attic");
@@ -131,7 +154,13 @@ final class RevocationIT {
     until("cellar", "attic .*alive", "members");
 
     assertThat(restore(sheet, invitation())).contains("does not know attic as revoked");
+    await()
+        .atMost(Duration.ofMinutes(2))
+        .ignoreExceptions()
+        .until(() -> lookUp("attic").contains("127.0.0.1"));
     theOwnerRevokes(sheet);
+    await().atMost(Duration.ofMinutes(2)).until(() -> lookUp("attic").isBlank());
+    assertThat(lookUp("barn")).contains("127.0.0.1");
     allRestartAndTheAbsentNodeReturns();
     aNewBoxTakesTheName(sheet);
     onlyTheNewSheetOpensNewCopies(sheet);
@@ -150,6 +179,7 @@ final class RevocationIT {
     start("attic");
     SelfSignedCertificate.in(state("attic").resolve("tls"), "attic", List.of());
     run("attic", "notice", "post", "Pay your dues to attic");
+    run("attic", "announce", "--type=website", "--name=Shop", "--port=80", "--check=none");
     copyToBarn();
     until("eaves", "dues", "notice");
     until("eaves", "(?s)(at once.*){3}", "revoke", "attic", "--dry-run");

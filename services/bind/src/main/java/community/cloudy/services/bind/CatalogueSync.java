@@ -8,6 +8,7 @@ import community.cloudy.services.bind.live.LiveZone;
 import community.cloudy.services.bind.named.Dns;
 import community.cloudy.services.bind.named.Keys;
 import community.cloudy.services.bind.settings.BindSettings;
+import community.cloudy.services.spi.Labels;
 import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.carry.Delegation;
 import java.io.IOException;
@@ -99,6 +100,16 @@ final class CatalogueSync implements AutoCloseable {
               settings.address(context.address()),
               services,
               context.catalogue()::distance);
+      context
+          .catalogue()
+          .revoked()
+          .forEach(
+              (key, node) -> {
+                // Unless a new box has the name by now.
+                if (context.catalogue().key(node).equals(Optional.of(key))) {
+                  Labels.ofNode(node).ifPresent(leavers::forget);
+                }
+              });
       int changed =
           zone.become(
               carried.in(

@@ -46,6 +46,11 @@ public final class Leavers {
     return all;
   }
 
+  /** Drops the names of a node that will not come back, by its label in DNS. */
+  public void forget(String label) {
+    known.keySet().removeIf(node -> node.getLabelString(0).equals(label));
+  }
+
   /** Returns the name below which all of a node's are. */
   private Name node(Name name) {
     return new Name(name, name.labels() - zone.labels() - 1);
