@@ -7,9 +7,7 @@ import picocli.CommandLine.Mixin;
 /** Takes over containers that others made. */
 @Command(
     name = "adopt",
-    description =
-        "Takes over containers that were made without Cloudy, and keeps them up or down from then"
-            + " on.")
+    description = "Adopts containers created outside Cloudy, and keeps them running or stopped.")
 final class AdoptCommand implements Runnable {
   private final Cloudy cloudy;
 

@@ -5,7 +5,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** Runs an agent. */
-@Command(name = "agent", description = "Runs a node in the foreground until it is told to stop.")
+@Command(name = "agent", description = "Runs the agent in the foreground.")
 final class AgentCommand implements Callable<Integer> {
   private final AgentRunner agent;
 

@@ -13,10 +13,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** Tries the alerts. */
-@Command(
-    name = "alerts",
-    description = "Tries the alerts that tell you when something stops working.",
-    synopsisSubcommandLabel = "test")
+@Command(name = "alerts", description = "Tests alert delivery.", synopsisSubcommandLabel = "test")
 final class AlertsCommand implements Runnable {
   private final Cloudy cloudy;
   @Spec private CommandSpec spec = CommandSpec.create();
@@ -33,12 +30,12 @@ final class AlertsCommand implements Runnable {
   @Command(
       name = "test",
       description =
-          "Sends one to each address in alerts.to, and asks for the code in it: a server that takes a mail may still lose it.")
+          "Sends a test alert to each address in alerts.to, and asks for its code to confirm delivery.")
   int test(
       @Option(
               names = "--ask",
               negatable = true,
-              description = "Asks for the codes (default: in a terminal).")
+              description = "Prompts for the codes (default: when run in a terminal).")
           Optional<Boolean> ask) {
     JsonNode answer = cloudy.client().post("/v1/alerts/test", Json.object());
     boolean all = true;

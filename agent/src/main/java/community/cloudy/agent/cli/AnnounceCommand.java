@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "announce",
     description = {
-      "Announces a service of this node to the community and keeps checking that it works.",
+      "Announces a service to the community and monitors its health.",
       "Announcing it again changes it."
     })
 final class AnnounceCommand implements Runnable {
@@ -26,57 +26,63 @@ final class AnnounceCommand implements Runnable {
       description = "The kind of service, such as website, proxy3 or syncthing.")
   private String type = "";
 
-  @Option(names = "--name", required = true, paramLabel = "NAME", description = "Shown to people.")
+  @Option(names = "--name", required = true, paramLabel = "NAME", description = "The display name.")
   private String name = "";
 
-  @Option(names = "--port", required = true, paramLabel = "PORT", description = "Its port.")
+  @Option(
+      names = "--port",
+      required = true,
+      paramLabel = "PORT",
+      description = "The service's port.")
   private int port;
 
   @Option(
       names = "--scheme",
       paramLabel = "SCHEME",
-      description = "What it speaks: http, https, tcp (default), udp, or another URI scheme.")
+      description = "The protocol: http, https, tcp (default), udp, or another URI scheme.")
   private String scheme = "tcp";
 
   @Option(
       names = "--host",
       paramLabel = "HOST",
-      description = "Where it answers, if not at the node's own address.")
+      description = "The host (default: the node's address).")
   private String host = "";
 
-  @Option(names = "--path", paramLabel = "/PATH", description = "What follows in its URL.")
+  @Option(names = "--path", paramLabel = "/PATH", description = "The URL path.")
   private String path = "";
 
-  @Option(names = "--description", paramLabel = "TEXT", description = "Shown to people.")
+  @Option(names = "--description", paramLabel = "TEXT", description = "A description for users.")
   private String description = "";
 
   @Option(
       names = "--attribute",
       paramLabel = "KEY=VALUE",
-      description = "A detail for programs. May be repeated.")
+      description = "Machine-readable metadata. May be repeated.")
   private Map<String, String> attributes = new LinkedHashMap<>();
 
   @Option(
       names = "--id",
       paramLabel = "ID",
-      description = "Tells it from the node's other services (default: made of type and name).")
+      description = "An id unique on this node (default: derived from type and name).")
   private Optional<String> id = Optional.empty();
 
   @Option(
       names = "--check",
       paramLabel = "KIND",
       description =
-          "How it is checked: http, https, tcp, udp, dns, pushed or none (default: as the scheme"
-              + " says).")
+          "The health check: http, https, tcp, udp, dns, pushed or none (default: based on the scheme).")
   private Optional<String> check = Optional.empty();
 
-  @Option(names = "--check-name", paramLabel = "DOMAIN", description = "What a dns check asks for.")
+  @Option(
+      names = "--check-name",
+      paramLabel = "DOMAIN",
+      description = "The name that a dns check resolves.")
   private Optional<String> checkName = Optional.empty();
 
   @Option(
       names = "--check-interval",
       paramLabel = "TIME",
-      description = "How often it is checked, such as 30s (default: 10s).")
+      description = "The check interval, such as 30s (default: 10s).")
   private Optional<String> interval = Optional.empty();
 
   AnnounceCommand(Cloudy cloudy) {

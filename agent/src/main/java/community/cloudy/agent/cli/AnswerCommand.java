@@ -9,14 +9,14 @@ import picocli.CommandLine.Parameters;
 /** Answers a question of another node. */
 @Command(
     name = "answer",
-    description = "Answers a question that this node was asked; monitor --type query shows them.")
+    description = "Responds to a query; monitor --type query shows incoming queries.")
 final class AnswerCommand implements Runnable {
   private final Cloudy cloudy;
 
-  @Parameters(index = "0", paramLabel = "ID", description = "The question's id.")
+  @Parameters(index = "0", paramLabel = "ID", description = "The query's id.")
   private String id = "";
 
-  @Parameters(index = "1", arity = "0..1", paramLabel = "PAYLOAD", description = "The answer.")
+  @Parameters(index = "1", arity = "0..1", paramLabel = "PAYLOAD", description = "The response.")
   private String payload = "";
 
   AnswerCommand(Cloudy cloudy) {

@@ -51,7 +51,7 @@ final class AppCommand implements Runnable {
       @Parameters(
               paramLabel = "WORD",
               arity = "0..*",
-              description = "What their names or texts must have.")
+              description = "Words to search for in names and descriptions.")
           @Nullable List<String> words,
       @Option(names = "--category", paramLabel = "CATEGORY") Optional<String> category,
       @Option(names = "--catalogue", paramLabel = "NAME") Optional<String> catalogue) {
@@ -92,7 +92,7 @@ final class AppCommand implements Runnable {
 
   @Command(
       name = "carry",
-      description = "Copies an app with its images to a USB disk, for boxes without Internet.")
+      description = "Copies an app and its images to a USB disk for offline installation.")
   void carry(
       @Parameters(paramLabel = "APP") String id,
       @Option(
@@ -113,7 +113,7 @@ final class AppCommand implements Runnable {
             .formatted(id, id));
   }
 
-  @Command(name = "show", description = "Shows an app and what it asks for.")
+  @Command(name = "show", description = "Shows an app, its settings and the privileges it needs.")
   void show(
       @Parameters(paramLabel = "APP") String id,
       @Option(names = "--catalogue", paramLabel = "NAME") Optional<String> catalogue) {
@@ -160,8 +160,7 @@ final class AppCommand implements Runnable {
           Optional<String> name,
       @Option(
               names = "--by-door",
-              description =
-                  "Has people reach it by the node's front door alone, and not by its port.")
+              description = "Allows access only through the reverse proxy, not on the app's port.")
           boolean byDoor,
       @Option(names = "--allow", paramLabel = "EXCEPTION", description = ALLOW)
           @Nullable List<String> exceptions,
@@ -186,8 +185,7 @@ final class AppCommand implements Runnable {
 
   @Command(
       name = "by-door",
-      description =
-          "Closes an app's port to the network, so that people come by the front door alone.")
+      description = "Closes an app's port, allowing access only through the reverse proxy.")
   void byDoor(@Parameters(paramLabel = "STACK") String stack) {
     JsonNode begun =
         cloudy
@@ -200,13 +198,13 @@ final class AppCommand implements Runnable {
   @Command(
       name = "update",
       description =
-          "Updates a stack that was installed as an app; what it was filled in with stays. The"
-              + " version before comes back if it does not become well.")
+          "Updates an installed app and keeps its settings. Rolls back if it does not become healthy.")
   void update(
       @Parameters(paramLabel = "STACK") String stack,
       @Mixin FieldOptions values,
-      @Option(names = "--no-backup", description = "Skips the backup before it.") boolean noBackup,
-      @Option(names = "--force", description = "Replaces files that were changed by hand, too.")
+      @Option(names = "--no-backup", description = "Skips the backup before the change.")
+          boolean noBackup,
+      @Option(names = "--force", description = "Also overwrites files that you edited.")
           boolean force,
       @Option(names = "--allow", paramLabel = "EXCEPTION", description = ALLOW)
           @Nullable List<String> exceptions) {

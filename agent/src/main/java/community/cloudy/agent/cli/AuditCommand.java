@@ -9,26 +9,29 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Shows what people did. */
-@Command(name = "audit", description = "Shows what people changed or tried, the newest first.")
+@Command(name = "audit", description = "Shows the audit log, newest first.")
 final class AuditCommand implements Runnable {
   private final Cloudy cloudy;
 
-  @Option(names = "--who", paramLabel = "LOGIN", description = "Only what they did.")
+  @Option(names = "--who", paramLabel = "LOGIN", description = "Filters by user.")
   private Optional<String> who = Optional.empty();
 
   @Option(
       names = "--action",
       paramLabel = "ACTION",
-      description = "Only this, such as service.announce, or all that begin so, such as service.")
+      description = "Filters by action, such as service.announce, or by prefix, such as service.")
   private Optional<String> action = Optional.empty();
 
   @Option(
       names = "--since",
       paramLabel = "TIME",
-      description = "Not before this, such as 2026-11-24T10:15:00Z.")
+      description = "The start time, such as 2026-11-24T10:15:00Z.")
   private Optional<String> since = Optional.empty();
 
-  @Option(names = "--limit", paramLabel = "N", description = "At most so many (default: 100).")
+  @Option(
+      names = "--limit",
+      paramLabel = "N",
+      description = "The maximum number of entries (default: 100).")
   private Optional<String> limit = Optional.empty();
 
   AuditCommand(Cloudy cloudy) {

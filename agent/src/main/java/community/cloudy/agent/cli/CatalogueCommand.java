@@ -31,7 +31,7 @@ import picocli.CommandLine.Spec;
 /** Keeps this node's catalogues of apps, and makes ones for others. */
 @Command(
     name = "catalogue",
-    description = "Manages catalogues of apps; makes and signs new ones.",
+    description = "Manages, creates and signs app catalogues.",
     synopsisSubcommandLabel = "COMMAND")
 final class CatalogueCommand implements Runnable {
   private static final String PATH = "/v1/catalogues";
@@ -65,7 +65,7 @@ final class CatalogueCommand implements Runnable {
     table.print();
   }
 
-  @Command(name = "show", description = "Shows a catalogue, and what of a store was left out.")
+  @Command(name = "show", description = "Shows a catalogue and any apps skipped on import.")
   void show(@Parameters(paramLabel = "NAME") String name) {
     JsonNode one = cloudy.client().get(new RequestPath(PATH).at(name).toString());
     cloudy.say(
@@ -82,16 +82,17 @@ final class CatalogueCommand implements Runnable {
   @Command(
       name = "add",
       description =
-          "Takes over a signed catalogue, or a store of CasaOS, Portainer, Runtipi, Umbrel or of"
-              + " Compose files.")
+          "Adds a signed catalogue, or imports a CasaOS, Portainer, Runtipi, Umbrel or Compose store.")
   void add(
       @Parameters(
               paramLabel = "SOURCE",
               description =
-                  "An address (of a repository, an archive, a list or a catalogue), or a file or"
-                      + " folder of the node.")
+                  "The URL of a repository, archive, list or catalogue, or a path on the node.")
           String source,
-      @Option(names = "--name", paramLabel = "NAME", description = "What to call a store here.")
+      @Option(
+              names = "--name",
+              paramLabel = "NAME",
+              description = "The local name of an imported store.")
           Optional<String> name) {
     ObjectNode body = Json.object().put("source", placed(source));
     name.ifPresent(text -> body.put("name", text));
@@ -106,7 +107,7 @@ final class CatalogueCommand implements Runnable {
         : Path.of(source).toAbsolutePath().normalize().toString();
   }
 
-  @Command(name = "refresh", description = "Looks for a newer version of a catalogue.")
+  @Command(name = "refresh", description = "Checks for a newer version of a catalogue.")
   void refresh(@Parameters(paramLabel = "NAME") String name) {
     String path = new RequestPath(PATH).at(name) + "/refresh";
     taken(new FollowedJob(cloudy).await(cloudy.client().post(path, Json.object())));
@@ -135,13 +136,13 @@ final class CatalogueCommand implements Runnable {
   @Command(
       name = "rm",
       aliases = "remove",
-      description = "Forgets a catalogue; what was installed from it stays.")
+      description = "Removes a catalogue and keeps the apps installed from it.")
   void remove(@Parameters(paramLabel = "NAME") String name) {
     JsonNode answer = cloudy.client().delete(new RequestPath(PATH).at(name).toString());
     cloudy.print(answer, "The catalogue " + name + " is gone.");
   }
 
-  @Command(name = "check", description = "Says what is wrong with the app in a folder.")
+  @Command(name = "check", description = "Validates the app in a folder.")
   void check(@Parameters(paramLabel = "FOLDER") Path folder) {
     App app = local(() -> AppFolder.read(folder).app());
     cloudy.out().println("The app " + app.id() + " " + app.version() + " is sound.");
@@ -150,8 +151,7 @@ final class CatalogueCommand implements Runnable {
   @Command(
       name = "import",
       description =
-          "Makes an app of a Compose file, a template of the first Cloudy, or the folder that an"
-              + " app has in a store.")
+          "Converts a Compose file, a legacy Cloudy template or a store's app folder to an app.")
   void importTemplate(
       @Parameters(paramLabel = "FILE") Path file, @Parameters(paramLabel = "FOLDER") Path folder) {
     Imported imported = local(() -> StoreReading.one(file));
@@ -169,12 +169,12 @@ final class CatalogueCommand implements Runnable {
     cloudy.out().println("The app is in " + folder + ". Read it before you sign or install it.");
   }
 
-  @Command(name = "key", description = "Makes a key to sign with, and prints its public half.")
+  @Command(name = "key", description = "Generates a signing key and prints its public key.")
   void key(@Parameters(paramLabel = "FILE") Path file) {
     cloudy.out().println(local(() -> SigningKey.create(file)));
   }
 
-  @Command(name = "sign", description = "Lists and signs the apps in a folder's folders.")
+  @Command(name = "sign", description = "Indexes and signs the apps in a folder.")
   void sign(
       @Parameters(paramLabel = "FOLDER") Path folder,
       @Option(names = "--key", paramLabel = "FILE", required = true) Path key,
@@ -183,13 +183,13 @@ final class CatalogueCommand implements Runnable {
               names = "--version",
               paramLabel = "NUMBER",
               required = true,
-              description = "Higher than that of the last time.")
+              description = "The catalogue version; must increase each time.")
           long version,
       @Option(
               names = "--days",
               paramLabel = "NUMBER",
               defaultValue = "90",
-              description = "How long it holds (default: ${DEFAULT-VALUE}).")
+              description = "Days until it expires (default: ${DEFAULT-VALUE}).")
           int days) {
     local(
         () -> {

@@ -45,7 +45,7 @@ public final class Cloudy extends Terminal implements Runnable {
   @Option(
       names = {"-o", "--output"},
       paramLabel = "table|json",
-      description = "How results are printed (default: table).",
+      description = "The output format (default: table).",
       scope = ScopeType.INHERIT)
   private Format format = Format.TABLE;
 
@@ -64,7 +64,7 @@ public final class Cloudy extends Terminal implements Runnable {
       names = "--ca",
       paramLabel = "FILE",
       description =
-          "Certificates (PEM) to trust with https (default: $CLOUDY_CA, else Java's own).",
+          "CA certificates (PEM) for https (default: $CLOUDY_CA, else Java's trust store).",
       scope = ScopeType.INHERIT)
   private Optional<Path> ca = Optional.empty();
 
@@ -72,8 +72,7 @@ public final class Cloudy extends Terminal implements Runnable {
       names = "--token-file",
       paramLabel = "FILE",
       description =
-          "A file with the token that says who you are (default: $CLOUDY_TOKEN_FILE, else what"
-              + " cloudy login left). Over a socket none is needed.",
+          "A file with an API token (default: $CLOUDY_TOKEN_FILE, else the one saved by cloudy login). Not needed on a socket.",
       scope = ScopeType.INHERIT)
   private Optional<Path> tokenFile = Optional.empty();
 

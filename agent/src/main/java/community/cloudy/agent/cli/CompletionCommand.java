@@ -10,7 +10,7 @@ import picocli.CommandLine.Spec;
 /** Prints what has a shell complete the commands, for who has no package that installs it. */
 @Command(
     name = "completion",
-    description = "Prints what completes these commands in a shell; the package installs that.")
+    description = "Prints a shell completion script; the package already installs it.")
 final class CompletionCommand implements Runnable {
   @Spec private CommandSpec spec = CommandSpec.create();
 

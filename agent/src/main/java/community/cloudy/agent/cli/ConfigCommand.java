@@ -15,7 +15,7 @@ import picocli.CommandLine.Spec;
 /** Looks at a configuration without starting anything. */
 @Command(
     name = "config",
-    description = "Looks at a configuration.",
+    description = "Validates and shows the configuration.",
     synopsisSubcommandLabel = "check|show")
 final class ConfigCommand implements Runnable {
   private final Cloudy cloudy;
@@ -31,9 +31,7 @@ final class ConfigCommand implements Runnable {
         spec.commandLine(), "Say what: cloudy config check or cloudy config show");
   }
 
-  @Command(
-      name = "check",
-      description = "Reads a configuration and says all that is wrong with it.")
+  @Command(name = "check", description = "Validates a configuration and reports all errors.")
   void check(@Mixin ConfigOptions config) {
     ConfigFiles.Look look = config.files().look();
     look.notes().forEach(note -> cloudy.err().println(Printable.of(note.toString())));
@@ -45,12 +43,8 @@ final class ConfigCommand implements Runnable {
 
   @Command(
       name = "show",
-      description =
-          "Asks the agent for what is configured, where that is written, and whether it runs with"
-              + " it.")
-  void show(
-      @Option(names = "--all", description = "Also what is not written, and so as it is usually.")
-          boolean all) {
+      description = "Shows the agent's settings, where each is set, and whether it is in effect.")
+  void show(@Option(names = "--all", description = "Includes default values.") boolean all) {
     JsonNode answer = cloudy.client().get("/v1/config");
     Table table = cloudy.table(answer, "KEY", "VALUE", "FROM", "IN USE");
     for (JsonNode value : answer.path("values")) {

@@ -12,7 +12,7 @@ final class ConfigOptions {
   @Option(
       names = "--config",
       paramLabel = "FILE",
-      description = "The configuration (default: /etc/cloudy/cloudy.yaml, if it is there).")
+      description = "The configuration file (default: /etc/cloudy/cloudy.yaml, if it exists).")
   private Optional<Path> file = Optional.empty();
 
   @Option(

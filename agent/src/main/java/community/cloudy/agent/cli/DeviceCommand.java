@@ -9,7 +9,8 @@ import picocli.CommandLine.Parameters;
 /** Manages the passwords of devices. */
 @Command(
     name = "device",
-    description = "Lists the passwords by which apps on phones and WebDAV pass the front door.",
+    description =
+        "Lists device passwords, which phone apps and WebDAV clients use at the reverse proxy.",
     synopsisSubcommandLabel = "[add|rm]")
 final class DeviceCommand implements Runnable {
   private static final String PATH = "/v1/devices";
@@ -28,18 +29,27 @@ final class DeviceCommand implements Runnable {
         .print();
   }
 
-  @Command(name = "add", description = "Makes one for a local user, and shows it this once.")
+  @Command(
+      name = "add",
+      description = "Creates a device password for a local user, and shows it once.")
   void add(
-      @Parameters(index = "0", paramLabel = "LOGIN", description = "Whose it is.") String owner,
-      @Parameters(index = "1", paramLabel = "DEVICE", description = "Such as phone.") String name) {
+      @Parameters(index = "0", paramLabel = "LOGIN", description = "The owner's login.")
+          String owner,
+      @Parameters(
+              index = "1",
+              paramLabel = "DEVICE",
+              description = "The device's name, such as phone.")
+          String name) {
     JsonNode made = cloudy.client().post(PATH, Json.object().put("owner", owner).put("name", name));
     cloudy.print(made, made.path("password").asText());
   }
 
-  @Command(name = "rm", aliases = "remove", description = "Ends one, at once.")
+  @Command(name = "rm", aliases = "remove", description = "Revokes a device password immediately.")
   void remove(
-      @Parameters(index = "0", paramLabel = "LOGIN", description = "Whose it is.") String owner,
-      @Parameters(index = "1", paramLabel = "DEVICE", description = "Its name.") String name) {
+      @Parameters(index = "0", paramLabel = "LOGIN", description = "The owner's login.")
+          String owner,
+      @Parameters(index = "1", paramLabel = "DEVICE", description = "The device's name.")
+          String name) {
     cloudy.print(
         cloudy.client().delete(new RequestPath(PATH).at(owner).at(name).toString()),
         "%s of %s passes no more.".formatted(name, owner));

@@ -19,8 +19,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "doctor",
     description =
-        "Looks for what is wrong with the node, also where its agent does not run; ends with 1 if"
-            + " something is.")
+        "Diagnoses the node, even if the agent is stopped; exits with 1 if it finds a problem.")
 final class DoctorCommand implements Callable<Integer> {
   private final Cloudy cloudy;
 
@@ -28,8 +27,7 @@ final class DoctorCommand implements Callable<Integer> {
       names = "--bundle",
       paramLabel = "FILE",
       description =
-          "Also writes a new file for whoever helps you: configuration without secrets, checks,"
-              + " members, events and figures.")
+          "Also writes a support bundle to a new file: configuration without secrets, checks, members, events and metrics.")
   private Optional<Path> bundle = Optional.empty();
 
   @Mixin private ConfigOptions config = new ConfigOptions();

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import picocli.CommandLine.Command;
 
 /** Shows how the container engine is. */
-@Command(name = "engine", description = "Shows how the container engine of this node is.")
+@Command(name = "engine", description = "Shows the status of Docker.")
 final class EngineCommand implements Runnable {
   private final Cloudy cloudy;
 

@@ -14,14 +14,14 @@ final class EventCommand implements Runnable {
   @Option(names = "--coalesce", description = "Lets a later event of this name replace it.")
   private boolean coalesce;
 
-  @Parameters(index = "0", paramLabel = "NAME", description = "What happened.")
+  @Parameters(index = "0", paramLabel = "NAME", description = "The event's name.")
   private String name = "";
 
   @Parameters(
       index = "1",
       arity = "0..1",
       paramLabel = "PAYLOAD",
-      description = "Details, 512 bytes with the name.")
+      description = "The payload; at most 512 bytes including the name.")
   private String payload = "";
 
   EventCommand(Cloudy cloudy) {

@@ -17,30 +17,34 @@ import picocli.CommandLine.Parameters;
 /** Runs a command in a container. */
 @Command(
     name = "exec",
-    description = "Runs a command in a container, to its end; ends as it ended. For admins.")
+    description = "Runs a command in a container and returns its exit code. For admins.")
 final class ExecCommand implements Callable<Integer> {
   private final Cloudy cloudy;
 
   @Option(
       names = "--timeout",
       paramLabel = "TIME",
-      description = "How long to wait (default: 30s). It runs on when that is over.")
+      description = "How long to wait (default: 30s). The command keeps running after a timeout.")
   private Optional<String> timeout = Optional.empty();
 
   @Option(
       names = {"-i", "--interactive"},
-      description = "As with Docker, for a command that ends by itself: it gets no input.")
+      description = "Accepted for Docker compatibility; the command gets no input.")
   private boolean interactive;
 
   @Option(
       names = {"-t", "--tty"},
-      description = "Likewise: it gets no terminal.")
+      description = "Accepted for Docker compatibility; no terminal is allocated.")
   private boolean terminal;
 
-  @Parameters(index = "0", paramLabel = "CONTAINER", description = "Its name or id.")
+  @Parameters(index = "0", paramLabel = "CONTAINER", description = "The container's name or id.")
   private String container = "";
 
-  @Parameters(index = "1..*", arity = "1..*", paramLabel = "ARGUMENT", description = "What to run.")
+  @Parameters(
+      index = "1..*",
+      arity = "1..*",
+      paramLabel = "ARGUMENT",
+      description = "The command to run.")
   private List<String> command = new ArrayList<>();
 
   ExecCommand(Cloudy cloudy) {

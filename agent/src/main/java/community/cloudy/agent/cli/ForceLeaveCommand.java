@@ -10,7 +10,7 @@ import picocli.CommandLine.Parameters;
 final class ForceLeaveCommand implements Runnable {
   private final Cloudy cloudy;
 
-  @Option(names = "--prune", description = "Forgets it at once, too.")
+  @Option(names = "--prune", description = "Also removes it from the member list immediately.")
   private boolean prune;
 
   @Parameters(paramLabel = "NODE", description = "The node's name.")

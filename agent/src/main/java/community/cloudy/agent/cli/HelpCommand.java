@@ -17,7 +17,7 @@ final class HelpCommand implements Runnable {
   @Parameters(
       paramLabel = "COMMAND",
       arity = "0..*",
-      description = "Such as: stack create. All commands, if none is named.")
+      description = "The command, such as stack create (default: lists all commands).")
   private List<String> words = new ArrayList<>();
 
   @Override

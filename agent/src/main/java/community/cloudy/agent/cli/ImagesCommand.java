@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 /** Lists and removes images. */
 @Command(
     name = "images",
-    description = "Lists the images that are here.",
+    description = "Lists local images.",
     synopsisSubcommandLabel = "[rm|prune|shared]")
 final class ImagesCommand implements Runnable {
   private static final String PATH = "/v1/images";
@@ -41,12 +41,12 @@ final class ImagesCommand implements Runnable {
   @Command(
       name = "rm",
       aliases = "remove",
-      description = "Takes a name away from an image; the last one removes it.")
+      description = "Removes an image's tag, and the image with its last tag.")
   void remove(
-      @Parameters(paramLabel = "IMAGE", description = "Its name or id.") String image,
+      @Parameters(paramLabel = "IMAGE", description = "The image's name or id.") String image,
       @Option(
               names = {"-f", "--force"},
-              description = "Also if a stopped container needs it.")
+              description = "Removes it even if a stopped container uses it.")
           boolean force) {
     cloudy.print(
         cloudy.client().delete(PATH, Json.object().put("image", image).put("force", force)),
@@ -55,13 +55,14 @@ final class ImagesCommand implements Runnable {
 
   @Command(
       name = "prune",
-      description = "Removes images from registries that nothing uses; volumes are never touched.")
+      description =
+          "Removes unused images that were pulled from registries; never removes volumes.")
   void prune(
       @Option(
               names = "--days",
               paramLabel = "N",
               defaultValue = "30",
-              description = "How long nothing must have used them (default: ${DEFAULT-VALUE}).")
+              description = "The minimum number of days unused (default: ${DEFAULT-VALUE}).")
           int days) {
     JsonNode job =
         new FollowedJob(cloudy)

@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "invite",
     description = {
-      "Lets one new node into the community, and prints what its owner types.",
+      "Invites one new node, and prints the command for its owner to run.",
       "Whoever has the code gets the gossip key: send it as you would a password."
     })
 final class InviteCommand implements Runnable {
@@ -26,7 +26,7 @@ final class InviteCommand implements Runnable {
   @Option(
       names = "--valid",
       paramLabel = "TIME",
-      description = "How long, 1m to 30d (default: 24h).")
+      description = "The validity period, 1m to 30d (default: 24h).")
   private Optional<String> valid = Optional.empty();
 
   InviteCommand(Cloudy cloudy) {
@@ -62,7 +62,7 @@ final class InviteCommand implements Runnable {
 
   @Command(name = "withdraw", aliases = "rm", description = "Withdraws an invitation.")
   void withdraw(
-      @Parameters(paramLabel = "ID", description = "As cloudy invite list has it.") String id) {
+      @Parameters(paramLabel = "ID", description = "The id from cloudy invite list.") String id) {
     JsonNode answer = cloudy.client().delete(new RequestPath(PATH).at(id).toString());
     cloudy.print(answer, "The invitation " + id + " lets nobody in any more.");
   }

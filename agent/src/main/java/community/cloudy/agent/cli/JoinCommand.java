@@ -10,11 +10,11 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Joins other nodes. */
-@Command(name = "join", description = "Joins the community of other nodes.")
+@Command(name = "join", description = "Joins a community through the given nodes.")
 final class JoinCommand implements Runnable {
   private final Cloudy cloudy;
 
-  @Option(names = "--ignore-old-events", description = "Leaves out user events from before.")
+  @Option(names = "--ignore-old-events", description = "Ignores user events sent before the join.")
   private boolean ignoreOldEvents;
 
   @Parameters(arity = "1..*", paramLabel = "ADDRESS", description = "[name/]host[:port]")

@@ -17,7 +17,7 @@ final class KeySource {
   @Option(
       names = "--file",
       paramLabel = "FILE",
-      description = "Reads the key from a file, such as cloudy keygen makes.")
+      description = "Reads the key from a file, in the format of cloudy keygen.")
   private Optional<Path> file = Optional.empty();
 
   @Parameters(

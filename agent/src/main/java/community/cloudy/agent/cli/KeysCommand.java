@@ -79,12 +79,12 @@ final class KeysCommand implements Runnable {
         .forEach(said -> warn(said.getKey() + ": " + said.getValue().asText()));
   }
 
-  @Command(name = "install", description = "Has all nodes accept a key.")
+  @Command(name = "install", description = "Installs a key on all nodes.")
   void install(@Mixin KeySource key) {
     change("install", key);
   }
 
-  @Command(name = "use", description = "Has all nodes encrypt with a key they accept.")
+  @Command(name = "use", description = "Makes an installed key the primary key on all nodes.")
   void use(@Mixin KeySource key) {
     change("use", key);
   }
@@ -92,7 +92,7 @@ final class KeysCommand implements Runnable {
   @Command(
       name = "remove",
       aliases = "rm",
-      description = "Has all nodes forget a key they do not encrypt with.")
+      description = "Removes a non-primary key from all nodes.")
   void remove(@Mixin KeySource key) {
     change("remove", key);
   }

@@ -16,7 +16,7 @@ import picocli.CommandLine.Spec;
 /** Looks at the community's directory. */
 @Command(
     name = "ldap",
-    description = "Checks the connection to the community's directory.",
+    description = "Tests the connection to the LDAP directory.",
     synopsisSubcommandLabel = "test")
 final class LdapCommand implements Runnable {
   private final Cloudy cloudy;
@@ -36,11 +36,12 @@ final class LdapCommand implements Runnable {
       description = {
         "Looks a person up on every server and prints each step: server, TLS, bind, search, groups,"
             + " role.",
-        "With a password, that is tried once, too."
+        "If you give a password, it is tested once."
       })
   int test(
-      @Parameters(paramLabel = "USER", description = "Their login.") String user,
-      @Option(names = "--ask-password", description = "Asks you for their password.") boolean ask,
+      @Parameters(paramLabel = "USER", description = "The user's login.") String user,
+      @Option(names = "--ask-password", description = "Prompts for the user's password.")
+          boolean ask,
       @Mixin PasswordSource password) {
     ObjectNode body = Json.object().put("user", user);
     if (ask || password.isGiven()) {

@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "login",
     description = {
-      "Logs in to an agent and keeps a token for the commands that follow, until cloudy logout.",
+      "Logs in to an agent and saves a token for later commands, until cloudy logout.",
       "Over the node's own socket no login is needed: it knows your user."
     })
 final class LoginCommand implements Runnable {
@@ -25,7 +25,7 @@ final class LoginCommand implements Runnable {
 
   private final Cloudy cloudy;
 
-  @Parameters(paramLabel = "LOGIN", description = "Your name on the node or in the directory.")
+  @Parameters(paramLabel = "LOGIN", description = "Your local or LDAP login.")
   private String login = "";
 
   @Option(
@@ -37,7 +37,7 @@ final class LoginCommand implements Runnable {
   @Option(
       names = "--code",
       paramLabel = "CODE",
-      description = "The one-time code, if the account has those. Without it, you are asked.")
+      description = "The one-time code (TOTP), if the account needs one (default: prompts).")
   private Optional<String> code = Optional.empty();
 
   @Mixin private PasswordSource password = new PasswordSource();

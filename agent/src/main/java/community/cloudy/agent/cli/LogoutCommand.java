@@ -8,11 +8,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Ends what a login left. */
-@Command(name = "logout", description = "Ends the token that cloudy login left, and forgets it.")
+@Command(name = "logout", description = "Revokes and deletes the token saved by cloudy login.")
 final class LogoutCommand implements Runnable {
   private final Cloudy cloudy;
 
-  @Option(names = "--everywhere", description = "Ends all your sessions in browsers, too.")
+  @Option(names = "--everywhere", description = "Also ends all your browser sessions.")
   private boolean everywhere;
 
   LogoutCommand(Cloudy cloudy) {

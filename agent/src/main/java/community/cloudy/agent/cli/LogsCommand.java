@@ -15,29 +15,29 @@ final class LogsCommand implements Runnable {
 
   @Option(
       names = {"-f", "--follow"},
-      description = "Keeps showing new lines, after a restart, too.")
+      description = "Follows the log, also across restarts.")
   private boolean follow;
 
   @Option(
       names = {"-n", "--tail"},
       paramLabel = "N",
       defaultValue = "100",
-      description = "How many of the last lines (default: ${DEFAULT-VALUE}).")
+      description = "The number of recent lines (default: ${DEFAULT-VALUE}).")
   private int tail;
 
   @Option(
       names = "--since",
       paramLabel = "TIME",
-      description = "Only lines since then, such as 2026-11-24T10:00:00Z.")
+      description = "The start time, such as 2026-11-24T10:00:00Z.")
   private Optional<String> since = Optional.empty();
 
   @Option(
       names = "--stream",
       paramLabel = "stdout|stderr",
-      description = "Only this one (default: both).")
+      description = "Shows only this stream (default: both).")
   private Optional<String> stream = Optional.empty();
 
-  @Parameters(paramLabel = "CONTAINER", description = "Its name or id.")
+  @Parameters(paramLabel = "CONTAINER", description = "The container's name or id.")
   private String container = "";
 
   LogsCommand(Cloudy cloudy) {

@@ -22,16 +22,16 @@ final class MembersCommand implements Runnable {
   @Option(
       names = "--status",
       paramLabel = "STATUS",
-      description = "Only alive, leaving, left or failed ones. May be repeated.")
+      description = "Filters by status: alive, leaving, left or failed. May be repeated.")
   private List<String> statuses = new ArrayList<>();
 
-  @Option(names = "--name", paramLabel = "NODE", description = "Only this one. May be repeated.")
+  @Option(names = "--name", paramLabel = "NODE", description = "Filters by name. May be repeated.")
   private List<String> names = new ArrayList<>();
 
   @Option(
       names = "--tag",
       paramLabel = "KEY=VALUE",
-      description = "Only those with this tag. May be repeated.")
+      description = "Filters by tag. May be repeated.")
   private List<String> tags = new ArrayList<>();
 
   @Option(
@@ -39,7 +39,7 @@ final class MembersCommand implements Runnable {
       arity = "0..1",
       paramLabel = "NODE",
       fallbackValue = "",
-      description = "The nearest first, with round trips from this node or from NODE.")
+      description = "Sorts by round-trip time from this node or from NODE.")
   private Optional<String> near = Optional.empty();
 
   MembersCommand(Cloudy cloudy) {

@@ -19,28 +19,27 @@ import picocli.CommandLine.Option;
 @Command(
     name = "migrate",
     description =
-        "Reads how an older Cloudy and guifi.net's packages were set, and writes it as this"
-            + " agent's configuration, with a report. Runs nothing of it and changes nothing.")
+        "Converts the settings of legacy Cloudy and guifi.net's packages, and prints a report. Never executes or modifies the old files.")
 final class MigrateCommand implements Runnable {
   private final Cloudy cloudy;
 
   @Option(
       names = "--from",
       paramLabel = "FOLDER",
-      description = "Where etc lies (default: ${DEFAULT-VALUE}).",
+      description = "The folder that contains etc (default: ${DEFAULT-VALUE}).",
       defaultValue = "/")
   private Path from = Path.of("/");
 
   @Option(
       names = "--out",
       paramLabel = "FILE",
-      description = "Writes the configuration there, if there is no such file yet.")
+      description = "Writes the configuration to this file, unless it exists.")
   private Optional<Path> out = Optional.empty();
 
   @Option(
       names = "--stacks",
       paramLabel = "FOLDER",
-      description = "Writes a Compose file there for each container template and project.")
+      description = "Writes a Compose file to this folder for each container template and project.")
   private Optional<Path> stacks = Optional.empty();
 
   MigrateCommand(Cloudy cloudy) {

@@ -59,12 +59,12 @@ final class ModuleCommand implements Runnable {
     cloudy.printJson(cloudy.client().get(path(module).toString()));
   }
 
-  @Command(name = "enable", description = "Turns a module on and starts its service.")
+  @Command(name = "enable", description = "Enables a module and starts its service.")
   void enable(@Parameters(paramLabel = "MODULE", description = MODULE) String module) {
     enabled(module, true);
   }
 
-  @Command(name = "disable", description = "Turns a module off and stops its service.")
+  @Command(name = "disable", description = "Disables a module and stops its service.")
   void disable(@Parameters(paramLabel = "MODULE", description = MODULE) String module) {
     enabled(module, false);
   }
@@ -92,7 +92,7 @@ final class ModuleCommand implements Runnable {
     post(module, "start");
   }
 
-  @Command(name = "stop", description = "Stops a module until it, or the agent, is started.")
+  @Command(name = "stop", description = "Stops a module until you start it or the agent restarts.")
   void stop(@Parameters(paramLabel = "MODULE", description = MODULE) String module) {
     post(module, "stop");
   }
@@ -102,7 +102,7 @@ final class ModuleCommand implements Runnable {
     post(module, "restart");
   }
 
-  @Command(name = "reload", description = "Reads a module's settings again.")
+  @Command(name = "reload", description = "Reloads a module's settings.")
   void reload(@Parameters(paramLabel = "MODULE", description = MODULE) String module) {
     post(module, "reload");
   }
@@ -118,11 +118,11 @@ final class ModuleCommand implements Runnable {
               names = {"-n", "--lines"},
               paramLabel = "LINES",
               defaultValue = "100",
-              description = "How many (default: ${DEFAULT-VALUE}).")
+              description = "The number of lines (default: ${DEFAULT-VALUE}).")
           int lines,
       @Option(
               names = {"-f", "--follow"},
-              description = "Goes on with what is logged, until Ctrl-C.")
+              description = "Follows the log until Ctrl-C.")
           boolean follow)
       throws InterruptedException {
     if (follow) {
@@ -146,7 +146,7 @@ final class ModuleCommand implements Runnable {
               index = "1..*",
               arity = "0..*",
               paramLabel = "KEY=VALUE",
-              description = "VALUE is JSON or text; null brings the default back.")
+              description = "VALUE is JSON or text; null restores the default.")
           List<String> changes) {
     if (changes == null || changes.isEmpty()) {
       cloudy.printJson(config(module));
@@ -200,8 +200,10 @@ final class ModuleCommand implements Runnable {
   @Command(name = "diff", description = "Compares two versions of a module's files. For admins.")
   void diff(
       @Parameters(index = "0", paramLabel = "MODULE", description = MODULE) String module,
-      @Parameters(index = "1", paramLabel = "FROM", description = "The one version.") int from,
-      @Parameters(index = "2", paramLabel = "TO", description = "The other version.") int to) {
+      @Parameters(index = "1", paramLabel = "FROM", description = "The version to compare from.")
+          int from,
+      @Parameters(index = "2", paramLabel = "TO", description = "The version to compare to.")
+          int to) {
     String query = "?from=" + from + "&to=" + to;
     JsonNode answer = cloudy.client().get(path(module).at("diff") + query);
     if (cloudy.wantsJson()) {

@@ -19,8 +19,7 @@ final class MonitorCommand implements Runnable {
       names = "--type",
       paramLabel = "TYPE",
       description =
-          "Only this, such as user or member-failed. May be repeated. Unless named, resource is"
-              + " left out: it is for pages.")
+          "Filters by type, such as user or member-failed. May be repeated. The dashboard's resource events are shown only on request.")
   private List<String> types = new ArrayList<>();
 
   private String place = "";

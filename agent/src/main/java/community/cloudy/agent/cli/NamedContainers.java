@@ -9,7 +9,7 @@ import picocli.CommandLine.Parameters;
 
 /** The containers that a command is about, one after the other. */
 final class NamedContainers {
-  @Parameters(arity = "1..*", paramLabel = "CONTAINER", description = "Its name or id.")
+  @Parameters(arity = "1..*", paramLabel = "CONTAINER", description = "The container's name or id.")
   private List<String> names = new ArrayList<>();
 
   void each(Consumer<String> deed) {

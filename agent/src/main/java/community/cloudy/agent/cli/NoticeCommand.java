@@ -10,7 +10,7 @@ import picocli.CommandLine.Parameters;
 /** Shows the community's notices, and puts up this node's. */
 @Command(
     name = "notice",
-    description = "Lists the notices that stand on every dashboard and public page.",
+    description = "Lists the notices shown on every dashboard and public page.",
     synopsisSubcommandLabel = "[post|rm]")
 final class NoticeCommand implements Runnable {
   private static final String PATH = "/v1/notices";
@@ -34,19 +34,19 @@ final class NoticeCommand implements Runnable {
     table.print();
   }
 
-  @Command(name = "post", description = "Puts up this node's notice, in place of the one before.")
+  @Command(name = "post", description = "Posts this node's notice, replacing the previous one.")
   void post(
       @Parameters(paramLabel = "TEXT", description = "200 characters at most.") String text,
       @Option(
               names = "--valid",
               paramLabel = "TIME",
               defaultValue = "24h",
-              description = "How long, 1m to 30d (default: 24h).")
+              description = "The validity period, 1m to 30d (default: 24h).")
           String valid) {
     show(cloudy.client().post(PATH, Json.object().put("text", text).put("valid", valid)));
   }
 
-  @Command(name = "rm", description = "Takes this node's notice down.")
+  @Command(name = "rm", description = "Removes this node's notice.")
   void remove() {
     cloudy.print(cloudy.client().delete(PATH), "This node has no notice now.");
   }

@@ -11,19 +11,19 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Lists containers. */
-@Command(name = "ps", description = "Lists the containers of this node, stopped ones too.")
+@Command(name = "ps", description = "Lists this node's containers, including stopped ones.")
 final class PsCommand implements Runnable {
   private final Cloudy cloudy;
 
   @Option(
       names = {"-l", "--label"},
       paramLabel = "KEY[=VALUE]",
-      description = "Only those with this label. May be repeated.")
+      description = "Filters by label. May be repeated.")
   private List<String> labels = new ArrayList<>();
 
   @Option(
       names = {"-a", "--all"},
-      description = "As with Docker; stopped ones are listed anyway.")
+      description = "Accepted for Docker compatibility; stopped containers are always listed.")
   void all(boolean wanted) {
     // Fingers type it.
   }

@@ -10,14 +10,16 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Gets an image. */
-@Command(name = "pull", description = "Gets an image from its registry.")
+@Command(name = "pull", description = "Pulls an image.")
 final class PullCommand implements Runnable {
   private final Cloudy cloudy;
 
-  @Parameters(paramLabel = "IMAGE", description = "Such as 10.1.2.3:5000/garden/site:1.2.")
+  @Parameters(
+      paramLabel = "IMAGE",
+      description = "The image, such as 10.1.2.3:5000/garden/site:1.2.")
   private String image = "";
 
-  @Option(names = "--force", description = "Even if the disk is nearly full.")
+  @Option(names = "--force", description = "Pulls even if the disk is nearly full.")
   private boolean force;
 
   PullCommand(Cloudy cloudy) {

@@ -16,26 +16,29 @@ import picocli.CommandLine.Parameters;
 /** Asks the community. */
 @Command(
     name = "query",
-    description = "Asks the nodes of the community, and prints what they say as it comes.")
+    description = "Sends a query to the community's nodes and prints responses as they arrive.")
 final class QueryCommand implements Runnable {
   private final Cloudy cloudy;
 
-  @Option(names = "--node", paramLabel = "NODE", description = "Asks only it. May be repeated.")
+  @Option(
+      names = "--node",
+      paramLabel = "NODE",
+      description = "Queries only this node. May be repeated.")
   private List<String> nodes = new ArrayList<>();
 
   @Option(
       names = "--tag",
       paramLabel = "KEY=EXPRESSION",
-      description = "Asks only nodes whose tag matches. May be repeated.")
+      description = "Queries only nodes whose tag matches. May be repeated.")
   private Map<String, String> tags = new LinkedHashMap<>();
 
-  @Option(names = "--no-ack", description = "Asks for no acknowledgements.")
+  @Option(names = "--no-ack", description = "Does not request acknowledgements.")
   private boolean noAck;
 
   @Option(
       names = "--relay-factor",
       paramLabel = "N",
-      description = "How many other nodes also carry each answer (default: 0).")
+      description = "The number of nodes that also relay each response (default: 0).")
   private int relayFactor;
 
   @Option(
@@ -44,10 +47,10 @@ final class QueryCommand implements Runnable {
       description = "How long to wait, such as 5s (default: grows with the community).")
   private Optional<String> timeout = Optional.empty();
 
-  @Parameters(index = "0", paramLabel = "NAME", description = "What is asked.")
+  @Parameters(index = "0", paramLabel = "NAME", description = "The query's name.")
   private String name = "";
 
-  @Parameters(index = "1", arity = "0..1", paramLabel = "PAYLOAD", description = "Details.")
+  @Parameters(index = "1", arity = "0..1", paramLabel = "PAYLOAD", description = "The payload.")
   private String payload = "";
 
   private boolean done;

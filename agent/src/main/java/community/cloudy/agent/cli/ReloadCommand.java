@@ -9,8 +9,7 @@ import picocli.CommandLine.Command;
 @Command(
     name = "reload",
     description =
-        "Has the agent read its configuration again; what is not about modules and logs needs a"
-            + " restart. For admins.")
+        "Reloads the configuration; settings other than modules and logging need a restart. For admins.")
 final class ReloadCommand implements Runnable {
   private final Cloudy cloudy;
 

@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "revoke",
     description = {
-      "Revokes a node's key for good, and gives all other nodes a new gossip key.",
+      "Permanently revokes a node's key, and rotates the gossip key on all other nodes.",
       "It takes the owner's recovery sheet (--from) or backup (--backup), or this command on most nodes of discovery.revokers. Without NODE it lists what is revoked."
     })
 final class RevokeCommand implements Runnable {
@@ -39,19 +39,20 @@ final class RevokeCommand implements Runnable {
 
   private final Cloudy cloudy;
 
-  @Parameters(paramLabel = "NODE", arity = "0..1", description = "The node to put out.")
+  @Parameters(paramLabel = "NODE", arity = "0..1", description = "The node to revoke.")
   private Optional<String> node = Optional.empty();
 
   @Option(
       names = "--from",
       paramLabel = "NEIGHBOUR",
-      description = "Who has copies of the node. Asks for the recovery key.")
+      description =
+          "A neighbour that stores the node's off-site backups. Prompts for the recovery key.")
   private Optional<String> from = Optional.empty();
 
   @Option(
       names = "--at",
       paramLabel = "ADDRESS",
-      description = "Where the neighbour answers, as on the recovery sheet.")
+      description = "The neighbour's address from the recovery sheet.")
   private Optional<String> at = Optional.empty();
 
   @Option(

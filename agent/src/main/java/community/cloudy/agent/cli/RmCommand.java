@@ -7,16 +7,16 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Removes containers. */
-@Command(name = "rm", description = "Removes containers; volumes with a name stay.")
+@Command(name = "rm", description = "Removes containers and keeps their named volumes.")
 final class RmCommand implements Runnable {
   private final Cloudy cloudy;
 
   @Option(
       names = {"-f", "--force"},
-      description = "Kills those that run.")
+      description = "Kills running containers.")
   private boolean force;
 
-  @Option(names = "--volumes", description = "Removes their volumes without a name, too.")
+  @Option(names = "--volumes", description = "Also removes anonymous volumes.")
   private boolean volumes;
 
   @Mixin private NamedContainers containers = new NamedContainers();

@@ -23,7 +23,7 @@ final class RttCommand implements Runnable {
       index = "1",
       arity = "0..1",
       paramLabel = "NODE2",
-      description = "Another's (default: the agent's own).")
+      description = "The second node (default: this node).")
   private Optional<String> other = Optional.empty();
 
   RttCommand(Cloudy cloudy) {

@@ -17,50 +17,54 @@ import picocli.CommandLine.Parameters;
 /** Runs a single container. */
 @Command(
     name = "run",
-    description = "Runs a container under this node's policy; gets its image if it is not here.")
+    description = "Runs a container under this node's policy, pulling the image if needed.")
 final class RunCommand implements Runnable {
   private final Cloudy cloudy;
 
-  @Option(names = "--name", required = true, paramLabel = "NAME", description = "Its name.")
+  @Option(
+      names = "--name",
+      required = true,
+      paramLabel = "NAME",
+      description = "The container's name.")
   private String name = "";
 
   @Option(
       names = {"-p", "--publish"},
       paramLabel = "PORT:PORT",
-      description = "A port of the node and the container's, as 8080:80. May be repeated.")
+      description = "Publishes a port as host:container, such as 8080:80. May be repeated.")
   private List<String> ports = new ArrayList<>();
 
   @Option(
       names = {"-v", "--volume"},
       paramLabel = "VOLUME:PATH",
-      description = "A volume, whose name begins with NAME_, and where it is. May be repeated.")
+      description = "A volume, whose name begins with NAME_, and its mount path. May be repeated.")
   private List<String> volumes = new ArrayList<>();
 
   @Option(
       names = {"-e", "--env"},
       paramLabel = "KEY=VALUE",
-      description = "A variable. May be repeated.")
+      description = "Sets an environment variable. May be repeated.")
   private Map<String, String> environment = new LinkedHashMap<>();
 
   @Option(names = "--label", paramLabel = "KEY=VALUE", description = "May be repeated.")
   private Map<String, String> labels = new LinkedHashMap<>();
 
-  @Option(names = "--network", paramLabel = "NETWORK", description = "Another network.")
+  @Option(names = "--network", paramLabel = "NETWORK", description = "The network to connect to.")
   private Optional<String> network = Optional.empty();
 
   @Option(
       names = "--restart",
       paramLabel = "POLICY",
-      description = "no, on-failure, unless-stopped or always.")
+      description = "The restart policy: no, on-failure, unless-stopped or always.")
   private Optional<String> restart = Optional.empty();
 
-  @Option(names = "--memory-mb", paramLabel = "MB", description = "Its memory.")
+  @Option(names = "--memory-mb", paramLabel = "MB", description = "The memory limit.")
   private Optional<Integer> memory = Optional.empty();
 
-  @Option(names = "--cap-add", paramLabel = "CAP", description = "A capability.")
+  @Option(names = "--cap-add", paramLabel = "CAP", description = "Adds a Linux capability.")
   private List<String> capabilities = new ArrayList<>();
 
-  @Option(names = "--device", paramLabel = "PATH", description = "A device.")
+  @Option(names = "--device", paramLabel = "PATH", description = "Adds a host device.")
   private List<String> devices = new ArrayList<>();
 
   @Option(names = "--force", description = "Pulls the image even if the disk is nearly full.")
@@ -80,7 +84,7 @@ final class RunCommand implements Runnable {
 
   @Option(
       names = {"-d", "--detach"},
-      description = "As with Docker; it runs in the background anyway.")
+      description = "Accepted for Docker compatibility; containers always run in the background.")
   void detach(boolean wanted) {
     // Fingers type it.
   }

@@ -10,36 +10,36 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Lists what the community offers. */
-@Command(
-    name = "services",
-    description = "Lists what the nodes of the community offer, the nearest first.")
+@Command(name = "services", description = "Lists the community's services, nearest first.")
 final class ServicesCommand implements Runnable {
   private static final String WATCH_WAIT = "50s";
 
   private final Cloudy cloudy;
 
-  @Option(names = "--type", paramLabel = "TYPE", description = "Only these. May be repeated.")
+  @Option(names = "--type", paramLabel = "TYPE", description = "Filters by type. May be repeated.")
   private List<String> types = new ArrayList<>();
 
-  @Option(names = "--node", paramLabel = "NODE", description = "Only its. May be repeated.")
+  @Option(names = "--node", paramLabel = "NODE", description = "Filters by node. May be repeated.")
   private List<String> nodes = new ArrayList<>();
 
-  @Option(names = "--text", paramLabel = "TEXT", description = "Only those that mention this.")
+  @Option(names = "--text", paramLabel = "TEXT", description = "Filters by text.")
   private List<String> texts = new ArrayList<>();
 
   @Option(
       names = "--health",
       paramLabel = "STATE",
-      description = "Only ok, failing or unknown ones. May be repeated.")
+      description = "Filters by health: ok, failing or unknown. May be repeated.")
   private List<String> states = new ArrayList<>();
 
   @Option(
       names = "--near",
       paramLabel = "NODE",
-      description = "The nearest to NODE first, instead of to this node.")
+      description = "Sorts by distance from NODE instead of this node.")
   private Optional<String> near = Optional.empty();
 
-  @Option(names = "--hidden", description = "Includes those of nodes that are gone.")
+  @Option(
+      names = "--hidden",
+      description = "Includes hidden services of nodes that left or failed.")
   private boolean hidden;
 
   @Option(names = "--watch", description = "Shows the list again whenever it changes.")

@@ -50,18 +50,18 @@ final class SetupCommand implements Callable<Integer> {
       names = "--root",
       paramLabel = "FOLDER",
       hidden = true,
-      description = "Where the machine's files are.")
+      description = "The root of the machine's file system.")
   private Path root = Path.of("/");
 
   @Option(
       names = {"-y", "--yes"},
-      description = "Asks nothing.")
+      description = "Runs without prompts.")
   private boolean yes;
 
-  @Option(names = "--force", description = "Replaces a configuration that is there.")
+  @Option(names = "--force", description = "Overwrites an existing configuration.")
   private boolean force;
 
-  @Option(names = "--name", description = "The node's name (default: the machine's).")
+  @Option(names = "--name", description = "The node's name (default: the host name).")
   private Optional<String> name = Optional.empty();
 
   @Option(names = "--community", description = "The community's name.")
@@ -79,9 +79,7 @@ final class SetupCommand implements Callable<Integer> {
       description = "Another node, host[:port]. May be repeated.")
   private List<String> join = new ArrayList<>();
 
-  @Option(
-      names = "--no-mdns",
-      description = "Neither finds nodes on the same link nor is found there.")
+  @Option(names = "--no-mdns", description = "Disables mDNS discovery on the local link.")
   private boolean noMdns;
 
   @Option(
@@ -101,20 +99,17 @@ final class SetupCommand implements Callable<Integer> {
   @Option(
       names = "--ldap",
       paramLabel = "URL",
-      description = "A server of the community's directory, ldaps://HOST. May be repeated.")
+      description = "An LDAP server, ldaps://HOST. May be repeated.")
   private List<String> ldap = new ArrayList<>();
 
-  @Option(
-      names = "--ldap-base",
-      paramLabel = "DN",
-      description = "Below which the people of the directory are.")
+  @Option(names = "--ldap-base", paramLabel = "DN", description = "The base DN for LDAP users.")
   private Optional<String> ldapBase = Optional.empty();
 
   @Option(
       names = "--engine",
       paramLabel = "none|SOCKET",
       description =
-          "The container engine's socket (default: none). Alone, on a node that is set up, it changes only that.")
+          "The Docker socket (default: none). Used alone on a configured node, changes only this setting.")
   private Optional<String> engine = Optional.empty();
 
   private String label = "";
@@ -126,8 +121,7 @@ final class SetupCommand implements Callable<Integer> {
       names = "--invitation",
       paramLabel = "CODE",
       description =
-          "Joins by the code that cloudy invite prints on a node of the community: its name,"
-              + " addresses, key and directory are not asked.")
+          "Joins with a code from cloudy invite, which supplies the community's name, addresses, key and LDAP directory.")
   private Optional<String> invitation = Optional.empty();
 
   SetupCommand(Cloudy cloudy) {

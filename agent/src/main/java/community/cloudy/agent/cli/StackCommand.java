@@ -29,7 +29,7 @@ import picocli.CommandLine.Spec;
     synopsisSubcommandLabel = "COMMAND")
 final class StackCommand implements Runnable {
   static final String PATH = "/v1/stacks";
-  private static final String NO_BACKUP = "Skips the backup before it.";
+  private static final String NO_BACKUP = "Skips the backup before the change.";
   private static final String SWARM = "Runs it on all nodes of the Swarm that this one manages.";
   private static final String NOT_ALLOWED = "This stack is not allowed on this node.";
   // Stands for the end of a sentence, which is only known when the job is over.
@@ -54,7 +54,7 @@ final class StackCommand implements Runnable {
   @Command(
       name = "ls",
       aliases = "list",
-      description = "Lists the stacks, those that others made too.")
+      description = "Lists stacks, including those created outside Cloudy.")
   void list() {
     JsonNode answer = cloudy.client().get(PATH);
     Table table =
@@ -110,7 +110,7 @@ final class StackCommand implements Runnable {
     }
   }
 
-  @Command(name = "create", description = "Makes a stack of a Compose file and brings it up.")
+  @Command(name = "create", description = "Creates and starts a stack from a Compose file.")
   void create(
       @Mixin StackFileOptions files,
       @Option(names = "--swarm", description = SWARM) boolean swarm) {
@@ -186,8 +186,7 @@ final class StackCommand implements Runnable {
 
   @Command(
       name = "update",
-      description =
-          "Changes a stack's files. If it does not become healthy, the version before comes back.")
+      description = "Updates a stack's files. Rolls back if it does not become healthy.")
   void update(
       @Mixin StackFileOptions files,
       @Option(names = "--no-backup", description = NO_BACKUP) boolean noBackup) {
@@ -208,7 +207,7 @@ final class StackCommand implements Runnable {
                 cloudy.client().put(path(name), body), "The stack " + name + " is changed" + DOWN));
   }
 
-  @Command(name = "validate", description = "Says what this node's policy would refuse.")
+  @Command(name = "validate", description = "Checks a stack against this node's policy.")
   void validate(
       @Mixin StackFileOptions files,
       @Option(names = "--swarm", description = SWARM) boolean swarm) {
@@ -230,7 +229,7 @@ final class StackCommand implements Runnable {
       @Option(
               names = "--without-disk",
               description =
-                  "Though a disk is missing that it had: its data were moved into that folder.")
+                  "Starts despite a missing disk, if you moved its data into the mount folder.")
           boolean withoutDisk) {
     ObjectNode body = Json.object();
     if (withoutDisk) {
@@ -242,7 +241,7 @@ final class StackCommand implements Runnable {
 
   @Command(
       name = "down",
-      description = "Stops a stack until it is brought up again. Its data stay.")
+      description = "Stops a stack until you start it again, and keeps its data.")
   void down(@Parameters(paramLabel = "NAME") String name) {
     act(name, "down", "The stack %s is down.");
   }
@@ -261,11 +260,11 @@ final class StackCommand implements Runnable {
               names = "--to",
               required = true,
               paramLabel = "NODE|FOLDER",
-              description = "A node, or with a / in it a folder on that disk.")
+              description = "The target node, or a folder on the target disk if it contains a /.")
           String to,
       @Option(
               names = "--anyway",
-              description = "Also where it would not be quite the same on that node.")
+              description = "Proceeds even if the stack would behave differently on that node.")
           boolean anyway) {
     if (!to.contains("/")) {
       ObjectNode body = Json.object().put("node", to).put("anyway", anyway);
@@ -284,7 +283,7 @@ final class StackCommand implements Runnable {
     act(name, "pull", "The images of %s are here; bring it up to use them.");
   }
 
-  @Command(name = "apply", description = "Applies what was changed by hand in a stack's folder.")
+  @Command(name = "apply", description = "Applies manual edits in a stack's folder.")
   void apply(
       @Parameters(paramLabel = "NAME") String name,
       @Option(names = "--no-backup", description = NO_BACKUP) boolean noBackup) {
@@ -299,7 +298,7 @@ final class StackCommand implements Runnable {
     follow(answer, sentence.formatted(name));
   }
 
-  @Command(name = "rollback", description = "Goes back to an earlier version of a stack.")
+  @Command(name = "rollback", description = "Rolls a stack back to an earlier version.")
   void rollback(
       @Parameters(paramLabel = "NAME") String name,
       @Parameters(paramLabel = "VERSION") int version,
@@ -317,9 +316,7 @@ final class StackCommand implements Runnable {
       @Parameters(paramLabel = "NAME") String name,
       @Option(names = "--data", description = "Deletes its volumes and its folder, too.")
           boolean data,
-      @Option(
-              names = "--no-backup",
-              description = "Deletes them without a backup of what they hold.")
+      @Option(names = "--no-backup", description = "Deletes them without a final backup.")
           boolean noBackup) {
     String query = data ? "?data=remove" + (noBackup ? "&backup=false" : "") : "?data=keep";
     follow(cloudy.client().delete(path(name) + query), "The stack " + name + " is gone.");
@@ -340,7 +337,9 @@ final class StackCommand implements Runnable {
             + (saved.isEmpty() ? "" : " Its data were saved before, as " + saved + "."));
   }
 
-  @Command(name = "data", description = "Shows where a stack's data are, and what backups hold.")
+  @Command(
+      name = "data",
+      description = "Shows where a stack's data are stored, and which are backed up.")
   void data(@Parameters(paramLabel = "NAME") String name) {
     JsonNode answer = cloudy.client().get(path(name) + "/data");
     Table table = cloudy.table(answer, "PLACE", "SIZE", "BACKUPS");
@@ -356,17 +355,17 @@ final class StackCommand implements Runnable {
   @Command(name = "logs", description = "Shows a stack's logs.")
   void logs(
       @Parameters(paramLabel = "NAME") String name,
-      @Option(names = "--service", paramLabel = "SERVICE", description = "Only its.")
+      @Option(names = "--service", paramLabel = "SERVICE", description = "Shows only this service.")
           List<String> services,
       @Option(
               names = {"-n", "--tail"},
               paramLabel = "LINES",
               defaultValue = "100",
-              description = "How many of the last (default: ${DEFAULT-VALUE}).")
+              description = "The number of recent lines (default: ${DEFAULT-VALUE}).")
           int tail,
       @Option(
               names = {"-f", "--follow"},
-              description = "Keeps showing new lines.")
+              description = "Follows the log.")
           boolean follow) {
     RequestPath path =
         new RequestPath(path(name) + "/logs")
@@ -399,21 +398,21 @@ final class StackCommand implements Runnable {
         .print();
   }
 
-  @Command(name = "adopt", description = "Takes over a stack that was made without Cloudy.")
+  @Command(name = "adopt", description = "Adopts a stack created outside Cloudy.")
   void adopt(@Parameters(paramLabel = "NAME") String name) {
     JsonNode answer = cloudy.client().post(path(name) + "/adopt", Json.object());
     cloudy.print(
         answer, "The stack %s is this node's; apply its files to add limits.".formatted(name));
   }
 
-  @Command(name = "exceptions", description = "Lists what an admin allowed a stack.")
+  @Command(name = "exceptions", description = "Lists a stack's policy exceptions.")
   void exceptions(@Parameters(paramLabel = "NAME") String name) {
     printExceptions(cloudy.client().get(path(name) + "/exceptions"));
   }
 
   @Command(
       name = "grant",
-      description = "Allows a stack what the policy refuses, such as device:/dev/ttyUSB0.")
+      description = "Grants a stack a policy exception, such as device:/dev/ttyUSB0.")
   void grant(
       @Parameters(paramLabel = "NAME") String name,
       @Parameters(paramLabel = "EXCEPTION") String exception) {

@@ -28,16 +28,19 @@ final class StackFileOptions {
       arity = "0..1",
       paramLabel = "FOLDER",
       description =
-          "A folder, or an archive of one (zip, tar). Of a large one, what the Compose file needs is taken.")
+          "A folder or archive (zip, tar). If it is large, only files that the Compose file needs are used.")
   private Optional<Path> folder = Optional.empty();
 
   @Option(
       names = {"-f", "--file"},
       paramLabel = "FILE",
-      description = "The Compose file (default: compose.yaml); - reads it from the input.")
+      description = "The Compose file (default: compose.yaml); - is standard input.")
   private Optional<String> compose = Optional.empty();
 
-  @Option(names = "--env", paramLabel = "FILE", description = "A file of variables: its .env.")
+  @Option(
+      names = "--env",
+      paramLabel = "FILE",
+      description = "The file to use as the stack's .env.")
   private Optional<Path> env = Optional.empty();
 
   @Option(

@@ -10,14 +10,14 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Shows what a container uses. */
-@Command(name = "stats", description = "Shows each second what a container uses.")
+@Command(name = "stats", description = "Shows a container's resource usage every second.")
 final class StatsCommand implements Runnable {
   private final Cloudy cloudy;
 
-  @Option(names = "--once", description = "Shows it once.")
+  @Option(names = "--once", description = "Prints one sample and exits.")
   private boolean once;
 
-  @Parameters(paramLabel = "CONTAINER", description = "Its name or id.")
+  @Parameters(paramLabel = "CONTAINER", description = "The container's name or id.")
   private String container = "";
 
   StatsCommand(Cloudy cloudy) {

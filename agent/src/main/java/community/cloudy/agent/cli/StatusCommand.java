@@ -15,7 +15,7 @@ import picocli.CommandLine.Command;
 /** Tells on one screen how the node is. */
 @Command(
     name = "status",
-    description = "Tells on one screen how the node, its services, modules and stacks are.")
+    description = "Summarises the status of the node, its services, modules and stacks.")
 final class StatusCommand implements Runnable {
   private final Cloudy cloudy;
 

@@ -15,8 +15,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "tags",
     description = {
-      "Shows this node's tags, after changing them if so told.",
-      "A change holds until the agent restarts; gossip.tags in the configuration holds for ever."
+      "Shows or changes this node's tags.",
+      "Changes last until the agent restarts; set gossip.tags to make them permanent."
     })
 final class TagsCommand implements Runnable {
   private static final String PATH = "/v1/agent/tags";

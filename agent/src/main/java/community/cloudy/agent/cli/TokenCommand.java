@@ -16,7 +16,7 @@ import picocli.CommandLine.Spec;
 /** Manages the tokens of scripts. */
 @Command(
     name = "token",
-    description = "Manages the tokens by which scripts use the API.",
+    description = "Manages API tokens.",
     synopsisSubcommandLabel = "list|create|revoke")
 final class TokenCommand implements Runnable {
   private static final String PATH = "/v1/tokens";
@@ -52,15 +52,15 @@ final class TokenCommand implements Runnable {
     table.print();
   }
 
-  @Command(name = "create", description = "Makes a token and prints it, this once.")
+  @Command(name = "create", description = "Creates a token and prints it once.")
   void create(
-      @Parameters(paramLabel = "NAME", description = "What it is for.") String name,
+      @Parameters(paramLabel = "NAME", description = "The token's name.") String name,
       @Option(names = "--role", paramLabel = "ROLE", description = "Its role (default: yours).")
           Optional<String> role,
       @Option(
               names = "--days",
               paramLabel = "DAYS",
-              description = "How long it lasts, 1 to 366 (default: 90).")
+              description = "Days until it expires, 1 to 366 (default: 90).")
           Optional<Integer> days) {
     ObjectNode body = Json.object().put("name", name);
     role.ifPresent(word -> body.put("role", word));
@@ -69,13 +69,14 @@ final class TokenCommand implements Runnable {
     cloudy.print(made, made.path("token").asText());
   }
 
-  @Command(name = "revoke", aliases = "rm", description = "Ends a token.")
+  @Command(name = "revoke", aliases = "rm", description = "Revokes a token.")
   void revoke(
-      @Parameters(paramLabel = "NAME", description = "As cloudy token list names it.") String name,
+      @Parameters(paramLabel = "NAME", description = "The token, as shown by cloudy token list.")
+          String name,
       @Option(
               names = "--owner",
               paramLabel = "LOGIN",
-              description = "Whose it is (default: yours).")
+              description = "The token's owner (default: you).")
           Optional<String> owner) {
     ApiClient client = cloudy.client();
     String whose = owner.orElseGet(() -> client.get("/v1/whoami").path("login").asText());

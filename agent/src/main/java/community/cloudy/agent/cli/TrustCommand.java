@@ -10,7 +10,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "trust",
     description = {
-      "Shows which key each node's name belongs to: the first that was seen with it.",
+      "Shows the key pinned for each node name (trust on first use).",
       "Another key that claims a name is refused until you accept it, as after a node was"
           + " reinstalled. Ask its owner for the fingerprint first."
     })
@@ -39,10 +39,12 @@ final class TrustCommand implements Runnable {
   }
 
   /** Gives a name to the key that claims it. */
-  @Command(name = "accept", description = "Gives a node's name to the key that claims it.")
+  @Command(name = "accept", description = "Accepts a new key for a node's name.")
   void accept(
       @Parameters(paramLabel = "NODE", description = "The node's name.") String node,
-      @Parameters(paramLabel = "FINGERPRINT", description = "The key's, 64 hexadecimal digits.")
+      @Parameters(
+              paramLabel = "FINGERPRINT",
+              description = "The key's fingerprint, 64 hexadecimal digits.")
           String fingerprint) {
     JsonNode answer =
         cloudy

@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 /** Tells how versions run at neighbours, and sets when apps are updated. */
 @Command(
     name = "updates",
-    description = "Shows newer versions of Cloudy and of apps, and how they run at neighbours.",
+    description = "Shows updates for Cloudy and apps, with health reports from neighbours.",
     synopsisSubcommandLabel = "[set]")
 final class UpdatesCommand implements Runnable {
   private static final String PATH = "/v1/updates";
@@ -67,13 +67,14 @@ final class UpdatesCommand implements Runnable {
             .formatted(well, trial.path("week").asInt(), failed);
   }
 
-  @Command(name = "set", description = "Says when the app of a stack is updated.")
+  @Command(name = "set", description = "Sets a stack's update policy.")
   void set(
       @Parameters(index = "0", paramLabel = "STACK") String stack,
       @Parameters(
               index = "1",
               paramLabel = "ask|tried|now",
-              description = "When you say so, at night when neighbours have tried it, or at once.")
+              description =
+                  "Manually (ask), at night once neighbours have tested it (tried), or immediately (now).")
           String when) {
     cloudy.print(
         cloudy

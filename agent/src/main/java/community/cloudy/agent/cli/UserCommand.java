@@ -46,7 +46,7 @@ final class UserCommand implements Runnable {
 
   @Command(name = "list", aliases = "ls", description = "Lists the local users.")
   void list(
-      @Option(names = "--all", description = "Also LDAP accounts and removed ones, with their ids.")
+      @Option(names = "--all", description = "Includes LDAP and removed accounts, with their ids.")
           boolean all) {
     if (all) {
       listAccounts();
@@ -87,7 +87,7 @@ final class UserCommand implements Runnable {
               names = "--role",
               paramLabel = "guest|viewer|operator|admin",
               defaultValue = "viewer",
-              description = "What they may do (default: ${DEFAULT-VALUE}).")
+              description = "The role (default: ${DEFAULT-VALUE}).")
           String role,
       @Mixin PasswordSource password) {
     ObjectNode body =
@@ -104,8 +104,8 @@ final class UserCommand implements Runnable {
   @Command(
       name = "invite",
       description = {
-        "Makes a code by which somebody chooses a login and a password of their own, once.",
-        "With NAME, who has that account chooses another password: for those who forgot it."
+        "Creates a single-use invitation code for choosing a login and password.",
+        "With NAME, the code resets that account's password."
       })
   void invite(
       @Parameters(paramLabel = "NAME", arity = "0..1", description = "An account's login.")
@@ -113,13 +113,13 @@ final class UserCommand implements Runnable {
       @Option(
               names = "--role",
               paramLabel = "guest|viewer|operator|admin",
-              description = "What they may do (default: viewer).")
+              description = "The role (default: viewer).")
           Optional<String> role,
       @Option(
               names = "--days",
               paramLabel = "DAYS",
               defaultValue = "7",
-              description = "For how long it is good, 31 at most (default: ${DEFAULT-VALUE}).")
+              description = "Days until it expires, at most 31 (default: ${DEFAULT-VALUE}).")
           int days) {
     if (name.isPresent() && role.isPresent()) {
       throw new ParameterException(
@@ -172,7 +172,7 @@ final class UserCommand implements Runnable {
         : " " + title + " that still work: " + String.join(", ", names) + ".";
   }
 
-  @Command(name = "role", description = "Gives a local user another role and logs them out.")
+  @Command(name = "role", description = "Changes a local user's role and logs them out.")
   void role(
       @Parameters(paramLabel = "NAME", description = "The user's login.") String name,
       @Parameters(paramLabel = "ROLE", description = "guest, viewer, operator or admin.")
@@ -183,7 +183,7 @@ final class UserCommand implements Runnable {
 
   @Command(
       name = "relink",
-      description = "Gives an LDAP account to the entry that was made anew for the same person.")
+      description = "Links an LDAP account to the same person's recreated entry.")
   void relink(
       @Parameters(paramLabel = "NAME", description = "The old account's login.") String name) {
     JsonNode account = cloudy.client().post(path(name) + "/relink", Json.object());
@@ -195,7 +195,8 @@ final class UserCommand implements Runnable {
 
   @Command(
       name = "lock",
-      description = "Locks a local or LDAP user out of this node, and ends what they have issued.")
+      description =
+          "Locks a local or LDAP user out of this node, and revokes what they have issued.")
   void lock(@Parameters(paramLabel = "NAME", description = "The user's login.") String name) {
     lock(name, true, " is locked out.");
   }
@@ -225,10 +226,9 @@ final class UserCommand implements Runnable {
   @Command(
       name = "reset-factors",
       description =
-          "Removes the passkeys and codes of who has lost them, and lets them add one for a day.")
+          "Resets a user's passkeys and one-time codes, and gives them a day to add a new one.")
   void resetFactors(
-      @Parameters(paramLabel = "NAME", description = "Their login, also of the directory.")
-          String name) {
+      @Parameters(paramLabel = "NAME", description = "The local or LDAP login.") String name) {
     cloudy.print(
         cloudy.client().delete(path(name) + "/factors"),
         name + " logs in with the password alone, and may add a second factor.");
@@ -236,8 +236,9 @@ final class UserCommand implements Runnable {
 
   @Command(
       name = "require-factors",
-      description = "Lets admins only look until they have a passkey or one-time codes.")
-  void requireFactors(@Option(names = "--off", description = "No longer.") boolean off) {
+      description = "Makes admins read-only until they have a passkey or one-time codes.")
+  void requireFactors(
+      @Option(names = "--off", description = "Removes the requirement.") boolean off) {
     cloudy.print(
         cloudy.client().put("/v1/factor-rule", Json.object().put("required", !off)),
         off

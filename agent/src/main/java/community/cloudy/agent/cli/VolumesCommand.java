@@ -19,7 +19,7 @@ final class VolumesCommand implements Runnable {
 
   @Option(
       names = {"-s", "--size"},
-      description = "Tells how large they are, which takes longer.")
+      description = "Includes sizes, which takes longer.")
   private boolean size;
 
   VolumesCommand(Cloudy cloudy) {
@@ -49,8 +49,8 @@ final class VolumesCommand implements Runnable {
   @Command(
       name = "rm",
       aliases = "remove",
-      description = "Removes a volume with all that is in it. For admins.")
-  void remove(@Parameters(paramLabel = "VOLUME", description = "Its name.") String name) {
+      description = "Removes a volume and its data. For admins.")
+  void remove(@Parameters(paramLabel = "VOLUME", description = "The volume's name.") String name) {
     String path = new RequestPath("/v1/volumes").at(name).toString();
     cloudy.print(cloudy.client().delete(path), "Removed " + name + ".");
   }

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import picocli.CommandLine.Command;
 
 /** Tells who the agent takes the person for. */
-@Command(name = "whoami", description = "Shows who you are to the agent, and your role.")
+@Command(name = "whoami", description = "Shows your login and role.")
 final class WhoamiCommand implements Runnable {
   private final Cloudy cloudy;
 

@@ -9,7 +9,7 @@ import picocli.CommandLine.Parameters;
 final class WithdrawCommand implements Runnable {
   private final Cloudy cloudy;
 
-  @Parameters(paramLabel = "ID", description = "As announce and why name it.")
+  @Parameters(paramLabel = "ID", description = "The service's id, as shown by announce and why.")
   private String id = "";
 
   WithdrawCommand(Cloudy cloudy) {

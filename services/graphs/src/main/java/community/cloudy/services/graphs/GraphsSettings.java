@@ -22,65 +22,65 @@ import java.util.stream.Collectors;
 /** What a person can set of the graph server. */
 public record GraphsSettings(
     @Setting(
-            value = "How often devices are asked, 10s to 300s",
+            value = "Polling interval, 10s to 300s",
             ca = "Cada quant es consulten els dispositius, de 10s a 300s",
             es = "Cada cuánto se consultan los dispositivos, de 10s a 300s",
             fallback = "300s")
         Duration interval,
     @Setting(
-            value = "Devices to watch",
+            value = "Devices to monitor",
             ca = "Dispositius que es vigilen",
             es = "Dispositivos que se vigilan")
         List<DeviceSettings> devices,
     @Setting(
-            value = "The community's own list of devices, in CNML",
+            value = "Device list in CNML",
             ca = "La llista de dispositius de la comunitat, en CNML",
             es = "La lista de dispositivos de la comunidad, en CNML")
         CnmlSettings cnml,
     @Setting(
-            value = "A list of devices, as a spreadsheet saves it or snpservices read it",
+            value = "Device list in CSV, from a spreadsheet or snpservices",
             ca = "Una llista de dispositius, com la desa un full de càlcul o la llegia snpservices",
             es =
                 "Una lista de dispositivos, como la guarda una hoja de cálculo o la leía"
                     + " snpservices")
         CsvSettings csv,
     @Setting(
-            value = "The nodes of the community that gossip knows",
+            value = "Monitoring of the community's nodes",
             ca = "Els nodes de la comunitat que coneix el gossip",
             es = "Los nodos de la comunidad que conoce el gossip")
         CommunitySettings community,
     @Setting(
-            value = "What devices may be asked with",
+            value = "Credentials for polling",
             ca = "Amb què es poden consultar els dispositius",
             es = "Con qué se pueden consultar los dispositivos")
         List<CredentialSettings> credentials,
     @Setting(
-            value = "How devices are asked by SNMP",
+            value = "SNMP polling",
             ca = "Com es consulten els dispositius per SNMP",
             es = "Cómo se consultan los dispositivos por SNMP")
         SnmpSettings snmp,
     @Setting(
-            value = "How long devices take to answer",
+            value = "Latency measurement (ping)",
             ca = "Quant triguen a respondre els dispositius",
             es = "Cuánto tardan en responder los dispositivos")
         PingSettings ping,
     @Setting(
-            value = "How measurements are kept",
+            value = "Storage of measurements",
             ca = "Com es desen les mesures",
             es = "Cómo se guardan las medidas")
         StoreSettings store,
     @Setting(
-            value = "From where on a link needs somebody to look at it",
+            value = "Thresholds for link problems",
             ca = "A partir d'on cal que algú miri un enllaç",
             es = "A partir de dónde hace falta que alguien mire un enlace")
         LimitsSettings limits,
     @Setting(
-            value = "Answers to programs that know guifi.net's snpservices",
+            value = "Compatibility with guifi.net's snpservices",
             ca = "Respostes per a programes que coneixen l'snpservices de guifi.net",
             es = "Respuestas para programas que conocen el snpservices de guifi.net")
         SnpSettings snpservices,
     @Setting(
-            value = "Messages when a device goes down, or a link fills or fades",
+            value = "Alerts for device outages, busy links and fading signals",
             ca = "Missatges quan cau un dispositiu, o un enllaç s'omple o s'afebleix",
             es = "Mensajes cuando cae un dispositivo, o un enlace se llena o se debilita")
         AlertSettings alerts) {

@@ -27,7 +27,7 @@ public final class ImagesModule implements ServiceModule<ImagesSettings, Images>
             "ca", "Imatges dels veïns",
             "es", "Imágenes de los vecinos"),
         Map.of(
-            "en", "Gets apps from the nearest node that has them; what nobody has is fetched once.",
+            "en", "Registry mirror: pulls images from the nearest node, or once from the Internet.",
             "ca",
                 "Obté les aplicacions del node més proper que les té; el que ningú no té es baixa"
                     + " un cop.",

@@ -19,7 +19,7 @@ public final class PeerstreamerModule implements ServiceModule<PeerstreamerSetti
         "peerstreamer",
         Map.of("en", "Live video", "ca", "Vídeo en directe", "es", "Vídeo en directo"),
         Map.of(
-            "en", "Carries live video from one member to all; those who watch hand it on.",
+            "en", "Streams live video to the community; viewers' nodes relay it to others.",
             "ca", "Porta vídeo en directe d'un membre a tots; qui el mira el fa córrer.",
             "es", "Lleva vídeo en directo de un miembro a todos; quien lo ve lo pasa a otros."),
         Set.of(RunMode.PROCESS, RunMode.EXTERNAL),

@@ -10,8 +10,7 @@ import java.util.Optional;
 public record PeerstreamerSettings(
     @Setting(
             value =
-                "What carries the channels that are published here: segments (ffmpeg is enough),"
-                    + " peerstreamer, or auto for peerstreamer where its program is there",
+                "Transport for published channels: segments (needs only ffmpeg), peerstreamer, or auto to use peerstreamer if installed",
             ca =
                 "Què porta els canals d'aquí: segments (n'hi ha prou amb ffmpeg), peerstreamer o"
                     + " auto",
@@ -19,7 +18,7 @@ public record PeerstreamerSettings(
             fallback = "auto")
         Engine engine,
     @Setting(
-            value = "TCP port at which other nodes get segments from this one",
+            value = "TCP port for serving segments to other nodes",
             ca = "Port TCP on els altres nodes recullen segments d'aquest",
             es = "Puerto TCP donde los demás nodos recogen segmentos de este",
             fallback = "6180",
@@ -27,7 +26,7 @@ public record PeerstreamerSettings(
             max = 65535)
         int port,
     @Setting(
-            value = "How many nodes get a channel straight from this one; the others from these",
+            value = "Number of nodes served directly per channel; they relay to the rest",
             ca = "Quants nodes reben un canal directament d'aquest; els altres, d'aquests",
             es = "Cuántos nodos reciben un canal directamente de este; los demás, de estos",
             fallback = "2",
@@ -35,13 +34,13 @@ public record PeerstreamerSettings(
             max = 16)
         int copies,
     @Setting(
-            value = "How much of each channel is kept, for other nodes and to wind back",
+            value = "Buffer length per channel, for relaying and rewinding",
             ca = "Quanta estona de cada canal es desa, per als altres nodes i per rebobinar",
             es = "Cuánto de cada canal se guarda, para los demás nodos y para rebobinar",
             fallback = "2m")
         Duration keep,
     @Setting(
-            value = "Converts what browsers cannot show; that takes a good part of a processor",
+            value = "Transcode video that browsers cannot play; uses much of a CPU core",
             ca =
                 "Converteix el que els navegadors no poden mostrar; ocupa bona part d'un"
                     + " processador",
@@ -51,40 +50,39 @@ public record PeerstreamerSettings(
             fallback = "true")
         boolean convert,
     @Setting(
-            value = "The streamer",
+            value = "Path to the streamer",
             ca = "El programa que retransmet",
             es = "El programa que retransmite",
             fallback = "/opt/peerstreamer/streamer-udp-grapes-static")
         Path program,
     @Setting(
             value =
-                "Command line of the streamer: classic (streamer-udp-grapes), engine (pstreamer),"
-                    + " or auto to find out",
+                "Streamer variant: classic (streamer-udp-grapes), engine (pstreamer), or auto to detect it",
             ca = "Línia d'ordres del programa: classic, engine o auto",
             es = "Línea de órdenes del programa: classic, engine o auto",
             fallback = "auto")
         Dialect dialect,
     @Setting(
-            value = "Network interface of the streamer; that of the node's address if not written",
+            value = "Network interface of the streamer; by default the one with the node's address",
             ca = "Interfície de xarxa del programa",
             es = "Interfaz de red del programa",
             pattern = "[A-Za-z0-9][A-Za-z0-9_.-]{0,14}",
             form = "the name of a network card, such as eth0")
         Optional<String> networkInterface,
     @Setting(
-            value = "UDP ports on which others reach the channels, one a channel",
+            value = "UDP ports for peers, one per channel",
             ca = "Ports UDP on els altres troben els canals",
             es = "Puertos UDP donde los demás encuentran los canales",
             fallback = "6200-6299")
         PortRange p2pPorts,
     @Setting(
-            value = "UDP ports used within the node, three a channel; close them to others",
+            value = "Internal UDP ports, three per channel; block them in the firewall",
             ca = "Ports UDP interns del node; tanqueu-los als altres",
             es = "Puertos UDP internos del nodo; ciérrelos a los demás",
             fallback = "17200-17999")
         PortRange localPorts,
     @Setting(
-            value = "Most channels at once",
+            value = "Maximum number of channels",
             ca = "Màxim de canals alhora",
             es = "Máximo de canales a la vez",
             fallback = "8",
@@ -92,7 +90,7 @@ public record PeerstreamerSettings(
             max = 64)
         int maxChannels,
     @Setting(
-            value = "Most kbit/s that a channel may carry",
+            value = "Maximum bitrate per channel, in kbit/s",
             ca = "Màxim de kbit/s d'un canal",
             es = "Máximo de kbit/s de un canal",
             fallback = "5000",
@@ -100,7 +98,7 @@ public record PeerstreamerSettings(
             max = 100_000)
         int maxChannelKbit,
     @Setting(
-            value = "Most kbit/s that all channels together may carry",
+            value = "Maximum total bitrate, in kbit/s",
             ca = "Màxim de kbit/s de tots els canals",
             es = "Máximo de kbit/s de todos los canales",
             fallback = "20000",
@@ -108,13 +106,13 @@ public record PeerstreamerSettings(
             max = 1_000_000)
         int maxKbit,
     @Setting(
-            value = "Ends a channel that has carried nothing for as long, and tries again later",
+            value = "Idle time after which a channel is stopped and retried later",
             ca = "Atura un canal que no porta res durant aquest temps",
             es = "Detiene un canal que no lleva nada durante este tiempo",
             fallback = "30s")
         Duration idleTimeout,
     @Setting(
-            value = "MB that recordings leave free on the disk: one ends before it takes them",
+            value = "Disk space that recordings must leave free, in MB",
             ca = "MB que les gravacions deixen lliures al disc",
             es = "MB que las grabaciones dejan libres en el disco",
             fallback = "1000",
@@ -122,7 +120,7 @@ public record PeerstreamerSettings(
             max = 100_000_000)
         int freeMb,
     @Setting(
-            value = "Folder below which files may be published, beside the node's own",
+            value = "Additional folders from which files may be published",
             ca = "Carpetes amb fitxers que es poden publicar",
             es = "Carpetas con archivos que se pueden publicar")
         List<Path> paths,
@@ -132,32 +130,32 @@ public record PeerstreamerSettings(
             es = "Cámaras que se pueden publicar")
         List<Path> devices,
     @Setting(
-            value = "ffmpeg, which reads sources and makes HLS",
+            value = "Path to ffmpeg, which reads sources and produces HLS",
             ca = "ffmpeg, que llegeix les fonts i fa HLS",
             es = "ffmpeg, que lee las fuentes y hace HLS",
             fallback = "/usr/bin/ffmpeg")
         Path ffmpeg,
     @Setting(
-            value = "VLC, which reads sources where there is no ffmpeg",
+            value = "Path to VLC, which reads sources if ffmpeg is missing",
             ca = "VLC, que llegeix les fonts si no hi ha ffmpeg",
             es = "VLC, que lee las fuentes si no hay ffmpeg",
             fallback = "/usr/bin/vlc")
         Path vlc,
     @Setting(
-            value = "Makes HLS of each channel, for browsers",
+            value = "Produce HLS for browsers",
             ca = "Fa HLS de cada canal, per als navegadors",
             es = "Hace HLS de cada canal, para los navegadores",
             fallback = "true")
         boolean hls,
     @Setting(
-            value = "User that the programs run as; the agent's if nothing is written",
+            value = "User to run as; the agent's user if not set",
             ca = "Usuari amb què s'executen els programes",
             es = "Usuario con el que se ejecutan los programas",
             pattern = "[a-z_][a-z0-9_-]{0,31}",
             form = "the name of an account")
         Optional<String> user,
     @Setting(
-            value = "Where a peerstreamer-ng answers that runs by itself, with run: external",
+            value = "URL of an existing peerstreamer-ng, with run: external",
             ca = "On respon un peerstreamer-ng extern",
             es = "Dónde responde un peerstreamer-ng externo",
             fallback = "http://127.0.0.1:3000",

@@ -13,8 +13,7 @@ import picocli.CommandLine.Parameters;
 /** Says which names the relay leads to neighbours. */
 @Command(
     name = "relay",
-    description =
-        "Lists the public names that this node leads to neighbours, and who asks for one.",
+    description = "Lists the public names that this node relays, and pending requests.",
     synopsisSubcommandLabel = "[allow|refuse]")
 final class RelayCommand implements Runnable {
   private static final String PATH = "/v1/modules/relay/names";
@@ -39,14 +38,15 @@ final class RelayCommand implements Runnable {
     table.print();
   }
 
-  @Command(name = "allow", description = "Leads a name to the node that asks for it.")
+  @Command(name = "allow", description = "Approves a request to relay a name.")
   void allow(
-      @Parameters(paramLabel = "NAME", description = "Such as photos.example.org.") String name,
+      @Parameters(paramLabel = "NAME", description = "The public name, such as photos.example.org.")
+          String name,
       @Option(
               names = "--node",
               paramLabel = "NODE",
               defaultValue = "",
-              description = "Which node, if several ask for it.")
+              description = "The node, if several request the name.")
           String node) {
     cloudy.print(
         cloudy.client().post(PATH, Json.object().put("name", name).put("node", node)),
@@ -55,7 +55,7 @@ final class RelayCommand implements Runnable {
 
   @Command(
       name = "refuse",
-      description = "Says no to who asks for a name, or leads it no more and ends its connections.")
+      description = "Rejects a request, or stops relaying a name and closes its connections.")
   void refuse(@Parameters(paramLabel = "NAME") String name) {
     cloudy.print(
         cloudy.client().delete(new RequestPath(PATH).at(name).toString()),

@@ -27,7 +27,7 @@ public final class RelayModule implements ServiceModule<RelaySettings, Relay> {
             "Paso desde Internet"),
         Map.of(
             "en",
-            "Lends this node's public address to neighbours' apps, without seeing what passes.",
+            "Forwards encrypted connections from this node's public address to neighbours' apps.",
             "ca",
             "Deixa l’adreça pública d’aquest node a les aplicacions dels veïns, sense veure què hi passa.",
             "es",

@@ -10,20 +10,20 @@ import java.util.Optional;
 /** What a person can set of the relay. */
 public record RelaySettings(
     @Setting(
-            value = "The public address or name of this node, which neighbours are told",
+            value = "Public address or host name of this node, shown to neighbours",
             ca = "L’adreça o el nom públic d’aquest node, que es comunica als veïns",
             es = "La dirección o el nombre público de este nodo, que se comunica a los vecinos",
             pattern = "[A-Za-z0-9.:-]{1,120}",
             form = "a name or an address")
         Optional<String> address,
     @Setting(
-            value = "Traffic in a month for each name, both ways together",
+            value = "Monthly traffic limit per name, in both directions combined",
             ca = "Trànsit mensual de cada nom, sumant els dos sentits",
             es = "Tráfico mensual de cada nombre, sumando los dos sentidos",
             fallback = "100g")
         Size monthly,
     @Setting(
-            value = "Connections at once for each name",
+            value = "Maximum concurrent connections per name",
             ca = "Connexions simultànies de cada nom",
             es = "Conexiones simultáneas de cada nombre",
             fallback = "100",
@@ -31,7 +31,7 @@ public record RelaySettings(
             max = 1000)
         int connections,
     @Setting(
-            value = "The port to which port 443 of the public address leads",
+            value = "Listen port, to which public port 443 is forwarded",
             ca = "El port on porta el port 443 de l’adreça pública",
             es = "El puerto al que lleva el puerto 443 de la dirección pública",
             fallback = "443",
@@ -39,13 +39,13 @@ public record RelaySettings(
             max = 65535)
         int port,
     @Setting(
-            value = "Addresses of this node at which it answers; none means all",
+            value = "Listen addresses; all if empty",
             ca = "Adreces d’aquest node on respon; cap vol dir totes",
             es = "Direcciones de este nodo en las que responde; ninguna significa todas",
             max = 16)
         List<InetAddress> listen,
     @Setting(
-            value = "The program",
+            value = "Path to the executable",
             ca = "El programa",
             es = "El programa",
             fallback = "/usr/sbin/haproxy")

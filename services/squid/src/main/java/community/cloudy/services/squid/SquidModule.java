@@ -21,7 +21,7 @@ public final class SquidModule implements ServiceModule<SquidSettings, SquidInst
           "squid",
           Map.of("en", "Web proxy", "ca", "Servidor intermediari web", "es", "Proxy web"),
           Map.of(
-              "en", "Shares this node's way to the Internet, and keeps what is fetched often.",
+              "en", "Shares this node's Internet connection through a caching proxy.",
               "ca", "Comparteix la sortida a Internet d'aquest node i desa el que es baixa sovint.",
               "es", "Comparte la salida a Internet de este nodo y guarda lo que se baja a menudo."),
           Set.of(RunMode.PROCESS, RunMode.EXTERNAL),

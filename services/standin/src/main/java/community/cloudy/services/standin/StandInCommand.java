@@ -25,11 +25,11 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
     name = "standin",
-    description = "Lists the apps that a neighbour carries on for this box, and it for neighbours.",
+    description = "Lists apps with failover to or from this node.",
     synopsisSubcommandLabel = "[COMMAND]")
 final class StandInCommand implements Runnable {
   private static final String PATH = "/v1/modules/standin/apps";
-  private static final String APP = "As cloudy standin lists it.";
+  private static final String APP = "The app, as listed by cloudy standin.";
   private static final Map<String, String> WORDS =
       Map.ofEntries(
           Map.entry("asked", "waits for the yes of %2$s's owner"),
@@ -128,9 +128,7 @@ final class StandInCommand implements Runnable {
         .toString();
   }
 
-  @Command(
-      name = "ask",
-      description = "Asks a neighbour to carry an app on while this box is silent.")
+  @Command(name = "ask", description = "Asks a neighbour to be the standby node for an app.")
   void ask(
       @Parameters(paramLabel = "STACK") String app,
       @Parameters(paramLabel = "NODE") String neighbour,
@@ -138,24 +136,27 @@ final class StandInCommand implements Runnable {
               names = "--silence",
               paramLabel = "TIME",
               defaultValue = "30m",
-              description = "After so long it is shown: 30m.")
+              description = "The outage length that triggers failover (default: 30m).")
           String silence,
       @Option(
               names = "--max-age",
               paramLabel = "TIME",
               defaultValue = "1d",
-              description = "An older copy is not shown: 1d.")
+              description =
+                  "The maximum age of a replica that is served automatically (default: 1d).")
           String maxAge,
       @Option(
               names = "--deputy",
               paramLabel = "NAME",
-              description = "Who else may open it for writing.")
+              description = "Another person who may enable writes.")
           @Nullable List<String> deputies,
       @Option(
               names = "--throw-away",
-              description = "Lets people change what is shown; that is not kept.")
+              description = "Allows temporary writes to the replica, which are discarded.")
           boolean throwAway,
-      @Option(names = "--anyway", description = "Also where it would not be quite the same there.")
+      @Option(
+              names = "--anyway",
+              description = "Proceeds even if the app would behave differently on the standby.")
           boolean anyway) {
     ObjectNode body = Json.object().put("app", app).put("neighbour", neighbour);
     body.put("silence", silence).put("max_age", maxAge);
@@ -173,7 +174,7 @@ final class StandInCommand implements Runnable {
         .forEach(it -> cloudy.say("  " + it.getKey() + ": " + it.getValue().asText()));
   }
 
-  @Command(name = "allow", description = "Agrees to stand in for a neighbour's app, or to take it.")
+  @Command(name = "allow", description = "Approves a neighbour's failover or move request.")
   void allow(@Parameters(paramLabel = "APP", description = APP) String app) {
     JsonNode answer = cloudy.client().post(path(app) + "/allow", Json.object());
     cloudy.print(
@@ -182,7 +183,7 @@ final class StandInCommand implements Runnable {
 
   @Command(
       name = "open",
-      description = "Has an app take changes on this node, whatever the other does.")
+      description = "Enables writes to an app on this node, regardless of the other node.")
   void open(
       @Parameters(paramLabel = "APP", description = APP) String app,
       @Mixin PasswordSource password) {
@@ -192,7 +193,9 @@ final class StandInCommand implements Runnable {
     cloudy.print(job, app + " takes changes here.");
   }
 
-  @Command(name = "choose", description = "Says whose data go on where both nodes were written to.")
+  @Command(
+      name = "choose",
+      description = "Chooses which node's data to use after they diverged (split brain).")
   void choose(
       @Parameters(paramLabel = "APP", description = APP) String app,
       @Parameters(paramLabel = "NODE") String node) {
@@ -204,7 +207,7 @@ final class StandInCommand implements Runnable {
 
   @Command(
       name = "keep",
-      description = "Makes a neighbour's app this node's own, for its box is lost or stolen.")
+      description = "Takes ownership of a neighbour's app whose node is lost or stolen.")
   void keep(@Parameters(paramLabel = "APP", description = APP) String app) {
     JsonNode job =
         new FollowedJob(cloudy).await(cloudy.client().post(path(app) + "/keep", Json.object()));
@@ -214,7 +217,7 @@ final class StandInCommand implements Runnable {
   @Command(
       name = "end",
       aliases = "refuse",
-      description = "Ends what was agreed on for an app, or says no.")
+      description = "Ends failover for an app, or rejects a request.")
   void end(@Parameters(paramLabel = "APP", description = APP) String app) {
     JsonNode answer = cloudy.client().delete(path(app));
     boolean isAway = answer.path("number").asInt() % 2 == 1;

@@ -51,8 +51,7 @@ public final class StandInModule implements ServiceModule<StandInSettings, Stand
         Delegation.MODULE,
         Map.of("en", "Standing in", "ca", "Relleu", "es", "Relevo"),
         Map.of(
-            "en",
-                "If this box dies, a neighbour's carries its apps on, and it does the same for them.",
+            "en", "Failover: a neighbour runs your apps if this node goes down, and vice versa.",
             "ca",
                 "Si aquest equip s’espatlla, el d’un veí en manté les aplicacions, i a l’inrevés.",
             "es",

@@ -19,7 +19,7 @@ public final class SyncthingModule implements ServiceModule<SyncthingSettings, S
         "syncthing",
         Map.of("en", "Syncthing", "ca", "Syncthing", "es", "Syncthing"),
         Map.of(
-            "en", "Keeps folders the same on several nodes.",
+            "en", "Synchronises folders between nodes.",
             "ca", "Manté carpetes iguals a diversos nodes.",
             "es", "Mantiene carpetas iguales en varios nodos."),
         Set.of(RunMode.PROCESS, RunMode.EXTERNAL),

@@ -8,7 +8,7 @@ import java.util.Optional;
 /** What a person can set of Syncthing. */
 public record SyncthingSettings(
     @Setting(
-            value = "Port on which others connect to synchronise",
+            value = "Port for synchronisation",
             ca = "Port on els altres es connecten per sincronitzar",
             es = "Puerto en el que otros se conectan para sincronizar",
             fallback = "22000",
@@ -16,7 +16,7 @@ public record SyncthingSettings(
             max = 65535)
         int port,
     @Setting(
-            value = "Port of its own page, on loopback only",
+            value = "Port of the web interface, on loopback only",
             ca = "Port de la seva pàgina, només en local",
             es = "Puerto de su página, solo en local",
             fallback = "8384",
@@ -24,72 +24,72 @@ public record SyncthingSettings(
             max = 65535)
         int guiPort,
     @Setting(
-            value = "Folder below which shared folders may lie, beside the node's own",
+            value = "Additional locations allowed for shared folders",
             ca = "Carpetes sota les quals hi pot haver carpetes compartides",
             es = "Carpetas bajo las que puede haber carpetas compartidas")
         List<Path> paths,
     @Setting(
-            value = "Finds devices on the same link",
+            value = "Discover devices on the local link",
             ca = "Troba dispositius al mateix enllaç",
             es = "Encuentra dispositivos en el mismo enlace",
             fallback = "true")
         boolean localDiscovery,
     @Setting(
-            value = "Tells Syncthing's discovery servers on the Internet where it is",
+            value = "Use Syncthing's global discovery servers",
             ca = "Informa els servidors de descobriment d'Internet",
             es = "Informa a los servidores de descubrimiento de Internet",
             fallback = "false")
         boolean globalDiscovery,
     @Setting(
-            value = "Uses relays on the Internet",
+            value = "Use relays on the Internet",
             ca = "Fa servir repetidors d'Internet",
             es = "Usa repetidores de Internet",
             fallback = "false")
         boolean relays,
     @Setting(
-            value = "Opens ports in home routers by UPnP and NAT-PMP",
+            value = "Map router ports with UPnP and NAT-PMP",
             ca = "Obre ports als encaminadors amb UPnP i NAT-PMP",
             es = "Abre puertos en los routers con UPnP y NAT-PMP",
             fallback = "false")
         boolean nat,
     @Setting(
-            value = "Sends usage reports to the makers of Syncthing",
+            value = "Send usage reports to Syncthing's developers",
             ca = "Envia informes d'ús",
             es = "Envía informes de uso",
             fallback = "false")
         boolean usageReports,
     @Setting(
-            value = "Sends crash reports to the makers of Syncthing",
+            value = "Send crash reports to Syncthing's developers",
             ca = "Envia informes d'errors",
             es = "Envía informes de fallos",
             fallback = "false")
         boolean crashReports,
     @Setting(
-            value = "Asks the node's directory who may see its own page",
+            value = "Use the node's LDAP directory for logins to the web interface",
             ca = "Demana al directori del node qui pot veure la seva pàgina",
             es = "Pregunta al directorio del nodo quién puede ver su página",
             fallback = "false")
         boolean ldap,
     @Setting(
-            value = "File with the password of the user cloudy on its own page",
+            value = "Password file for the user cloudy in the web interface",
             ca = "Fitxer amb la contrasenya de l'usuari cloudy",
             es = "Archivo con la contraseña del usuario cloudy")
         Optional<Path> guiPasswordFile,
     @Setting(
-            value = "The program",
+            value = "Path to the executable",
             ca = "El programa",
             es = "El programa",
             fallback = "/usr/bin/syncthing")
         Path program,
     @Setting(
-            value = "User it runs as; the agent's if nothing is written",
+            value = "User to run as; the agent's user if not set",
             ca = "Usuari amb què s'executa",
             es = "Usuario con el que se ejecuta",
             pattern = "[a-z_][a-z0-9_-]{0,31}",
             form = "the name of an account")
         Optional<String> user,
     @Setting(
-            value = "Where an instance that runs by itself answers, with run: external",
+            value = "URL of an existing instance, with run: external",
             ca = "On respon una instància externa",
             es = "Dónde responde una instancia externa",
             fallback = "http://127.0.0.1:8384",
@@ -97,7 +97,7 @@ public record SyncthingSettings(
             form = "like http://127.0.0.1:8384")
         String address,
     @Setting(
-            value = "File that holds the API key of an instance that runs by itself",
+            value = "API key file of an existing instance",
             ca = "Fitxer amb la clau de l'API d'una instància externa",
             es = "Archivo con la clave de la API de una instancia externa")
         Optional<Path> apiKeyFile) {}

@@ -12,20 +12,22 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Says what each gives. */
-@Command(name = "tally", description = "Lists what each node gave in a month, or one node's lines.")
+@Command(
+    name = "tally",
+    description = "Lists each node's monthly contribution, or the details for one node.")
 final class TallyCommand implements Runnable {
   private final Terminal cloudy;
 
   @Parameters(
       paramLabel = "NODE",
       arity = "0..1",
-      description = "Shows what it gave and got, as each side has signed it.")
+      description = "Shows what this node provided and used, as signed by each side.")
   private Optional<String> node = Optional.empty();
 
   @Option(
       names = "--month",
       paramLabel = "MONTH",
-      description = "Such as 2026-12; this one if none is named.")
+      description = "The month, such as 2026-12 (default: the current month).")
   private Optional<String> month = Optional.empty();
 
   TallyCommand(Terminal cloudy) {

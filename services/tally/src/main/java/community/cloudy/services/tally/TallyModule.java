@@ -24,7 +24,7 @@ public final class TallyModule implements ServiceModule<TallySettings, Books> {
         Map.of("en", "What each gives", "ca", "Què aporta cadascú", "es", "Qué aporta cada cual"),
         Map.of(
             "en",
-            "Room lent, bytes served, apps carried and uptime: monthly totals that both sides sign.",
+            "Usage accounting: signed monthly totals of disk space, traffic, hosted apps and uptime.",
             "ca",
             "Espai cedit, dades servides, aplicacions acollides i temps en marxa: totals mensuals que signen totes dues parts.",
             "es",

@@ -5,7 +5,7 @@ import community.cloudy.services.spi.settings.Setting;
 /** What a person can set of the tally. */
 public record TallySettings(
     @Setting(
-            value = "Port at which other nodes fetch the totals",
+            value = "TCP port for exchanging totals",
             ca = "Port on els altres nodes recullen els totals",
             es = "Puerto en el que los demás nodos recogen los totales",
             fallback = "5482",

@@ -6,9 +6,7 @@ import java.util.Locale;
 import picocli.CommandLine.Command;
 
 /** Shows the community's time. */
-@Command(
-    name = "time",
-    description = "Shows who has told this node the time, and how wrong its clock is.")
+@Command(name = "time", description = "Shows this node's time sources and clock offset.")
 final class TimeCommand implements Runnable {
   private final Terminal cloudy;
 

@@ -20,7 +20,7 @@ public final class TimeModule implements ServiceModule<TimeSettings, Chrony> {
         Map.of("en", "Time", "ca", "Hora", "es", "Hora"),
         Map.of(
             "en",
-            "Shares the right time among boxes that have no clock or no Internet.",
+            "NTP server for machines without a battery-backed clock or Internet access.",
             "ca",
             "Comparteix l’hora exacta entre equips sense rellotge o sense Internet.",
             "es",

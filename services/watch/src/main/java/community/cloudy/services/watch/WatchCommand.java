@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 /** Says who watches whom. */
 @Command(
     name = "watch",
-    description = "Lists who watches this node, whom it watches, and who asks it to.",
+    description = "Lists this node's watchers, the nodes it watches, and pending requests.",
     synopsisSubcommandLabel = "[allow|refuse]")
 final class WatchCommand implements Runnable {
   private static final String PATH = "/v1/modules/watch/nodes";
@@ -46,13 +46,13 @@ final class WatchCommand implements Runnable {
     table.add(one.path("node").asText(), WORDS.getOrDefault(word, word));
   }
 
-  @Command(name = "allow", description = "Watches a node that asks for it.")
+  @Command(name = "allow", description = "Approves a node's request to be watched.")
   void allow(@Parameters(paramLabel = "NODE") String node) {
     cloudy.print(
         cloudy.client().post(PATH, Json.object().put("node", node)), node + " is watched.");
   }
 
-  @Command(name = "refuse", description = "Says no to a node that asks, or watches it no more.")
+  @Command(name = "refuse", description = "Rejects a request, or stops watching a node.")
   void refuse(@Parameters(paramLabel = "NODE") String node) {
     cloudy.print(
         cloudy.client().delete(new RequestPath(PATH).at(node).toString()),

@@ -26,7 +26,7 @@ public final class WatchModule implements ServiceModule<WatchSettings, Watch> {
             "Vigilancia entre vecinos"),
         Map.of(
             "en",
-            "Neighbours tell you when this box goes silent, and it does the same for them.",
+            "Outage monitoring: neighbours alert you if this node goes down, and vice versa.",
             "ca",
             "Els veïns us avisen quan aquest equip deixa de respondre, i ell fa el mateix per ells.",
             "es",

@@ -7,21 +7,20 @@ import java.util.List;
 /** What a person can set of the watch. */
 public record WatchSettings(
     @Setting(
-            value = "Neighbours that tell you when this box goes silent; up to three nodes",
+            value = "Neighbours that alert you if this node goes down; up to three",
             ca = "Veïns que us avisen quan aquest equip deixa de respondre; fins a tres nodes",
             es = "Vecinos que le avisan cuando este equipo deja de responder; hasta tres nodos",
             max = 128)
         List<String> watchers,
     @Setting(
-            value =
-                "Where they tell you: mail, ntfy or a web address; where your alerts go if none is named",
+            value = "Recipients: email, ntfy or a webhook URL; your alert recipients if empty",
             ca =
                 "On us avisen: correu, ntfy o una adreça web; on van les vostres alertes si no se n’indica cap",
             es =
                 "Dónde le avisan: correo, ntfy o una dirección web; adonde van sus alertas si no se indica ninguna")
         List<AlertAddress> to,
     @Setting(
-            value = "Watches every node that asks, without waiting for your yes",
+            value = "Approve all requests automatically",
             ca = "Vigila tots els nodes que ho demanen, sense esperar el vostre sí",
             es = "Vigila todos los nodos que lo piden, sin esperar su aprobación",
             fallback = "false")

@@ -32,7 +32,8 @@ public final class WebModule implements ServiceModule<WebSettings, WebInstance> 
           "web",
           Map.of("en", "Front door", "ca", "Porta d'entrada", "es", "Puerta de entrada"),
           Map.of(
-              "en", "A name and HTTPS for each app of this node, also without Internet.",
+              "en",
+                  "Reverse proxy: a host name and HTTPS for each app, even without Internet access.",
               "ca", "Un nom i HTTPS per a cada aplicació d'aquest node, també sense Internet.",
               "es", "Un nombre y HTTPS para cada aplicación de este nodo, también sin Internet."),
           Set.of(RunMode.PROCESS, RunMode.CONTAINER, RunMode.EXTERNAL),

@@ -63,7 +63,7 @@ public final class DnsCommand implements Runnable {
       @Option(
               names = "--contains",
               paramLabel = "TEXT",
-              description = "Only those whose name contains this.",
+              description = "Shows only records whose name contains this text.",
               defaultValue = "")
           String contains) {
     RequestPath path = new RequestPath(PATH + "/zones").at(zone);
@@ -76,7 +76,7 @@ public final class DnsCommand implements Runnable {
     }
   }
 
-  @Command(name = "lookup", description = "Asks the DNS server, as the community would.")
+  @Command(name = "lookup", description = "Queries the DNS server as a community client.")
   void lookup(
       @Parameters(paramLabel = "NAME") String name,
       @Parameters(paramLabel = "TYPE", arity = "0..1", defaultValue = "A") String type) {
@@ -106,7 +106,7 @@ public final class DnsCommand implements Runnable {
   @Command(
       name = "import",
       description = {
-        "Compares a zone file with what is served; with --yes it is served from now on.",
+        "Compares a zone file with the served zone; --yes imports it.",
         "Without a file, reads the documents of guifi.net now."
       })
   void importNow(
@@ -118,18 +118,18 @@ public final class DnsCommand implements Runnable {
       @Option(
               names = "--zone",
               paramLabel = "NAME",
-              description = "The zone's name, where the file does not say it.",
+              description = "The zone's name, if the file does not give it.",
               defaultValue = "")
           String zone,
       @Option(
               names = "--view",
               paramLabel = "internal|external|both",
-              description = "Who sees it (default: both).",
+              description = "The view to serve it in (default: both).",
               defaultValue = "both")
           String view,
       @Option(
               names = {"-y", "--yes"},
-              description = "Serves it.")
+              description = "Applies the import.")
           boolean yes) {
     if (file.isPresent()) {
       importZone(file.get(), zone, view, yes);

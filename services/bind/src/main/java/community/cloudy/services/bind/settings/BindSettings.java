@@ -16,7 +16,7 @@ import java.util.Set;
 /** What a person can set of BIND. */
 public record BindSettings(
     @Setting(
-            value = "Port that it answers on",
+            value = "DNS port",
             ca = "Port on respon",
             es = "Puerto en el que responde",
             fallback = "53",
@@ -24,7 +24,7 @@ public record BindSettings(
             max = 65535)
         int port,
     @Setting(
-            value = "Addresses that it answers on besides loopback; all if empty",
+            value = "Listen addresses in addition to loopback; all if empty",
             ca = "Adreces on respon a més de loopback; totes si és buit",
             es = "Direcciones en las que responde además de loopback; todas si está vacío",
             max = 80)
@@ -36,13 +36,13 @@ public record BindSettings(
             max = 80)
         List<Network> networks,
     @Setting(
-            value = "Whether it finds out any name for the community's networks",
+            value = "Allow recursive queries from the community's networks",
             ca = "Si resol qualsevol nom per a les xarxes de la comunitat",
             es = "Si resuelve cualquier nombre para las redes de la comunidad",
             fallback = "true")
         boolean recursion,
     @Setting(
-            value = "Servers it asks for all other names; the root servers if empty",
+            value = "Upstream DNS servers (forwarders); the root servers if empty",
             ca = "Servidors a qui demana els altres noms; els servidors arrel si és buit",
             es =
                 "Servidores a los que pregunta los demás nombres; los servidores raíz si está"
@@ -50,7 +50,7 @@ public record BindSettings(
             max = 80)
         List<Server> forwarders,
     @Setting(
-            value = "Whether it checks the signatures of other servers' answers (DNSSEC)",
+            value = "Validate responses with DNSSEC",
             ca = "Si comprova les signatures de les respostes d'altres servidors (DNSSEC)",
             es = "Si comprueba las firmas de las respuestas de otros servidores (DNSSEC)",
             fallback = "true")
@@ -62,41 +62,41 @@ public record BindSettings(
             max = 10_000)
         Map<String, ZoneSettings> zones,
     @Setting(
-            value = "Networks whose addresses are named after the records of the zones",
+            value = "Networks for which reverse (PTR) records are generated",
             ca = "Xarxes les adreces de les quals prenen nom dels registres de les zones",
             es = "Redes cuyas direcciones toman nombre de los registros de las zonas",
             max = 80)
         List<Network> reverse,
     @Setting(
-            value = "The zone of what the community announces",
+            value = "Zone for announced nodes and services",
             ca = "La zona del que la comunitat anuncia",
             es = "La zona de lo que la comunidad anuncia")
         CatalogueSettings catalogue,
     @Setting(
-            value = "What is taken over from guifi.net",
+            value = "Import from guifi.net",
             ca = "Què s'importa de guifi.net",
             es = "Qué se importa de guifi.net")
         GuifiSettings guifi,
     @Setting(
-            value = "Servers that copy this node's zones and are told of changes",
+            value = "Secondary servers, which transfer zones and are notified of changes",
             ca = "Servidors que copien les zones d'aquest node i reben avís dels canvis",
             es = "Servidores que copian las zonas de este nodo y reciben aviso de los cambios",
             max = 80)
         List<Server> secondaries,
     @Setting(
-            value = "Zone that lists this node's zones for them (RFC 9432)",
+            value = "Catalog zone for secondary servers (RFC 9432)",
             ca = "Zona que els llista les zones d'aquest node (RFC 9432)",
             es = "Zona que les lista las zonas de este nodo (RFC 9432)",
             fallback = "catalog.internal",
             max = 240)
         DomainName catalogZone,
     @Setting(
-            value = "Primaries all of whose zones this node copies",
+            value = "Primary servers from which all zones are transferred",
             ca = "Primaris dels quals aquest node copia totes les zones",
             es = "Primarios de los que este nodo copia todas las zonas")
         List<FollowSettings> follow,
     @Setting(
-            value = "File with the key of transfers, as tsig-keygen writes it; made if not set",
+            value = "Transfer key file, in tsig-keygen format; generated if not set",
             ca =
                 "Fitxer amb la clau de transferències, com l'escriu tsig-keygen; es crea si no hi"
                     + " és",
@@ -105,12 +105,12 @@ public record BindSettings(
                     + " no está")
         Optional<Path> transferKeyFile,
     @Setting(
-            value = "Files of your own that are read too",
+            value = "Additional configuration files",
             ca = "Fitxers propis que també es llegeixen",
             es = "Archivos propios que también se leen")
         IncludeSettings include,
     @Setting(
-            value = "Memory for answers of others, in MB",
+            value = "Cache size in MB",
             ca = "Memòria per a respostes d'altres, en MB",
             es = "Memoria para respuestas de otros, en MB",
             fallback = "32",
@@ -118,7 +118,7 @@ public record BindSettings(
             max = 65536)
         int cacheSize,
     @Setting(
-            value = "Port of loopback on which it is controlled",
+            value = "Control port, on loopback",
             ca = "Port de loopback des d'on es controla",
             es = "Puerto de loopback desde el que se controla",
             fallback = "953",
@@ -126,7 +126,7 @@ public record BindSettings(
             max = 65535)
         int controlPort,
     @Setting(
-            value = "Port of loopback on which it tells its statistics",
+            value = "Statistics port, on loopback",
             ca = "Port de loopback on diu les estadístiques",
             es = "Puerto de loopback en el que dice sus estadísticas",
             fallback = "8053",
@@ -134,13 +134,13 @@ public record BindSettings(
             max = 65535)
         int statisticsPort,
     @Setting(
-            value = "The program; rndc and the checkers lie beside it or in /usr/bin",
+            value = "Path to named; rndc and the checkers must be next to it or in /usr/bin",
             ca = "El programa; rndc i els comprovadors són al costat o a /usr/bin",
             es = "El programa; rndc y los comprobadores están al lado o en /usr/bin",
             fallback = "/usr/sbin/named")
         Path program,
     @Setting(
-            value = "User whose rights it has; bind if the agent is root",
+            value = "User to run as; bind if the agent is root",
             ca = "Usuari amb els drets del qual s'executa; bind si l'agent és root",
             es = "Usuario con cuyos derechos se ejecuta; bind si el agente es root",
             max = 32,

@@ -8,26 +8,26 @@ import java.util.Optional;
 /** What is taken over from guifi.net, or from a community that answers like it. */
 public record GuifiSettings(
     @Setting(
-            value = "Document of the domains, such as http://guifi.net/guifi/cnml/123/domains",
+            value = "Source of the domains, such as http://guifi.net/guifi/cnml/123/domains",
             ca = "Document dels dominis, com ara http://guifi.net/guifi/cnml/123/domains",
             es = "Documento de los dominios, como http://guifi.net/guifi/cnml/123/domains",
             max = 500)
         Optional<Source> domains,
     @Setting(
-            value = "Document of the addresses, such as http://guifi.net/dump/ips",
+            value = "Source of the addresses, such as http://guifi.net/dump/ips",
             ca = "Document de les adreces, com ara http://guifi.net/dump/ips",
             es = "Documento de las direcciones, como http://guifi.net/dump/ips",
             max = 500)
         Optional<Source> addresses,
     @Setting(
-            value = "Zone of the names of the addresses",
+            value = "Zone for the addresses' host names",
             ca = "Zona dels noms de les adreces",
             es = "Zona de los nombres de las direcciones",
             fallback = "ip.guifi.net",
             max = 240)
         DomainName addressZone,
     @Setting(
-            value = "How often they are read, at least 1m",
+            value = "Refresh interval, at least 1m",
             ca = "Cada quant es llegeixen, com a mínim 1m",
             es = "Cada cuánto se leen, como mínimo 1m",
             fallback = "30m")

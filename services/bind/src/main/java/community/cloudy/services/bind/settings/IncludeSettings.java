@@ -7,7 +7,7 @@ import java.util.Optional;
 /** Files of the site's own, in the language of BIND, that are read and never written. */
 public record IncludeSettings(
     @Setting(
-            value = "File read beside the options, such as /etc/bind/named.conf.options.private",
+            value = "File included with the options, such as /etc/bind/named.conf.options.private",
             ca =
                 "Fitxer que es llegeix al costat de les opcions, com ara"
                     + " /etc/bind/named.conf.options.private",
@@ -16,7 +16,7 @@ public record IncludeSettings(
                     + " /etc/bind/named.conf.options.private")
         Optional<Path> options,
     @Setting(
-            value = "File read in the internal view, such as /etc/bind/named.conf.int.private",
+            value = "File included in the internal view, such as /etc/bind/named.conf.int.private",
             ca =
                 "Fitxer que es llegeix a la vista interna, com ara"
                     + " /etc/bind/named.conf.int.private",
@@ -25,7 +25,7 @@ public record IncludeSettings(
                     + " /etc/bind/named.conf.int.private")
         Optional<Path> internal,
     @Setting(
-            value = "File read in the external view, such as /etc/bind/named.conf.ext.private",
+            value = "File included in the external view, such as /etc/bind/named.conf.ext.private",
             ca =
                 "Fitxer que es llegeix a la vista externa, com ara"
                     + " /etc/bind/named.conf.ext.private",

@@ -7,8 +7,7 @@ import java.util.Optional;
 /** A record of a zone. */
 public record RecordSettings(
     @Setting(
-            value =
-                "Name in the zone, whole or without the zone; @ is the zone itself, * any other",
+            value = "Record name, relative or fully qualified; @ is the zone itself, * a wildcard",
             ca =
                 "Nom dins de la zona, sencer o sense la zona; @ és la zona mateixa, * qualsevol"
                     + " altre",
@@ -25,9 +24,7 @@ public record RecordSettings(
             max = 20)
         RecordType type,
     @Setting(
-            value =
-                "What is answered: an address, a name, or what the type asks for; the text itself"
-                    + " for txt",
+            value = "Record value, such as an address or a name; the literal text for txt",
             ca = "Què es respon: una adreça, un nom, o el que demani el tipus; el text per a txt",
             es =
                 "Qué se responde: una dirección, un nombre, o lo que pida el tipo; el texto para"
@@ -35,12 +32,12 @@ public record RecordSettings(
             max = 60_000)
         String value,
     @Setting(
-            value = "How long others may keep it",
+            value = "Time to live (TTL)",
             ca = "Quant de temps ho poden guardar els altres",
             es = "Cuánto tiempo lo pueden guardar los demás")
         Optional<Duration> ttl,
     @Setting(
-            value = "Who is answered it, of those who see the zone",
+            value = "View in which the record is served, within the zone's views",
             ca = "A qui es respon, dels qui veuen la zona",
             es = "A quién se responde, de los que ven la zona",
             fallback = "both")

@@ -19,31 +19,35 @@ final class GraphsAddCommand implements Runnable {
 
   private final Terminal cloudy;
 
-  @Parameters(index = "0", paramLabel = "DEVICE", description = "Its id, which names its files.")
+  @Parameters(
+      index = "0",
+      paramLabel = "DEVICE",
+      description = "The device's id, used in its file names.")
   private String id = "";
 
-  @Parameters(index = "1", paramLabel = "ADDRESS", description = "Its address.")
+  @Parameters(index = "1", paramLabel = "ADDRESS", description = "The device's address.")
   private String address = "";
 
-  @Option(names = "--title", paramLabel = "TEXT", description = "Shown to people.")
+  @Option(names = "--title", paramLabel = "TEXT", description = "The display name.")
   private Optional<String> title = Optional.empty();
 
   @Option(
       names = "--community",
       paramLabel = "TEXT",
-      description = "Its community of SNMP, which is kept in a file of the module.")
+      description = "The SNMP community string, which the module stores in a file.")
   private Optional<String> community = Optional.empty();
 
   @Option(
       names = "--credential",
       paramLabel = "NAME",
-      description = "A credential of the settings instead; with neither, it is only pinged.")
+      description =
+          "A credential from the settings instead; with neither, the device is only pinged.")
   private Optional<String> credential = Optional.empty();
 
   @Option(
       names = "--port",
       paramLabel = "IFNAME",
-      description = "An interface to measure; may be repeated. Without it all are.")
+      description = "An interface to measure (default: all). May be repeated.")
   private List<String> ports = new ArrayList<>();
 
   GraphsAddCommand(Terminal cloudy) {

@@ -58,10 +58,7 @@ public final class GraphsCommand implements Runnable {
     list();
   }
 
-  @Command(
-      name = "list",
-      aliases = "ls",
-      description = "Lists the devices, and whether they answer.")
+  @Command(name = "list", aliases = "ls", description = "Lists the devices and their status.")
   void list() {
     print(cloudy.client().get(DEVICES));
   }
@@ -161,14 +158,13 @@ public final class GraphsCommand implements Runnable {
 
   @Command(
       name = "links",
-      description = "Lists all links: those in trouble first, then those with the most traffic.")
+      description = "Lists all links: those with problems first, then by traffic.")
   void links(
-      @Option(names = "--node", paramLabel = "NODE", description = "Only of the devices at a node.")
-          String node,
+      @Option(names = "--node", paramLabel = "NODE", description = "Filters by node.") String node,
       @Option(
               names = "--most",
               paramLabel = "COUNT",
-              description = "How many; if none is said: ${DEFAULT-VALUE}",
+              description = "The maximum number of rows (default: ${DEFAULT-VALUE}).",
               defaultValue = "40")
           int most) {
     RequestPath path =
@@ -231,7 +227,10 @@ public final class GraphsCommand implements Runnable {
       description = "Deletes the history of a device that is gone, or of one port.")
   void forget(
       @Parameters(paramLabel = "DEVICE", description = "Its id.") String id,
-      @Option(names = "--port", paramLabel = "NUMBER", description = "Only that of this port.")
+      @Option(
+              names = "--port",
+              paramLabel = "NUMBER",
+              description = "Deletes only this port's history.")
           Optional<Integer> port) {
     String only = port.map(number -> "/ports/" + number).orElse("");
     JsonNode answer = cloudy.client().delete(device(id) + only + "/files");
@@ -303,7 +302,7 @@ public final class GraphsCommand implements Runnable {
     }
   }
 
-  @Command(name = "refresh", description = "Looks for devices in all sources now.")
+  @Command(name = "refresh", description = "Reloads all device sources now.")
   void refresh() {
     print(cloudy.client().post(PATH + "/refresh", Json.object()));
   }
@@ -313,7 +312,7 @@ public final class GraphsCommand implements Runnable {
       @Parameters(
               paramLabel = "FOLDER",
               defaultValue = "/var/lib/snpservices/rrdb",
-              description = "Of this machine; if none is named: ${DEFAULT-VALUE}")
+              description = "A folder on this machine (default: ${DEFAULT-VALUE}).")
           String folder) {
     JsonNode answer = cloudy.client().post(PATH + "/import", Json.object().put("folder", folder));
     answer.path("left").forEach(left -> cloudy.err().println(left.asText()));
@@ -322,21 +321,22 @@ public final class GraphsCommand implements Runnable {
 
   @Command(
       name = "export",
-      description = "Prints what was measured of a device, as CSV or as rrdtool dumps it.")
+      description = "Exports a device's history as CSV or as an rrdtool dump.")
   void export(
       @Parameters(paramLabel = "DEVICE", description = "Its id.") String id,
       @Option(
               names = "--traffic",
               paramLabel = "PORT",
-              description = "Traffic of the port of that number, instead of ping.")
+              description = "Exports this port number's traffic instead of ping times.")
           Integer port,
       @Option(
               names = "--days",
               paramLabel = "DAYS",
-              description = "How many days, as CSV.",
+              description = "The number of days to export as CSV.",
               defaultValue = "30")
           int days,
-      @Option(names = "--xml", description = "All of it, for rrdtool restore.") boolean xml) {
+      @Option(names = "--xml", description = "Exports everything as XML for rrdtool restore.")
+          boolean xml) {
     String file = id + (port == null ? "_ping.rrd" : "-" + port + "_traf.rrd");
     RequestPath csv =
         new RequestPath(device(id) + "/csv")

@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 @Command(
     name = "neighbours",
     aliases = "neighbors",
-    description = "Lists devices that are not watched, and that watched ones know by LLDP or CDP.")
+    description = "Lists unmonitored devices discovered through LLDP or CDP.")
 final class GraphsNeighboursCommand implements Runnable {
   private final Terminal cloudy;
 

@@ -9,16 +9,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** Shows the log of outages. */
-@Command(
-    name = "outages",
-    description = "Lists when devices and links were down, the newest first.")
+@Command(name = "outages", description = "Lists device and link outages, newest first.")
 final class GraphsOutagesCommand implements Runnable {
   private final Terminal cloudy;
 
   @Parameters(
       paramLabel = "DEVICE",
       arity = "0..1",
-      description = "Only of this one, also where another was the cause.")
+      description = "Filters by device, including outages caused by another.")
   private Optional<String> id = Optional.empty();
 
   GraphsOutagesCommand(Terminal cloudy) {

@@ -18,7 +18,7 @@ final class GraphsUsersCommand implements Runnable {
   @Parameters(index = "0", paramLabel = "DEVICE", description = "Its id.")
   private String id = "";
 
-  @Parameters(index = "1", paramLabel = "PORT", description = "Its name or number.")
+  @Parameters(index = "1", paramLabel = "PORT", description = "The port's name or number.")
   private String port = "";
 
   GraphsUsersCommand(Terminal cloudy) {

@@ -10,13 +10,13 @@ import java.util.TreeMap;
 /** Of which devices the node's alerts tell when they go down, or their links fill or fade. */
 public record AlertSettings(
     @Setting(
-            value = "Of which devices: those written under devices, all, or none",
+            value = "Devices to alert on: those configured under devices, all, or none",
             ca = "De quins dispositius: els escrits a devices, tots o cap",
             es = "De qué dispositivos: los escritos en devices, todos o ninguno",
             fallback = "devices")
         Of of,
     @Setting(
-            value = "Behind which device another is, by their ids, where they do not tell",
+            value = "Upstream device of each device, by id, if it is not detected",
             ca = "Darrere de quin dispositiu n'hi ha un altre, per identificador, si no ho diuen",
             es = "Detrás de qué dispositivo está otro, por identificador, si ellos no lo dicen",
             max = 40)

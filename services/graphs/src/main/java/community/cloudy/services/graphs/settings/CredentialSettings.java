@@ -32,46 +32,46 @@ public record CredentialSettings(
             form = "1, 2c, 3 or prometheus")
         String version,
     @Setting(
-            value = "File with the community of version 2c; public where none is written",
+            value = "File with the SNMPv2c community string; public if not set",
             ca = "Fitxer amb la comunitat de la versió 2c; public si no se n'escriu cap",
             es = "Archivo con la comunidad de la versión 2c; public si no se escribe ninguno")
         Optional<Path> communityFile,
     @Setting(
-            value = "User of version 3",
+            value = "SNMPv3 user",
             ca = "Usuari de la versió 3",
             es = "Usuario de la versión 3",
             max = 32)
         Optional<String> user,
     @Setting(
-            value = "How answers are signed",
+            value = "Authentication protocol",
             ca = "Com se signen les respostes",
             es = "Cómo se firman las respuestas",
             fallback = "sha256")
         Auth auth,
     @Setting(
-            value = "File with the password for signing; without one nothing is signed",
+            value = "Authentication password file; no authentication if not set",
             ca = "Fitxer amb la contrasenya per signar; sense ella no se signa res",
             es = "Archivo con la contraseña para firmar; sin ella no se firma nada")
         Optional<Path> authPasswordFile,
     @Setting(
-            value = "How answers are encrypted",
+            value = "Privacy (encryption) protocol",
             ca = "Com es xifren les respostes",
             es = "Cómo se cifran las respuestas",
             fallback = "aes128")
         Priv priv,
     @Setting(
-            value = "File with the password for encrypting; without one nothing is encrypted",
+            value = "Privacy password file; no encryption if not set",
             ca = "Fitxer amb la contrasenya per xifrar; sense ella no es xifra res",
             es = "Archivo con la contraseña para cifrar; sin ella no se cifra nada")
         Optional<Path> privPasswordFile,
     @Setting(
-            value = "Context of version 3, where a device has several",
+            value = "SNMPv3 context, if a device has several",
             ca = "Context de la versió 3, si un dispositiu en té diversos",
             es = "Contexto de la versión 3, si un dispositivo tiene varios",
             max = 32)
         Optional<String> context,
     @Setting(
-            value = "Port the devices answer at; that of a node exporter is 9100 if 161 is left",
+            value = "Port to poll; for a node exporter, the default 161 means 9100",
             ca = "Port on responen els dispositius; el d'un node exporter és 9100 si es deixa 161",
             es =
                 "Puerto en que responden los dispositivos; el de un node exporter es 9100 si se"
@@ -81,7 +81,7 @@ public record CredentialSettings(
             max = 65535)
         int port,
     @Setting(
-            value = "Networks it may be sent to",
+            value = "Networks to which this credential may be sent",
             ca = "Xarxes a les quals es pot enviar",
             es = "Redes a las que se puede enviar")
         List<Network> networks) {

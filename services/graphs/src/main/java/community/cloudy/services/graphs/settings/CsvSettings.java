@@ -9,7 +9,7 @@ import java.util.Optional;
 public record CsvSettings(
     @Setting(
             value =
-                "Document, such as http://snpservices.guifi.net/snpservices/graphs/cnml2mrtgcsv.php?server=123",
+                "Source, such as http://snpservices.guifi.net/snpservices/graphs/cnml2mrtgcsv.php?server=123",
             ca =
                 "Document, com ara http://snpservices.guifi.net/snpservices/graphs/cnml2mrtgcsv.php?server=123",
             es =
@@ -17,12 +17,12 @@ public record CsvSettings(
             max = 500)
         Optional<Source> source,
     @Setting(
-            value = "Networks whose devices are watched; any where none is written",
+            value = "Networks whose devices are monitored; all if empty",
             ca = "Xarxes els dispositius de les quals s'observen; totes si no se n'escriu cap",
             es = "Redes cuyos dispositivos se observan; todas si no se escribe ninguna")
         List<Network> networks,
     @Setting(
-            value = "Name of the SNMP credential for those devices that are in its networks",
+            value = "SNMP credential to use for devices within that credential's networks",
             ca = "Nom de la credencial SNMP per als dispositius que són a les seves xarxes",
             es = "Nombre de la credencial SNMP para los dispositivos que están en sus redes",
             max = 40)

@@ -14,25 +14,25 @@ public record DeviceSettings(
             form = "1 to 40 letters, digits and dashes")
         String id,
     @Setting(
-            value = "Title for people",
+            value = "Display name",
             ca = "Títol per a les persones",
             es = "Título para las personas",
             max = 255)
         Optional<String> title,
     @Setting(
-            value = "Address; where none is written, the one that another source tells of",
+            value = "Address; taken from another source if not set",
             ca = "Adreça; si no s'escriu, la que indica una altra font",
             es = "Dirección; si no se escribe, la que indica otra fuente")
         Optional<Address> address,
     @Setting(
-            value = "Id of the node it stands at",
+            value = "Id of the device's node",
             ca = "Identificador del node on és",
             es = "Identificador del nodo en el que está",
             pattern = "[A-Za-z0-9-]{1,40}",
             form = "1 to 40 letters, digits and dashes")
         Optional<String> node,
     @Setting(
-            value = "Name of the SNMP credential it is asked with; none to ask no SNMP",
+            value = "SNMP credential to use; no SNMP polling if not set",
             ca = "Nom de la credencial SNMP amb què es consulta; cap per no usar SNMP",
             es = "Nombre de la credencial SNMP con que se consulta; ninguna para no usar SNMP",
             max = 40)
@@ -44,13 +44,13 @@ public record DeviceSettings(
             max = 255)
         List<String> ports,
     @Setting(
-            value = "Measure all its interfaces; so it is where none is named",
+            value = "Measure all interfaces; implied if none is listed",
             ca = "Mesura totes les seves interfícies; és així si no se n'anomena cap",
             es = "Medir todas sus interfaces; es así si no se nombra ninguna",
             fallback = "false")
         boolean allPorts,
     @Setting(
-            value = "Measure how long it takes to answer",
+            value = "Ping this device",
             ca = "Mesura quant triga a respondre",
             es = "Medir cuánto tarda en responder",
             fallback = "true")

@@ -6,20 +6,20 @@ import java.time.Duration;
 /** How devices are asked by SNMP. */
 public record SnmpSettings(
     @Setting(
-            value = "How long an answer is waited for, 1s to 60s",
+            value = "Response timeout, 1s to 60s",
             ca = "Quant s'espera una resposta, d'1s a 60s",
             es = "Cuánto se espera una respuesta, de 1s a 60s",
             fallback = "2s")
         Duration timeout,
     @Setting(
-            value = "How often a request is repeated",
+            value = "Retries per request",
             ca = "Quantes vegades es repeteix una petició",
             es = "Cuántas veces se repite una petición",
             fallback = "2",
             max = 10)
         int retries,
     @Setting(
-            value = "How many rows are asked for at once; less for old radios",
+            value = "Rows per bulk request; lower it for old radios",
             ca = "Quantes files es demanen alhora; menys per a ràdios velles",
             es = "Cuántas filas se piden a la vez; menos para radios viejas",
             fallback = "10",
@@ -27,7 +27,7 @@ public record SnmpSettings(
             max = 50)
         int maxRepetitions,
     @Setting(
-            value = "How many requests may wait for an answer",
+            value = "Maximum concurrent requests",
             ca = "Quantes peticions poden esperar resposta",
             es = "Cuántas peticiones pueden esperar respuesta",
             fallback = "2000",

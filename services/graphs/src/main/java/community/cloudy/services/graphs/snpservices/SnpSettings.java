@@ -8,13 +8,13 @@ import java.util.Optional;
 /** What a person can set of the answers in snpservices' manner. */
 public record SnpSettings(
     @Setting(
-            value = "Answers as guifi.net's snpservices did",
+            value = "Serve the snpservices API",
             ca = "Respon com ho feia l'snpservices de guifi.net",
             es = "Responde como lo hacía el snpservices de guifi.net",
             fallback = "true")
         boolean enabled,
     @Setting(
-            value = "Port on which it answers",
+            value = "Port of the snpservices API",
             ca = "Port on respon",
             es = "Puerto en el que responde",
             fallback = "8096",
@@ -22,7 +22,7 @@ public record SnpSettings(
             max = 65535)
         int port,
     @Setting(
-            value = "Time zone of its dates, such as Europe/Madrid",
+            value = "Time zone for dates, such as Europe/Madrid",
             ca = "Fus horari de les dates, com ara Europe/Madrid",
             es = "Zona horaria de las fechas, como Europe/Madrid",
             fallback = "UTC")

@@ -7,12 +7,12 @@ import java.util.Optional;
 /** What a person can set of how measurements are kept. */
 public record StoreSettings(
     @Setting(
-            value = "Keeps finer values beside those of five minutes",
+            value = "Keep high-resolution samples in addition to the five-minute ones",
             ca = "Desa també valors més fins que els de cinc minuts",
             es = "Guarda también valores más finos que los de cinco minutos")
         Optional<Fine> fine,
     @Setting(
-            value = "Keeps the shortest and the longest answer of each ping",
+            value = "Keep the minimum and maximum ping times",
             ca = "Desa la resposta més curta i la més llarga de cada ping",
             es = "Guarda la respuesta más corta y la más larga de cada ping",
             fallback = "false")
@@ -24,13 +24,13 @@ public record StoreSettings(
   /** Finer values. */
   public record Fine(
       @Setting(
-              value = "Distance of the values, such as 60s, at least the time between two polls",
+              value = "Sample interval, such as 60s; at least the polling interval",
               ca = "Distància entre valors, com ara 60s",
               es = "Distancia entre valores, como 60s",
               fallback = "60s")
           Duration step,
       @Setting(
-              value = "How long they are kept, at most 10,000 values",
+              value = "Retention period, at most 10,000 samples",
               ca = "Quant de temps es desen",
               es = "Cuánto tiempo se guardan",
               fallback = "2d")

@@ -8,9 +8,7 @@ import community.cloudy.services.spi.settings.Size;
 import picocli.CommandLine.Command;
 
 /** What this module adds below the agent's command {@code images}. */
-@Command(
-    name = "shared",
-    description = "Shows what came from neighbours and went to them, by month.")
+@Command(name = "shared", description = "Shows image traffic to and from neighbours, by month.")
 public final class SharedCommand implements Runnable {
   private final Terminal cloudy;
 

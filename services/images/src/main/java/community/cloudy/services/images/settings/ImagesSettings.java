@@ -10,39 +10,38 @@ import java.util.stream.Stream;
 /** What can be set. */
 public record ImagesSettings(
     @Setting(
-            value = "Whether neighbours get what is here",
+            value = "Share the cache with neighbours",
             ca = "Si els veïns reben el que hi ha aquí",
             es = "Si los vecinos reciben lo que hay aquí",
             fallback = "true")
         boolean share,
     @Setting(
-            value = "Space for what is kept, beside the engine's; what is used least goes first",
+            value =
+                "Cache size, in addition to Docker's storage; least recently used data go first",
             ca = "Espai per al que es desa, a més del del motor; el menys usat se'n va primer",
             es =
                 "Espacio para lo que se guarda, además del del motor; lo menos usado se va primero",
             fallback = "4g")
         Size room,
     @Setting(
-            value = "Most megabits a second that neighbours get together; 0 for no limit",
+            value = "Total upload limit in Mbit/s; 0 for no limit",
             ca = "Màxim de megabits per segon que reben els veïns en total; 0 vol dir sense límit",
             es = "Máximo de megabits por segundo que reciben los vecinos en total; 0 es sin límite",
             fallback = "0",
             max = 100_000)
         double rate,
     @Setting(
-            value =
-                "When neighbours get something, such as 22:00-08:00; always if nothing is written",
+            value = "Sharing hours, such as 22:00-08:00; always if empty",
             ca = "Quan reben els veïns, com ara 22:00-08:00; sempre si no s'escriu res",
             es = "Cuándo reciben los vecinos, como 22:00-08:00; siempre si no se escribe nada")
         List<Times> hours,
     @Setting(
-            value = "Most that neighbours get in a month, such as 100g",
+            value = "Monthly upload limit, such as 100g",
             ca = "Màxim que reben els veïns en un mes, com ara 100g",
             es = "Máximo que reciben los vecinos en un mes, como 100g")
         Optional<Size> monthly,
     @Setting(
-            value =
-                "Registries whose images are shared; the large public ones if nothing is written",
+            value = "Registries whose images are shared; the major public ones if empty",
             ca =
                 "Registres les imatges dels quals es comparteixen; els públics grans si no s'escriu"
                     + " res",
@@ -50,20 +49,20 @@ public record ImagesSettings(
                 "Registros cuyas imágenes se comparten; los públicos grandes si no se escribe nada")
         List<Registry> registries,
     @Setting(
-            value = "Sites whose books (.zim) are shared; Kiwix's own if nothing is written",
+            value = "Sites whose books (.zim) are shared; Kiwix's site if empty",
             ca =
                 "Llocs els llibres (.zim) dels quals es comparteixen; el de Kiwix si no s'escriu"
                     + " res",
             es = "Sitios cuyos libros (.zim) se comparten; el de Kiwix si no se escribe nada")
         List<Registry> libraries,
     @Setting(
-            value = "Whether Debian's apt-cacher-ng is announced, if it runs on this machine",
+            value = "Announce Debian's apt-cacher-ng if it runs on this machine",
             ca = "Si s'anuncia l'apt-cacher-ng de Debian, si funciona en aquesta màquina",
             es = "Si se anuncia el apt-cacher-ng de Debian, si funciona en esta máquina",
             fallback = "true")
         boolean packages,
     @Setting(
-            value = "Port at which neighbours ask",
+            value = "TCP port for neighbours",
             ca = "Port on demanen els veïns",
             es = "Puerto en el que piden los vecinos",
             fallback = "5481",
@@ -71,7 +70,7 @@ public record ImagesSettings(
             max = 65535)
         int port,
     @Setting(
-            value = "Port on loopback at which the engine asks",
+            value = "Loopback port for Docker",
             ca = "Port local on demana el motor",
             es = "Puerto local en el que pide el motor",
             fallback = "5480",

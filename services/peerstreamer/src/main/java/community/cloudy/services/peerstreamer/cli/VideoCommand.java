@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
 /** Sends live video to the community, and watches what others send. */
 @Command(
     name = "video",
-    description = "Sends live video to the community, and watches what others send.",
+    description = "Publishes and joins live video channels.",
     synopsisSubcommandLabel = "[list|show|publish|join|relay|record|films|stop]")
 public final class VideoCommand implements Runnable {
   private static final String PATH = "/v1/modules/peerstreamer";
@@ -83,7 +83,7 @@ public final class VideoCommand implements Runnable {
     }
   }
 
-  @Command(name = "show", description = "Shows how a channel of this node is doing.")
+  @Command(name = "show", description = "Shows the status of a local channel.")
   void show(@Parameters(paramLabel = "CHANNEL", description = "Its id.") String channel) {
     JsonNode answer = cloudy.client().get(channel(channel));
     Table table = cloudy.table(answer, "FACT", "VALUE");
@@ -91,18 +91,20 @@ public final class VideoCommand implements Runnable {
     table.print();
   }
 
-  @Command(name = "publish", description = "Sends a source to the community.")
+  @Command(name = "publish", description = "Publishes a source as a channel.")
   void publish(
-      @Parameters(index = "0", paramLabel = "CHANNEL", description = "Its id, for others to join.")
+      @Parameters(
+              index = "0",
+              paramLabel = "CHANNEL",
+              description = "The channel's id, which others use to join.")
           String channel,
       @Parameters(
               index = "1",
               paramLabel = "SOURCE",
               description =
-                  "A file by its path, device:/dev/NAME, or an rtsp, http, https or udp URL;"
-                      + " - to read one that holds a login from standard input.")
+                  "A file path, device:/dev/NAME, or an rtsp, http, https or udp URL; - reads a URL with credentials from standard input.")
           String source,
-      @Option(names = "--title", paramLabel = "TEXT", description = "Shown to people.")
+      @Option(names = "--title", paramLabel = "TEXT", description = "The display name.")
           Optional<String> title,
       @Option(
               names = "--kbit",
@@ -131,7 +133,7 @@ public final class VideoCommand implements Runnable {
     @Parameters(
         index = "0",
         paramLabel = "NODE|ADDRESS:PORT",
-        description = "Whose, by the catalogue; or where.")
+        description = "The publishing node's name, or an address.")
     private String from = "";
 
     @Parameters(
@@ -141,7 +143,7 @@ public final class VideoCommand implements Runnable {
         description = "Its id or title; needed if the node has several.")
     private Optional<String> channel = Optional.empty();
 
-    @Option(names = "--as", paramLabel = "ID", description = "What it is called here.")
+    @Option(names = "--as", paramLabel = "ID", description = "The channel's local name.")
     private Optional<String> as = Optional.empty();
 
     @Option(names = "--kbit", paramLabel = "KBIT", description = "The bandwidth limit, in kbit/s.")
@@ -186,7 +188,7 @@ public final class VideoCommand implements Runnable {
       description = "Records a channel of this node, until it ends or with --end.")
   void record(
       @Parameters(paramLabel = "CHANNEL", description = "Its id.") String channel,
-      @Option(names = "--end", description = "Ends the recording, which becomes a film.")
+      @Option(names = "--end", description = "Stops the recording and saves it as a video file.")
           boolean end) {
     String path = channel(channel) + "/recording";
     if (end) {
@@ -200,7 +202,7 @@ public final class VideoCommand implements Runnable {
     }
   }
 
-  @Command(name = "films", description = "Lists the newest films that may be published.")
+  @Command(name = "films", description = "Lists the newest video files that can be published.")
   void films() {
     JsonNode answer = cloudy.client().get(PATH + "/films");
     Table table = cloudy.table(answer, "MADE", "MB", "FILM");
@@ -213,10 +215,10 @@ public final class VideoCommand implements Runnable {
     table.print();
   }
 
-  @Command(name = "link", description = "Prints the link by which everybody may watch a film.")
+  @Command(name = "link", description = "Prints a public link to a video file.")
   void link(
-      @Parameters(paramLabel = "FILM", description = "Its file's name.") String film,
-      @Option(names = "--end", description = "Ends the link.") boolean end) {
+      @Parameters(paramLabel = "FILM", description = "The file's name.") String film,
+      @Option(names = "--end", description = "Revokes the link.") boolean end) {
     String path = new RequestPath(PATH + "/films").at(film) + "/link";
     JsonNode answer =
         end

@@ -18,8 +18,7 @@ public final class PasswordSource {
       names = "--password-file",
       paramLabel = "FILE",
       description =
-          "Reads the password from the first line of a file; - is standard input. Without it, you"
-              + " are asked.")
+          "Reads the password from the first line of a file; - is standard input (default: prompts).")
   private Optional<Path> file = Optional.empty();
 
   public boolean isGiven() {

@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
 /** Looks after the web proxy. */
 @Command(
     name = "proxy",
-    description = "Shows how this node's web proxy is doing, and tries it.",
+    description = "Inspects and tests this node's web proxy.",
     synopsisSubcommandLabel = "[status|stats|people|test|federation]")
 public final class ProxyCommand implements Runnable {
   private static final String PATH = "/v1/modules/squid";
@@ -42,7 +42,7 @@ public final class ProxyCommand implements Runnable {
     throw new ParameterException(spec.commandLine(), "Say what: cloudy proxy status, for one");
   }
 
-  @Command(name = "status", description = "Shows whether the proxy works, and why not.")
+  @Command(name = "status", description = "Shows the proxy's status and any errors.")
   void status() {
     JsonNode answer = cloudy.client().get(PATH);
     Table table = cloudy.table(answer, "FACT", "VALUE");
@@ -92,7 +92,8 @@ public final class ProxyCommand implements Runnable {
       name = "test",
       description = "Fetches a page through the proxy, under the same rules as for everybody.")
   void test(
-      @Parameters(paramLabel = "URL", description = "Such as http://example.org/.") String url,
+      @Parameters(paramLabel = "URL", description = "The URL, such as http://example.org/.")
+          String url,
       @Option(names = "--login", paramLabel = "NAME", description = "The login to try.")
           Optional<String> login,
       @Mixin PasswordSource password) {
@@ -114,12 +115,14 @@ public final class ProxyCommand implements Runnable {
   @Command(
       name = "federation",
       description =
-          "Shows the list of proxies that go together; with --import, takes one as guifi.net"
-              + " exports it; with --forget, forgets it.")
+          "Shows the federation list; --import loads a guifi.net export, and --forget deletes the list.")
   void federation(
-      @Option(names = "--import", paramLabel = "FILE", description = "- is standard input.")
+      @Option(
+              names = "--import",
+              paramLabel = "FILE",
+              description = "The file to import; - is standard input.")
           Optional<String> file,
-      @Option(names = "--forget", description = "Forgets the list.") boolean forget) {
+      @Option(names = "--forget", description = "Deletes the list.") boolean forget) {
     JsonNode answer;
     if (file.isPresent()) {
       ObjectNode body = Json.object().put("text", read(file.get()));

@@ -12,14 +12,13 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "squid-auth",
     description =
-        "Answers Squid's questions about logins (auth_param basic program, with concurrency and"
-            + " key_extras \"%%>a\") by this node's.")
+        "Runs as Squid's authentication helper (auth_param basic program, with concurrency and key_extras \"%%>a\").")
 public final class SquidAuthCommand implements Runnable {
   private final Terminal cloudy;
 
   @Parameters(
       paramLabel = "SOCKET",
-      description = "door/login.sock in the folder of the module for Squid.")
+      description = "The path to door/login.sock in the squid module's folder.")
   private Path socket = Path.of("login.sock");
 
   public SquidAuthCommand(Terminal cloudy) {

@@ -9,21 +9,19 @@ import java.util.List;
  */
 public record Destinations(
     @Setting(
-            value = "The only places that may be reached; none means all",
+            value = "Allowed destinations; all if empty",
             ca = "Els únics llocs on es pot anar; cap vol dir tots",
             es = "Los únicos sitios a los que se puede ir; ninguno significa todos",
             max = 1000)
         List<Place> allow,
     @Setting(
-            value = "Places that may not be reached, even if they are allowed",
+            value = "Blocked destinations, which override allowed ones",
             ca = "Llocs on no es pot anar, encara que estiguin permesos",
             es = "Sitios a los que no se puede ir, aunque estén permitidos",
             max = 5000)
         List<Place> deny,
     @Setting(
-            value =
-                "Whether addresses that homes use, 192.168.0.0/16 and 172.16.0.0/12, may be"
-                    + " reached",
+            value = "Allow access to home networks, 192.168.0.0/16 and 172.16.0.0/12",
             ca = "Si es pot anar a les adreces de les cases, 192.168.0.0/16 i 172.16.0.0/12",
             es =
                 "Si se puede ir a las direcciones de las casas, 192.168.0.0/16 y"
@@ -31,19 +29,19 @@ public record Destinations(
             fallback = "false")
         boolean homes,
     @Setting(
-            value = "Ports that may be reached; none means 80, 443 and 1025-65535",
+            value = "Allowed destination ports; 80, 443 and 1025-65535 if empty",
             ca = "Ports on es pot anar; cap vol dir 80, 443 i 1025-65535",
             es = "Puertos a los que se puede ir; ninguno significa 80, 443 y 1025-65535",
             max = 100)
         List<Ports> ports,
     @Setting(
-            value = "Ports to which connections may be tunnelled; none means 443",
+            value = "Ports allowed for CONNECT tunnels; 443 if empty",
             ca = "Ports cap on es poden fer túnels; cap vol dir 443",
             es = "Puertos a los que se pueden hacer túneles; ninguno significa 443",
             max = 100)
         List<Ports> connectPorts,
     @Setting(
-            value = "Ports of this node itself that may be reached; none means 80 and 443",
+            value = "Allowed ports on this node; 80 and 443 if empty",
             ca = "Ports d'aquest mateix node on es pot anar; cap vol dir 80 i 443",
             es = "Puertos de este mismo nodo a los que se puede ir; ninguno significa 80 y 443",
             max = 100)

@@ -6,9 +6,7 @@ import java.util.List;
 /** How browsers find the proxy by themselves. */
 public record Pac(
     @Setting(
-            value =
-                "The port at which browsers fetch proxy.pac and wpad.dat, such as 3129; 0 means"
-                    + " none",
+            value = "Port that serves proxy.pac and wpad.dat, such as 3129; 0 disables it",
             ca =
                 "El port on els navegadors baixen proxy.pac i wpad.dat, com ara 3129; 0 vol dir"
                     + " cap",
@@ -19,8 +17,7 @@ public record Pac(
             max = 65535)
         int port,
     @Setting(
-            value =
-                "Places to which browsers go without the proxy, besides the community's networks",
+            value = "Destinations that bypass the proxy, in addition to the community's networks",
             ca =
                 "Llocs on els navegadors van sense el servidor, a més de les xarxes de la"
                     + " comunitat",

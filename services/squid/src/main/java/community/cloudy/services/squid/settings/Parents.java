@@ -6,28 +6,27 @@ import java.util.List;
 /** Other proxies of the community that this one asks. */
 public record Parents(
     @Setting(
-            value = "How many of the nearest proxies of the community this one asks; 0 means none",
+            value = "Number of nearby proxies to use as parents; 0 for none",
             ca = "A quants dels servidors intermediaris més propers pregunta aquest; 0 vol dir cap",
             es = "A cuántos de los proxies más cercanos pregunta este; 0 significa ninguno",
             fallback = "0",
             max = 4)
         int count,
     @Setting(
-            value = "The only nodes whose proxies it asks; none means any whose key is known",
+            value = "Nodes allowed as parents; any with a known key if empty",
             ca = "Els únics nodes als quals pregunta; cap vol dir qualsevol de clau coneguda",
             es =
                 "Los únicos nodos a los que pregunta; ninguno significa cualquiera de clave conocida",
             max = 50)
         List<String> nodes,
     @Setting(
-            value = "Whether it goes to the Internet by itself if they do not answer",
+            value = "Connect directly if no parent responds",
             ca = "Si va a Internet pel seu compte quan no responen",
             es = "Si va a Internet por su cuenta cuando no responden",
             fallback = "true")
         boolean direct,
     @Setting(
-            value =
-                "Whether logins are passed on to them; only the nodes that are named here get any",
+            value = "Forward credentials to parents, but only to the nodes listed here",
             ca = "Si se'ls passen els inicis de sessió; només els reben els nodes anomenats aquí",
             es = "Si se les pasan los inicios de sesión; solo los reciben los nodos nombrados aquí",
             fallback = "false")

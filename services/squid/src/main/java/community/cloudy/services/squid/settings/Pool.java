@@ -10,39 +10,39 @@ import java.util.List;
 /** A share of the bandwidth. The first pool that fits somebody is theirs. */
 public record Pool(
     @Setting(
-            value = "Kilobits a second for all of the pool together; 0 means no limit",
+            value = "Bandwidth limit for the whole pool, in kbit/s; 0 for no limit",
             ca = "Kilobits per segon per a tot el conjunt; 0 vol dir sense límit",
             es = "Kilobits por segundo para todo el conjunto; 0 significa sin límite",
             fallback = "0",
             max = 10_000_000)
         int totalKbps,
     @Setting(
-            value = "Kilobits a second for each address in it; 0 means no limit",
+            value = "Bandwidth limit per address, in kbit/s; 0 for no limit",
             ca = "Kilobits per segon per a cada adreça; 0 vol dir sense límit",
             es = "Kilobits por segundo para cada dirección; 0 significa sin límite",
             fallback = "0",
             max = 10_000_000)
         int eachKbps,
     @Setting(
-            value = "Networks of its people",
+            value = "Client networks in the pool",
             ca = "Xarxes de la seva gent",
             es = "Redes de su gente",
             max = 100)
         List<Network> networks,
     @Setting(
-            value = "Logins of its people",
+            value = "Users in the pool",
             ca = "Usuaris de la seva gent",
             es = "Usuarios de su gente",
             max = 500)
         List<PersonName> logins,
     @Setting(
-            value = "Groups of its people; no networks, logins and groups means everybody",
+            value = "Groups in the pool; everybody if networks, logins and groups are empty",
             ca = "Grups de la seva gent; sense xarxes, usuaris ni grups, tothom",
             es = "Grupos de su gente; sin redes, usuarios ni grupos, todos",
             max = 100)
         List<GroupName> groups,
     @Setting(
-            value = "When it holds, such as mon-fri 09:00-17:00; none means always",
+            value = "Times when the pool applies, such as mon-fri 09:00-17:00; always if empty",
             ca = "Quan val, com ara dl-dv 09:00-17:00; cap vol dir sempre",
             es = "Cuándo vale, como lun-vie 09:00-17:00; ninguno significa siempre",
             max = 20)

@@ -10,31 +10,32 @@ import java.util.List;
 /** What some people may not do, or nobody at some times. All that is set must be so. */
 public record Refusal(
     @Setting(
-            value = "When, such as mon-fri 09:00-17:00 or 22:00-07:00; none means always",
+            value =
+                "Times when the rule applies, such as mon-fri 09:00-17:00 or 22:00-07:00; always if empty",
             ca = "Quan, com ara dl-dv 09:00-17:00 o 22:00-07:00; cap vol dir sempre",
             es = "Cuándo, como lun-vie 09:00-17:00 o 22:00-07:00; ninguno significa siempre",
             max = 20)
         List<Times> times,
     @Setting(
-            value = "Where they may not go; none means anywhere",
+            value = "Destinations to block; all if empty",
             ca = "On no es pot anar; cap vol dir enlloc",
             es = "Adónde no se puede ir; ninguno significa a ninguna parte",
             max = 1000)
         List<Place> places,
     @Setting(
-            value = "Networks of those who may not",
+            value = "Client networks to block",
             ca = "Xarxes de qui no pot",
             es = "Redes de quienes no pueden",
             max = 100)
         List<Network> networks,
     @Setting(
-            value = "Logins of those who may not",
+            value = "Users to block",
             ca = "Usuaris que no poden",
             es = "Usuarios que no pueden",
             max = 500)
         List<PersonName> logins,
     @Setting(
-            value = "Groups of those who may not; no networks, logins and groups means everybody",
+            value = "Groups to block; everybody if networks, logins and groups are empty",
             ca = "Grups que no poden; sense xarxes, usuaris ni grups, tothom",
             es = "Grupos que no pueden; sin redes, usuarios ni grupos, todos",
             max = 100)

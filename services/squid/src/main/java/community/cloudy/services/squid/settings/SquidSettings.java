@@ -11,7 +11,7 @@ import java.util.Optional;
 /** What a person can set of the proxy. */
 public record SquidSettings(
     @Setting(
-            value = "The port people use",
+            value = "Proxy port",
             ca = "El port que fa servir la gent",
             es = "El puerto que usa la gente",
             fallback = "3128",
@@ -19,13 +19,13 @@ public record SquidSettings(
             max = 65535)
         int port,
     @Setting(
-            value = "Addresses of this node at which it answers; none means all",
+            value = "Listen addresses; all if empty",
             ca = "Adreces d'aquest node on respon; cap vol dir totes",
             es = "Direcciones de este nodo en las que responde; ninguna significa todas",
             max = 16)
         List<InetAddress> listen,
     @Setting(
-            value = "Megabytes of memory for what people have fetched",
+            value = "Memory cache size in MB",
             ca = "Megabytes de memòria per al que la gent ha baixat",
             es = "Megabytes de memoria para lo que la gente ha descargado",
             fallback = "64",
@@ -33,59 +33,59 @@ public record SquidSettings(
             max = 65536)
         int memoryMb,
     @Setting(
-            value = "Megabytes of disk for it; 0 means none",
+            value = "Disk cache size in MB; 0 disables it",
             ca = "Megabytes de disc; 0 vol dir cap",
             es = "Megabytes de disco; 0 significa ninguno",
             fallback = "1024",
             max = 4_000_000)
         int diskMb,
     @Setting(
-            value = "Megabytes of the largest thing that is kept",
+            value = "Largest cached object in MB",
             ca = "Megabytes de la cosa més gran que es desa",
             es = "Megabytes de lo más grande que se guarda",
             fallback = "20",
             min = 1,
             max = 10_000)
         int maxObjectMb,
-    @Setting(value = "Who may use it", ca = "Qui el pot fer servir", es = "Quién puede usarlo")
+    @Setting(value = "Access control", ca = "Qui el pot fer servir", es = "Quién puede usarlo")
         Who who,
-    @Setting(value = "Where they may go", ca = "On es pot anar", es = "Adónde se puede ir")
+    @Setting(value = "Destination rules", ca = "On es pot anar", es = "Adónde se puede ir")
         Destinations destinations,
     @Setting(
-            value = "What some people may not do, or nobody at some times",
+            value = "Blocking rules by user and time",
             ca = "El que algunes persones no poden fer, o ningú a certes hores",
             es = "Lo que algunas personas no pueden hacer, o nadie a ciertas horas",
             max = 100)
         List<Refusal> refuse,
     @Setting(
-            value = "How browsers find it by themselves",
+            value = "Automatic browser configuration (PAC)",
             ca = "Com el troben els navegadors tots sols",
             es = "Cómo lo encuentran los navegadores por sí solos")
         Pac pac,
     @Setting(
-            value = "Other proxies that this one asks",
+            value = "Parent proxies",
             ca = "Altres servidors intermediaris als quals pregunta",
             es = "Otros proxies a los que pregunta")
         Parents parents,
     @Setting(
-            value = "Shares of the bandwidth",
+            value = "Bandwidth pools",
             ca = "Parts de l'amplada de banda",
             es = "Partes del ancho de banda",
             max = 20)
         List<Pool> pools,
     @Setting(
-            value = "How it goes together with the community's other proxies",
+            value = "Federation with other proxies",
             ca = "Com es federa amb els altres servidors intermediaris",
             es = "Cómo se federa con los otros proxies")
         Federation federation,
     @Setting(
-            value = "How long a login stands before the directory is asked again",
+            value = "Time for which a login is cached before it is checked again",
             ca = "Quant de temps val un inici de sessió abans de tornar a preguntar al directori",
             es = "Cuánto vale un inicio de sesión antes de volver a preguntar al directorio",
             fallback = "5m")
         Duration recheck,
     @Setting(
-            value = "What browsers show when they ask for the login",
+            value = "Text in the browser's login prompt (realm)",
             ca = "Què mostra el navegador quan demana l'usuari",
             es = "Qué muestra el navegador cuando pide el usuario",
             fallback = "Community proxy",
@@ -94,32 +94,32 @@ public record SquidSettings(
             max = 60)
         String realm,
     @Setting(
-            value = "Whom people may write to about the proxy",
+            value = "Contact address of the proxy's administrator",
             ca = "A qui pot escriure la gent",
             es = "A quién puede escribir la gente",
             pattern = "[A-Za-z0-9._+-]{1,64}@[A-Za-z0-9.-]{1,128}",
             form = "a mail address such as proxy@example.net")
         Optional<String> contact,
     @Setting(
-            value = "Name servers that it asks; none means the system's",
+            value = "DNS servers; the system's if empty",
             ca = "Servidors de noms als quals pregunta; cap vol dir els del sistema",
             es = "Servidores de nombres a los que pregunta; ninguno significa los del sistema",
             max = 4)
         List<InetAddress> nameServers,
     @Setting(
-            value = "Whether its log and the statistics tell people and sites apart",
+            value = "Record users and sites in the log and statistics",
             ca = "Si el registre i les estadístiques distingeixen persones i llocs",
             es = "Si el registro y las estadísticas distinguen personas y sitios",
             fallback = "false")
         boolean logPeople,
     @Setting(
-            value = "The program",
+            value = "Path to the executable",
             ca = "El programa",
             es = "El programa",
             fallback = "/usr/sbin/squid")
         Path program,
     @Setting(
-            value = "The user it runs as; none means proxy if the agent is root, else the agent's",
+            value = "User to run as; by default proxy if the agent is root, else the agent's user",
             ca = "L'usuari amb què s'executa; cap vol dir proxy si l'agent és root",
             es = "El usuario con el que se ejecuta; ninguno significa proxy si el agente es root",
             pattern = "[a-z_][a-z0-9_-]{0,31}",

@@ -10,8 +10,7 @@ import java.util.List;
 public record Who(
     @Setting(
             value =
-                "Networks from which the proxy may be used; none means 10.0.0.0/8, 192.168.0.0/16,"
-                    + " fc00::/7 and this node",
+                "Allowed client networks; 10.0.0.0/8, 192.168.0.0/16, fc00::/7 and this node if empty",
             ca =
                 "Xarxes des d'on es pot fer servir el servidor intermediari; cap vol dir"
                     + " 10.0.0.0/8, 192.168.0.0/16, fc00::/7 i aquest node",
@@ -21,14 +20,13 @@ public record Who(
             max = 200)
         List<Network> networks,
     @Setting(
-            value = "Whether people must log in",
+            value = "Whether users must log in",
             ca = "Si cal iniciar sessió",
             es = "Si hay que iniciar sesión",
             fallback = "required")
         LoginNeed login,
     @Setting(
-            value =
-                "Logins that may use it; no logins and no groups means everybody who can log in",
+            value = "Allowed users; everybody who can log in if logins and groups are empty",
             ca =
                 "Usuaris que el poden fer servir; si no hi ha ni usuaris ni grups, tothom que pot"
                     + " iniciar sessió",
@@ -38,7 +36,7 @@ public record Who(
             max = 500)
         List<PersonName> logins,
     @Setting(
-            value = "Groups of the directory whose members may use it",
+            value = "Allowed LDAP groups",
             ca = "Grups del directori els membres dels quals el poden fer servir",
             es = "Grupos del directorio cuyos miembros pueden usarlo",
             max = 100)

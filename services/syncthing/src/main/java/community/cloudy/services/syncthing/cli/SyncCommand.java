@@ -129,9 +129,7 @@ public final class SyncCommand implements Runnable {
     return device.path("met").asBoolean(true) ? "away" : "has not accepted yet";
   }
 
-  @Command(
-      name = "with",
-      description = "Shares a folder with a node; a folder that does not exist is made.")
+  @Command(name = "with", description = "Shares a folder with a node, creating it if needed.")
   void with(
       @Parameters(index = "0", paramLabel = "NODE", description = "The node.") String node,
       @Parameters(index = "1", paramLabel = "FOLDER", description = "The folder, by name or id.")
@@ -146,7 +144,7 @@ public final class SyncCommand implements Runnable {
         "Asked %s to share %s. Its owner accepts with: cloudy sync accept".formatted(node, folder));
   }
 
-  @Command(name = "pending", description = "Lists who wants to connect, and what is offered.")
+  @Command(name = "pending", description = "Lists pending devices and folders.")
   void pending() {
     JsonNode answer = cloudy.client().get(PATH + "/pending");
     Table table = cloudy.table(answer, "WHAT", "NODE", "FOLDER", "DEVICE");
@@ -172,22 +170,20 @@ public final class SyncCommand implements Runnable {
 
   @Command(
       name = "accept",
-      description =
-          "Lets a device in that wants to connect, or with --folder takes a folder that is"
-              + " offered.")
+      description = "Accepts a pending device, or an offered folder with --folder.")
   void accept(
       @Parameters(
               paramLabel = "NODE|DEVICE",
               arity = "0..1",
-              description = "Which node or device; needed if several wait.")
+              description = "The node or device; required if several are pending.")
           Optional<String> who,
       @Option(names = "--folder", paramLabel = "FOLDER", description = "The offered folder.")
           Optional<String> folder,
-      @Option(names = "--path", paramLabel = "PATH", description = "Where to put it.")
+      @Option(names = "--path", paramLabel = "PATH", description = "The folder's local path.")
           Optional<String> path,
       @Option(
               names = "--merge",
-              description = "Merges it with the files that are there; everybody gets all of both.")
+              description = "Merges with existing files; all peers get both sets.")
           boolean merge) {
     JsonNode waiting = cloudy.client().get(PATH + "/pending");
     ObjectNode body = Json.object();
@@ -231,7 +227,7 @@ public final class SyncCommand implements Runnable {
       name = "reject",
       description = "Rejects a device that wants to connect, or a folder that it offers.")
   void reject(
-      @Parameters(paramLabel = "NODE|DEVICE", arity = "0..1", description = "Whose.")
+      @Parameters(paramLabel = "NODE|DEVICE", arity = "0..1", description = "The node or device.")
           Optional<String> who,
       @Option(names = "--folder", paramLabel = "FOLDER", description = "The offered folder.")
           Optional<String> folder) {

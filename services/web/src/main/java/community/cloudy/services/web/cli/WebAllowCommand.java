@@ -17,8 +17,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "allow",
     description = {
-      "Lets the logins and groups that are named open a web site of this node, and nobody else.",
-      "Without any, shows who may."
+      "Restricts a site to the given users and groups.",
+      "Without any, shows the current rule."
     })
 final class WebAllowCommand implements Runnable {
   static final String CONFIG = "/v1/modules/web/config";
@@ -28,28 +28,27 @@ final class WebAllowCommand implements Runnable {
   @Parameters(
       index = "0",
       paramLabel = "SITE",
-      description = "Its title, or the first part of its name, such as photos.")
+      description = "The site's title or the first label of its host name, such as photos.")
   private String site = "";
 
   @Parameters(
       index = "1..*",
       arity = "0..*",
       paramLabel = "LOGIN",
-      description = "Who may open it.")
+      description = "The users to allow.")
   private List<String> logins = new ArrayList<>();
 
   @Option(
       names = "--group",
       paramLabel = "GROUP",
       description =
-          "Whose members may: a group's distinguished name in the directory, or guest, viewer, operator or"
-              + " admin. More than once for more.")
+          "A group to allow: an LDAP DN, or guest, viewer, operator or admin. May be repeated.")
   private List<String> groups = new ArrayList<>();
 
-  @Option(names = "--people", description = "Everybody may who can log in.")
+  @Option(names = "--people", description = "Allows everybody who can log in.")
   private boolean people;
 
-  @Option(names = "--everybody", description = "Everybody may, also without an account.")
+  @Option(names = "--everybody", description = "Allows everybody, without a login.")
   private boolean everybody;
 
   WebAllowCommand(Terminal cloudy) {

@@ -17,7 +17,7 @@ import picocli.CommandLine.Spec;
 /** Looks after the apps that ask the node who people are. */
 @Command(
     name = "client",
-    description = "Lets apps with a login of their own take this node's people (OpenID Connect).",
+    description = "Manages OpenID Connect clients for single sign-on.",
     synopsisSubcommandLabel = "COMMAND")
 final class WebClientCommand implements Runnable {
   private static final String PATH = "/v1/modules/web/clients";
@@ -34,7 +34,7 @@ final class WebClientCommand implements Runnable {
     throw new ParameterException(spec.commandLine(), "Say what: cloudy web client list, for one");
   }
 
-  @Command(name = "list", aliases = "ls", description = "Lists them.")
+  @Command(name = "list", aliases = "ls", description = "Lists the clients.")
   void list() {
     JsonNode answer = cloudy.client().get(PATH);
     Table table = cloudy.table(answer, "CLIENT", "RETURNS TO");
@@ -48,23 +48,20 @@ final class WebClientCommand implements Runnable {
   @Command(
       name = "add",
       description = {
-        "Lets an app ask, and prints what it is to be told. The secret is shown this once.",
-        "One that there is gets another secret."
+        "Registers a client and prints its settings. The secret is shown only once.",
+        "An existing client gets a new secret."
       })
   void add(
-      @Parameters(paramLabel = "NAME", description = "Such as forgejo: the app's client id.")
-          String name,
+      @Parameters(paramLabel = "NAME", description = "The client id, such as forgejo.") String name,
       @Option(
               names = "--redirect",
               required = true,
               paramLabel = "URL",
-              description =
-                  "Where the app wants people sent back to, as its manual says. More than once for"
-                      + " more.")
+              description = "The redirect URI, from the app's manual. May be repeated.")
           List<String> redirects,
       @Option(
               names = "--public",
-              description = "For an app that runs on people's devices and can keep no secret.")
+              description = "Registers a public client: a native or browser app without a secret.")
           boolean open) {
     ObjectNode body = Json.object().put("name", name).put("open", open);
     redirects.forEach(body.putArray("redirects")::add);
@@ -80,7 +77,7 @@ final class WebClientCommand implements Runnable {
     table.print();
   }
 
-  @Command(name = "remove", aliases = "rm", description = "Lets an app ask no more.")
+  @Command(name = "remove", aliases = "rm", description = "Removes a client.")
   void remove(@Parameters(paramLabel = "NAME") String name) {
     JsonNode answer = cloudy.client().delete(new RequestPath(PATH).at(name).toString());
     cloudy.print(answer, name + " may ask no more.");
@@ -89,8 +86,7 @@ final class WebClientCommand implements Runnable {
   @Command(
       name = "new-key",
       description =
-          "Signs who people are with another key, if the node's may have been copied; else it does"
-              + " so every 90 days.")
+          "Rotates the token signing key now, for example after a leak. It also rotates every 90 days.")
   void newKey() {
     JsonNode answer = cloudy.client().post(PATH + "/key", Json.object());
     cloudy.print(answer, "Another key signs now. Apps find it by themselves.");

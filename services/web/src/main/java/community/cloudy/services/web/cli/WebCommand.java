@@ -35,7 +35,7 @@ import picocli.CommandLine.Spec;
 /** Looks after the front door, and vouches for the community's nodes. */
 @Command(
     name = "web",
-    description = "Looks after names and HTTPS for apps (the module web).",
+    description = "Manages the reverse proxy: host names, HTTPS and single sign-on (module web).",
     synopsisSubcommandLabel = "COMMAND",
     modelTransformer = WebCommand.Below.class)
 public final class WebCommand implements Runnable {
@@ -70,10 +70,9 @@ public final class WebCommand implements Runnable {
     throw new ParameterException(spec.commandLine(), "Say what: cloudy web sites, for one");
   }
 
-  @Command(name = "sites", aliases = "ls", description = "Lists the web sites, and their names.")
+  @Command(name = "sites", aliases = "ls", description = "Lists the sites and their host names.")
   void sites(
-      @Option(names = "--all", description = "Those of all nodes, not of this one alone.")
-          boolean all) {
+      @Option(names = "--all", description = "Includes the sites of all nodes.") boolean all) {
     JsonNode answer = cloudy.client().get(PATH + (all ? "/community" : "/sites"));
     Table table =
         all
@@ -91,7 +90,7 @@ public final class WebCommand implements Runnable {
     table.print();
   }
 
-  @Command(name = "requests", description = "Lists the nodes that ask to be vouched for.")
+  @Command(name = "requests", description = "Lists pending certificate signing requests.")
   void requests() {
     JsonNode answer = cloudy.client().get(PATH + "/requests");
     Table table = cloudy.table(answer, "NODE", "NAME", "KEY OF THE NODE");
@@ -105,33 +104,35 @@ public final class WebCommand implements Runnable {
   @Command(
       name = "sign",
       description = {
-        "Vouches for nodes that ask for it, with the community's root.",
-        "They fetch what was signed within a minute."
+        "Signs nodes' requests with the community's certificate authority.",
+        "The nodes fetch their certificates within a minute."
       })
   void sign(
-      @Parameters(paramLabel = "NODE", arity = "0..*", description = "Which nodes.")
+      @Parameters(paramLabel = "NODE", arity = "0..*", description = "The nodes to sign.")
           List<String> nodes,
-      @Option(names = "--all", description = "All that ask.") boolean all,
+      @Option(names = "--all", description = "Signs all pending requests.") boolean all,
       @Option(
               names = "--request",
               paramLabel = "FILE",
               description =
-                  "Signs what cloudy web request printed on a node, into the file that --to names,"
-                      + " for cloudy web accept there. Needs no agent.")
+                  "Signs a file from cloudy web request, and writes the certificate to --to for cloudy web accept. Needs no agent.")
           Optional<Path> request,
-      @Option(names = "--to", paramLabel = "FILE", description = "Where that is written.")
+      @Option(
+              names = "--to",
+              paramLabel = "FILE",
+              description = "The output file for the certificate.")
           Optional<Path> to,
       @Option(
               names = "--root",
               paramLabel = "FILE",
               description =
-                  "As cloudy web root create made it (default: " + WebRootCommand.FILE + ").",
+                  "The CA file from cloudy web root create (default: " + WebRootCommand.FILE + ").",
               defaultValue = WebRootCommand.FILE)
           Path file,
       @Option(
               names = "--years",
               paramLabel = "N",
-              description = "How long it is good, 1 to 20 (default: 5).",
+              description = "The validity in years, 1 to 20 (default: 5).",
               defaultValue = "5")
           int years,
       @Mixin PasswordSource passphrase) {
@@ -211,14 +212,14 @@ public final class WebCommand implements Runnable {
 
   @Command(
       name = "request",
-      description = "Prints this node's request, for an admin whom gossip does not reach.")
+      description = "Prints this node's certificate signing request, for offline signing.")
   void request() {
     JsonNode answer = cloudy.client().get(PATH + "/certificate");
     cloudy.out().print(Printable.lines(answer.path("request").asText()));
     cloudy.out().flush();
   }
 
-  @Command(name = "accept", description = "Gives the node what an admin has signed as a file.")
+  @Command(name = "accept", description = "Installs a signed certificate from a file.")
   void accept(@Parameters(paramLabel = "FILE") Path file) {
     send(read(file, NodeChain::of));
   }

@@ -17,8 +17,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "outside",
     description = {
-      "Has a public name lead to a web site of this node, with a certificate from Let's Encrypt, to whose terms you so agree.",
-      "Without a site, shows how far each name is."
+      "Publishes a site on the Internet with a Let's Encrypt certificate. Using this accepts their terms.",
+      "Without a site, shows the status of each public name."
     })
 final class WebOutsideCommand implements Runnable {
   private final Terminal cloudy;
@@ -27,7 +27,7 @@ final class WebOutsideCommand implements Runnable {
       index = "0",
       arity = "0..1",
       paramLabel = "SITE",
-      description = "The first part of its name here, such as photos.")
+      description = "The first label of the site's local host name, such as photos.")
   private Optional<String> site = Optional.empty();
 
   @Parameters(
@@ -40,16 +40,16 @@ final class WebOutsideCommand implements Runnable {
   @Option(
       names = "--by",
       paramLabel = "NODE",
-      description = "A relay that is asked, for all public names. More than once for more.")
+      description = "A relay node to use for all public names. May be repeated.")
   private List<String> relays = new ArrayList<>();
 
   @Option(
       names = "--login",
       paramLabel = "NAME",
-      description = "The public name at which people log in.")
+      description = "The public host name of the login page.")
   private Optional<String> login = Optional.empty();
 
-  @Option(names = "--off", description = "The site is opened from the Internet no more.")
+  @Option(names = "--off", description = "Stops publishing the site.")
   private boolean off;
 
   WebOutsideCommand(Terminal cloudy) {

@@ -22,7 +22,7 @@ import picocli.CommandLine.Spec;
 /** Makes the root that a community trusts. Needs no agent: the best place for it is no node. */
 @Command(
     name = "root",
-    description = "Makes and shows the root that a community trusts; needs no agent.",
+    description = "Creates and shows the community's root certificate (CA); needs no agent.",
     synopsisSubcommandLabel = "[create|show]")
 final class WebRootCommand implements Runnable {
   /** The file, where nobody names another. */
@@ -43,8 +43,8 @@ final class WebRootCommand implements Runnable {
   @Command(
       name = "create",
       description = {
-        "Makes a file with the key that vouches for the community's nodes.",
-        "Keep it and its passphrase where no node is, and a copy elsewhere."
+        "Creates the CA file, with the key that signs the community's nodes.",
+        "Keep the file and its passphrase away from any node, and back them up."
       })
   void create(
       @Parameters(
@@ -56,13 +56,13 @@ final class WebRootCommand implements Runnable {
       @Option(
               names = "--zone",
               paramLabel = "ZONE",
-              description = "The only names it is good for (default: cloudy.internal).",
+              description = "The DNS zone to which the CA is limited (default: cloudy.internal).",
               defaultValue = "cloudy.internal")
           String zone,
       @Option(
               names = "--name",
               paramLabel = "TEXT",
-              description = "What people see in their lists (default: Community of ZONE).",
+              description = "The name shown in certificate lists (default: Community of ZONE).",
               defaultValue = "")
           String name,
       @Option(
@@ -120,7 +120,7 @@ final class WebRootCommand implements Runnable {
     }
   }
 
-  @Command(name = "show", description = "Tells what a root is good for, and its fingerprint.")
+  @Command(name = "show", description = "Shows a root certificate's constraints and fingerprint.")
   void show(
       @Parameters(
               paramLabel = "FILE",

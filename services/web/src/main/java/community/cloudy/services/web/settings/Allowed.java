@@ -11,8 +11,7 @@ import java.util.List;
 /** Who may open a site; where nobody is named, everybody who can log in. */
 public record Allowed(
     @Setting(
-            value =
-                "Logins that may open it; no logins and no groups means everybody who can log in",
+            value = "Allowed users; everybody who can log in if logins and groups are empty",
             ca =
                 "Usuaris que el poden obrir; si no hi ha ni usuaris ni grups, tothom que pot"
                     + " iniciar sessió",
@@ -22,7 +21,7 @@ public record Allowed(
             max = 500)
         List<PersonName> logins,
     @Setting(
-            value = "Groups of the directory, or roles on this node, whose members may open it",
+            value = "Allowed LDAP groups or roles on this node",
             ca =
                 "Grups del directori, o rols en aquest node, els membres dels quals el poden obrir",
             es = "Grupos del directorio, o roles en este nodo, cuyos miembros pueden abrirlo",

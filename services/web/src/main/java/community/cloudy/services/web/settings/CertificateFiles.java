@@ -6,12 +6,12 @@ import java.nio.file.Path;
 /** A certificate that comes from elsewhere. */
 public record CertificateFiles(
     @Setting(
-            value = "The certificate, those of its issuers after it (PEM)",
+            value = "Certificate chain (PEM)",
             ca = "El certificat, seguit dels de qui l'emet (PEM)",
             es = "El certificado, seguido de los de quien lo emite (PEM)")
         Path certificate,
     @Setting(
-            value = "Its key, without a passphrase (PEM)",
+            value = "Private key, without a passphrase (PEM)",
             ca = "La seva clau, sense contrasenya (PEM)",
             es = "Su clave, sin contraseña (PEM)")
         Path key) {}

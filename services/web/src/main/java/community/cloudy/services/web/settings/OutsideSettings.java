@@ -13,21 +13,20 @@ import java.util.stream.Stream;
 /** Which sites people open from the Internet. */
 public record OutsideSettings(
     @Setting(
-            value = "The public name of each site that is opened from the Internet, by its id",
+            value = "Public host name of each published site, by site id",
             ca = "El nom públic de cada lloc web que s’obre des d’Internet, pel seu identificador",
             es =
                 "El nombre público de cada sitio web que se abre desde Internet, por su identificador",
             max = 8)
         Map<String, DomainName> names,
     @Setting(
-            value = "A public name at which people log in, for sites that are not for everybody",
+            value = "Public host name of the login page, for private sites",
             ca = "Un nom públic on la gent inicia la sessió, per als llocs que no són per a tothom",
             es =
                 "Un nombre público donde la gente inicia sesión, para los sitios que no son para todos")
         Optional<DomainName> login,
     @Setting(
-            value =
-                "The nodes that are asked to lead people here; none if this one has a public address",
+            value = "Relay nodes; leave empty if this node has a public address",
             ca =
                 "Els nodes als quals es demana que hi portin la gent; cap si aquest té una adreça pública",
             es =
@@ -35,7 +34,7 @@ public record OutsideSettings(
             max = 128)
         List<String> relays,
     @Setting(
-            value = "The port at which people from the Internet arrive",
+            value = "Port for connections from the Internet",
             ca = "El port on arriba la gent d’Internet",
             es = "El puerto al que llega la gente de Internet",
             fallback = "7443",
@@ -43,7 +42,7 @@ public record OutsideSettings(
             max = 65535)
         int port,
     @Setting(
-            value = "Who issues the certificates, by ACME",
+            value = "ACME server that issues the certificates",
             ca = "Qui emet els certificats, per ACME",
             es = "Quién emite los certificados, por ACME",
             fallback = "https://acme-v02.api.letsencrypt.org/directory",
@@ -51,8 +50,7 @@ public record OutsideSettings(
             form = "a URL of https")
         String ca,
     @Setting(
-            value =
-                "A file with the certificate by which that issuer is trusted, if it is no usual one",
+            value = "CA certificate file, for an ACME server that is not publicly trusted",
             ca =
                 "Un fitxer amb el certificat per a confiar en aquest emissor, si no és dels habituals",
             es =

@@ -11,38 +11,39 @@ import java.util.Optional;
 /** What a person can set of the front door. */
 public record WebSettings(
     @Setting(
-            value = "The zone of the community's names, as the module bind serves it",
+            value = "The community's DNS zone, as served by the bind module",
             ca = "La zona dels noms de la comunitat, tal com la serveix el mòdul bind",
             es = "La zona de los nombres de la comunidad, tal como la sirve el módulo bind",
             fallback = "cloudy.internal")
         DomainName zone,
     @Setting(
-            value = "A domain of your own below which the sites stand, too",
+            value = "Your own domain, under which the sites are also served",
             ca = "Un domini propi sota el qual també hi ha els llocs web",
             es = "Un dominio propio bajo el que también están los sitios web")
         Optional<DomainName> domain,
     @Setting(
-            value = "Certificates that come from elsewhere, such as for that domain",
+            value = "Externally issued certificates, such as for your own domain",
             ca = "Certificats que vénen de fora, com ara per a aquest domini",
             es = "Certificados que vienen de fuera, como para ese dominio",
             max = 16)
         List<CertificateFiles> certificates,
     @Setting(
-            value = "The only root that may vouch for this node; none means the first that does",
+            value =
+                "Fingerprint of the only root certificate that may sign this node; by default the first that does",
             ca = "L'única arrel que pot avalar aquest node; cap vol dir la primera que ho fa",
             es =
                 "La única raíz que puede avalar este nodo; ninguna significa la primera que lo"
                     + " hace")
         Optional<Fingerprint> root,
     @Setting(
-            value = "Whether the node's dashboard has a name, too",
+            value = "Serve the dashboard through the reverse proxy",
             ca = "Si el tauler del node també té un nom",
             es = "Si el panel del nodo también tiene un nombre",
             fallback = "true")
         boolean dashboard,
     @Setting(
             value =
-                "Open the dashboard by this node's name: the node then trusts the door on who calls",
+                "Open the dashboard by this node's name: trusts the client address that the proxy forwards",
             ca =
                 "Obre el tauler pel nom d’aquest node: el node es refia llavors del que la porta diu de qui truca",
             es =
@@ -50,8 +51,7 @@ public record WebSettings(
             fallback = "false")
         boolean trusted,
     @Setting(
-            value =
-                "Who may open which site, by its id; any other is open, unless it inherits a rule",
+            value = "Access rules by site id; other sites are public unless they inherit a rule",
             ca =
                 "Qui pot obrir cada lloc web, per identificador; la resta són oberts, tret que heretin una regla",
             es =
@@ -59,18 +59,18 @@ public record WebSettings(
             max = 500)
         Map<String, Allowed> allow,
     @Setting(
-            value = "Which sites people open from the Internet",
+            value = "Sites published on the Internet",
             ca = "Quins llocs web s’obren des d’Internet",
             es = "Qué sitios web se abren desde Internet")
         OutsideSettings outside,
     @Setting(
-            value = "Addresses of this node at which it answers; none means all",
+            value = "Listen addresses; all if empty",
             ca = "Adreces d'aquest node on respon; cap vol dir totes",
             es = "Direcciones de este nodo en las que responde; ninguna significa todas",
             max = 16)
         List<InetAddress> listen,
     @Setting(
-            value = "The port for HTTPS",
+            value = "HTTPS port",
             ca = "El port per a HTTPS",
             es = "El puerto para HTTPS",
             fallback = "443",
@@ -78,7 +78,7 @@ public record WebSettings(
             max = 65535)
         int httpsPort,
     @Setting(
-            value = "The port for HTTP",
+            value = "HTTP port",
             ca = "El port per a HTTP",
             es = "El puerto para HTTP",
             fallback = "80",
@@ -86,13 +86,13 @@ public record WebSettings(
             max = 65535)
         int httpPort,
     @Setting(
-            value = "The program",
+            value = "Path to the executable",
             ca = "El programa",
             es = "El programa",
             fallback = "/usr/bin/caddy")
         Path program,
     @Setting(
-            value = "The image, if it runs in a container",
+            value = "Caddy image, with run: container",
             ca = "La imatge, si s'executa en un contenidor",
             es = "La imagen, si se ejecuta en un contenedor",
             fallback = "caddy:2",
@@ -100,7 +100,7 @@ public record WebSettings(
             form = "the name of an image")
         String image,
     @Setting(
-            value = "The user it runs as; none means caddy if the agent is root, else the agent's",
+            value = "User to run as; by default caddy if the agent is root, else the agent's user",
             ca = "L'usuari amb què s'executa; cap vol dir caddy si l'agent és root",
             es = "El usuario con el que se ejecuta; ninguno significa caddy si el agente es root",
             pattern = "[a-z_][a-z0-9_-]{0,31}",
