@@ -1,9 +1,9 @@
 // One photo out of last Tuesday's backup, and a whole app as of any night.
 import assert from 'node:assert/strict';
-import { copyFileSync, readFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { before, describe, it } from 'node:test';
-import { button, card, goTo, row } from '../browser.mjs';
+import { button, card, goTo, row, sure } from '../browser.mjs';
 import { run, until } from '../community.mjs';
 import { closed, IMAGE, looked, open, stage, workOver } from '../stage.mjs';
 import { words } from '../words.mjs';
@@ -170,6 +170,44 @@ describe('backups', { skip: IMAGE ? false : 'needs a container engine' }, () => 
     await button(page, t.copy).click();
     await page.getByRole('heading', { level: 1, name: 'album-old' }).waitFor();
     await closed(page, /404|409/);
+  });
+
+  it('replace a folder of the host only after asking for that', async () => {
+    const t = words('en');
+    const { attic } = stage;
+    const folder = join(stage.folder, 'scans');
+    const letter = join(folder, 'letter');
+    mkdirSync(folder);
+    writeFileSync(letter, 'old');
+    const compose = COMPOSE.replace('[photos:', `[${folder}:`);
+    await attic.call('POST', '/v1/stacks', {
+      name: 'scans',
+      files: { 'compose.yaml': compose },
+      allow: [`bind:${folder}`],
+    });
+    await workOver();
+    await attic.cloudy('backup', 'include', 'scans');
+    await attic.cloudy('backup', 'create', 'scans');
+    writeFileSync(letter, 'new');
+    const page = await open({ locale: 'en', size: 'phone' });
+    await page.getByRole('link', { name: t.recovery.sheet }).waitFor();
+    await looked(page, 'home-sheet', 'phone');
+    await goTo(page, 'apps/backups');
+    await row(card(page, t.recovery.title), 'scans').getByText('on this box only').waitFor();
+    await looked(page, 'backups verdicts', 'phone');
+    await button(row(card(page, t.nights.getBack), 'scans'), t.apps.restore).click();
+    const begun = page.waitForResponse('**/restore');
+    await sure(
+      page,
+      button(page.getByRole('dialog'), t.apps.restore),
+      t.recovery.overwrite,
+      t.recovery.overwriteLoses(folder),
+    );
+    await begun;
+    await workOver();
+    assert.equal(readFileSync(letter, 'utf8'), 'old');
+    await closed(page);
+    await attic.cloudy('stack', 'rm', 'scans');
   });
 
   it('do not refuse what is asked of the app meanwhile: that waits', async () => {

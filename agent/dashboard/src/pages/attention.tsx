@@ -60,7 +60,7 @@ export function Attention({
       ![...ADVICE, ...OWN_LINES].includes(check.code) && !idle.includes(check.seen.module ?? ''),
   );
   const newer = found.filter((check) => /^release-(old|tried)$/.test(check.code));
-  // These may last for weeks, and must not hide what waits for an answer today.
+  // These may last for weeks: they are always shown, and hide nothing that waits for an answer.
   const gaps = faults.filter(
     (check) => check.code.startsWith('backup') && check.state === 'warning',
   );
@@ -96,7 +96,6 @@ export function Attention({
       way: <Way to={['doctor']} word={common().details} />,
     })),
   ];
-  lines.push(...gaps.map((check) => ofCheck(check, live.reload)));
   if (advice.length > 0) {
     lines.push({
       id: 'advice',
@@ -128,7 +127,7 @@ export function Attention({
             </p>
           </li>
         ))}
-        {shown.map((line) => (
+        {[...shown, ...gaps.map((check) => ofCheck(check, live.reload))].map((line) => (
           <li key={line.id}>
             <Mark state={line.state} />
             <p>
@@ -150,7 +149,7 @@ export function Attention({
             </Button>
           </li>
         )}
-        {lines.length === 0 && (live.value || !operator) && (
+        {lines.length + gaps.length === 0 && (live.value || !operator) && (
           <li>
             <Mark state="ok" />
             <p>{t.needsNothing}</p>

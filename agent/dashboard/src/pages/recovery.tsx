@@ -38,7 +38,7 @@ export function SheetCard({
   };
   const saved = verdicts.value?.sheet_saved;
   return (
-    <Card title={t.sheet} wide={sheet !== undefined}>
+    <Card title={t.sheet}>
       {verdicts.value && (
         <p>
           <State state={saved ? 'ok' : 'warning'} word={saved ? t.isSaved : t.notSaved} />
@@ -47,7 +47,7 @@ export function SheetCard({
       <p class="dim">{t.sheetHow}</p>
       {sheet ? (
         <>
-          <div class="paper">
+          <div class="paper spaced">
             <h3>{t.sheetOf(sheet.node)}</h3>
             <p>{t.secret}</p>
             {sheet.more}
