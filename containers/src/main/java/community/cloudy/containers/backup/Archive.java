@@ -99,7 +99,6 @@ final class Archive implements Opened {
    * Reads all of it: every part must have the size and the hash its manifest says, and every
    * volume's tar must be fit to unpack.
    *
-   * @param room how many bytes it may have unpacked
    * @throws BackupException if anything is not as it must be
    */
   @Override

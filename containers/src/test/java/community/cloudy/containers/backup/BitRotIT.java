@@ -37,7 +37,7 @@ final class BitRotIT {
   @TempDir static Path temp;
   private static SavingNode node;
   private static Path pictures;
-  private static final AtomicLong SECONDS = new AtomicLong(Instant.now().getEpochSecond());
+  private static final AtomicLong SECONDS = new AtomicLong(1_770_000_000);
   @TempDir Path disk;
   private Backups backups;
 
