@@ -120,6 +120,15 @@ final class AccessNode implements AutoCloseable {
     return access.resolve(sites, settings, List.copyOf(lodgers.values()));
   }
 
+  /** Applies a rule and takes the settings back, as when they cannot be written to the disk. */
+  void failToAllow(String stack) {
+    Map<String, Allowed> before = settings;
+    Optional<Allowed> same = Optional.ofNullable(rules().allowed().get(id(stack)));
+    settings = access.settingsWith(settings, id(stack), same);
+    rules();
+    settings = before;
+  }
+
   /** Does what {@code cloudy web allow} does. */
   void allow(String stack, Optional<Allowed> rule) {
     settings = access.settingsWith(settings, id(stack), rule);

@@ -31,6 +31,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -99,6 +100,22 @@ final class LifeEventsTest {
         } else {
           happen(pick(model.keySet()), step > upgrade);
         }
+      }
+    }
+  }
+
+  @Test
+  void settingsThatAreRolledBackOpenNeitherACloneNorARenamedService() throws Exception {
+    try (InMemoryDirectoryServer ldap = directory();
+        AccessNode node = node("attic", ldap)) {
+      node.services.put("photos", "web");
+      node.allow("photos", Optional.of(RuleTranslator.allowed(List.of("ana"), List.of())));
+      restore(node, backup(node, "photos"), "clone");
+      node.services.put("photos", "app");
+
+      for (String stack : List.of("clone", "photos")) {
+        node.failToAllow(stack);
+        assertThat(node.rules().allowed()).containsKey(node.id(stack));
       }
     }
   }

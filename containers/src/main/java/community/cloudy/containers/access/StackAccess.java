@@ -47,9 +47,12 @@ public record StackAccess(
    * One service's site.
    *
    * @param setting the key in the reverse proxy's settings whose changes it follows; or empty
+   * @param inherited whether it was private before it had that key, so that removing the key does
+   *     not open it
    * @param port where it was last published; 0 if unknown
    */
-  public record Site(AccessRule rule, String setting, int port, Binding binding) {
+  public record Site(
+      AccessRule rule, String setting, boolean inherited, int port, Binding binding) {
     /** Checks that nothing is missing. */
     public Site {
       Objects.requireNonNull(rule);
@@ -59,7 +62,7 @@ public record StackAccess(
 
     /** Makes one that is tied to nothing on this node yet. */
     public Site(AccessRule rule) {
-      this(rule, "", 0, Binding.NETWORK);
+      this(rule, "", false, 0, Binding.NETWORK);
     }
 
     /** Returns it with another rule. */
@@ -72,6 +75,7 @@ public record StackAccess(
       return new Site(
           other,
           key,
+          other.restricts() && (key.equals(setting) ? inherited : rule.restricts()),
           port,
           other.restricts() || binding == Binding.NETWORK ? binding : Binding.LOOPBACK);
     }
@@ -81,6 +85,7 @@ public record StackAccess(
       return new Site(
           rule,
           setting,
+          inherited,
           now,
           open ? Binding.NETWORK : binding == Binding.NETWORK ? Binding.LOOPBACK : binding);
     }
@@ -146,7 +151,7 @@ public record StackAccess(
     } else {
       for (String service : added) {
         Binding binding = keepsOnLoopback(service) ? Binding.KEPT_ON_LOOPBACK : Binding.NETWORK;
-        next.put(service, new Site(rule(service), "", 0, binding));
+        next.put(service, new Site(rule(service), "", false, 0, binding));
       }
     }
     return withSites(next);
@@ -186,7 +191,12 @@ public record StackAccess(
     return map(
         (service, site) ->
             original.sitesFor(service).anyMatch(Site::proxyOnly)
-                ? new Site(site.rule(), site.setting(), site.port(), Binding.KEPT_ON_LOOPBACK)
+                ? new Site(
+                    site.rule(),
+                    site.setting(),
+                    site.inherited(),
+                    site.port(),
+                    Binding.KEPT_ON_LOOPBACK)
                 : site);
   }
 
@@ -214,7 +224,7 @@ public record StackAccess(
 
   /** Returns the rules without their ties to a name and a node. */
   StackAccess detached() {
-    return map((service, site) -> new Site(site.rule(), "", 0, site.binding())).copyOf("");
+    return map((service, site) -> new Site(site.rule(), "", false, 0, site.binding())).copyOf("");
   }
 
   /**

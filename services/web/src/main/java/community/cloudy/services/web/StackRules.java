@@ -119,7 +119,11 @@ record StackRules(
       String id = id(stack, one.getKey());
       String key = changed.contains(id) && settings.containsKey(id) ? id : one.getValue().setting();
       if (changed.contains(key)) {
-        AccessRule rule = settings.getOrDefault(key, translator.stored(Optional.empty()));
+        AccessRule without =
+            one.getValue().inherited()
+                ? one.getValue().rule()
+                : translator.stored(Optional.empty());
+        AccessRule rule = settings.getOrDefault(key, without);
         access = access.set(one.getKey(), rule, settings.containsKey(key) ? key : "");
       }
     }
