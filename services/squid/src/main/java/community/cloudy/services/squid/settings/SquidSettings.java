@@ -82,7 +82,7 @@ public record SquidSettings(
             value = "Time for which a login is cached before it is checked again",
             ca = "Quant de temps val un inici de sessió abans de tornar a preguntar al directori",
             es = "Cuánto vale un inicio de sesión antes de volver a preguntar al directorio",
-            fallback = "5m")
+            fallback = "1m")
         Duration recheck,
     @Setting(
             value = "Text in the browser's login prompt (realm)",
