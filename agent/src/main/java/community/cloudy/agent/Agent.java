@@ -6,6 +6,7 @@ import community.cloudy.agent.alerts.HostMessenger;
 import community.cloudy.agent.api.ApiServer;
 import community.cloudy.agent.api.call.Node;
 import community.cloudy.agent.backup.HostArchives;
+import community.cloudy.agent.backup.RecoverySheet;
 import community.cloudy.agent.community.Changes;
 import community.cloudy.agent.community.Community;
 import community.cloudy.agent.community.NeighbourTime;
@@ -160,6 +161,7 @@ final class Agent implements AutoCloseable {
                             new SecureRandom())));
     containers.ifPresent(host -> changes.onChange(() -> host.follow(community.listenAddress())));
     Courier courier = new Courier(config.alerts(), clock);
+    RecoverySheet.createKey(config);
     ModuleHost modules =
         parts.add(
             ModuleHost.start(

@@ -46,7 +46,6 @@ public final class HostArchives implements Archives {
     this.configFile = configFile;
     this.version = version;
     this.containers = containers;
-    RecoverySheet.createKey(config);
     floor = new DiskFloor(config.containers().apps().keepFree());
     tried = folder(config).toAbsolutePath().resolve("trial");
   }
