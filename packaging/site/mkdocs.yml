@@ -17,12 +17,15 @@ nav:
   - Documents: docs/index.md
   - Tutorial: docs/tutorial.md
   - How-tos:
+      - Hardware: docs/hardware.md
       - Installing: docs/install.md
       - From an older Cloudy: docs/migrate.md
       - Running a node: docs/running-a-node.md
+      - Upgrade notes: docs/upgrading.md
+      - Troubleshooting: docs/troubleshooting.md
       - Revoke a node: docs/revocation.md
-      - People: docs/people.md
-      - Directories: docs/directories.md
+      - Users: docs/people.md
+      - LDAP directories: docs/directories.md
       - Services: docs/services.md
       - Containers: docs/containers.md
       - Stacks: docs/stacks.md
@@ -40,10 +43,13 @@ nav:
       - Metrics: docs/reference/metrics.md
       - Modules: docs/reference/modules.md
       - Limits: docs/limits.md
+      - Ports: docs/ports.md
+      - Glossary: docs/glossary.md
       - Wire formats: docs/wire-formats.md
   - Explanations:
-      - How it works: docs/architecture.md
-      - Trust: docs/trust.md
+      - Architecture: docs/architecture.md
+      - Security model: docs/trust.md
       - Decisions: docs/decisions.md
       - Performance: docs/performance.md
   - Contributing: docs/contributing.md
+  - Security policy: docs/SECURITY.md
