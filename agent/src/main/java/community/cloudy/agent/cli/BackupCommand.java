@@ -68,7 +68,7 @@ final class BackupCommand implements Runnable {
       name = "ls",
       aliases = "list",
       description = {
-        "Lists the backups, the newest first, or what is in them.",
+        "Lists backups, newest first, or the files in one.",
         "photos are those of the stack photos, photos: its files as they were in the newest one, and"
             + " photos:/2026 those in a folder."
       })
@@ -78,7 +78,7 @@ final class BackupCommand implements Runnable {
       @Option(
               names = "--find",
               paramLabel = "NAME",
-              description = "Files with that in their name, in all folders below.")
+              description = "Searches all subfolders for file names that contain this text.")
           Optional<String> name) {
     if (what.filter(it -> it.contains(":")).isPresent()) {
       new BackupFiles(cloudy).list(SavedPath.read(what.get()), asOf, name);
@@ -183,7 +183,7 @@ final class BackupCommand implements Runnable {
   @Command(
       name = "get",
       description = {
-        "Brings one file out of a backup.",
+        "Extracts one file from a backup.",
         "photos:/2026/roof.jpg is that file in the data of the stack photos; where several volumes"
             + " have it, photos:/VOLUME/2026/roof.jpg."
       })
@@ -193,7 +193,7 @@ final class BackupCommand implements Runnable {
       @Option(
               names = "--to",
               paramLabel = "FILE",
-              description = "A new file; by default of the same name, here.")
+              description = "The output file (default: the same name, in the current folder).")
           Optional<Path> to) {
     SavedPath wanted = SavedPath.read(what);
     String path = wanted.path();
@@ -210,9 +210,7 @@ final class BackupCommand implements Runnable {
         "%s is as it was in the backup %s.".formatted(file, id));
   }
 
-  @Command(
-      name = "versions",
-      description = "Shows how else a file was in other backups, the newest first.")
+  @Command(name = "versions", description = "Lists a file's versions in the backups, newest first.")
   void versions(
       @Parameters(paramLabel = "STACK:PATH") String what,
       @Option(names = "--as-of", paramLabel = "WHEN", description = AS_OF) Optional<String> asOf) {
@@ -221,7 +219,7 @@ final class BackupCommand implements Runnable {
 
   @Command(
       name = "status",
-      description = "Tells for each app whether it would come back on a new box, and as of when.")
+      description = "Shows whether each app could be restored on a new box, and as of when.")
   void status() {
     new BackupRecovery(cloudy).status();
   }
@@ -241,7 +239,7 @@ final class BackupCommand implements Runnable {
 
   @Command(
       name = "unlock",
-      description = "Opens the backups that an earlier box left in the folder of backups.")
+      description = "Unlocks a previous box's repository in the backup folder.")
   void unlock(
       @Option(
               names = "--sheet",
@@ -265,7 +263,7 @@ final class BackupCommand implements Runnable {
     tellLeftOut(job.path("result"));
   }
 
-  @Command(name = "create", description = "Backs up a stack, which stands still for some of it.")
+  @Command(name = "create", description = "Backs up a stack, with some downtime.")
   void create(@Parameters(paramLabel = "STACK") String stack) {
     JsonNode answer = cloudy.client().post(PATH, Json.object().put("stack", stack));
     JsonNode job = new FollowedJob(cloudy).await(answer);
@@ -322,11 +320,12 @@ final class BackupCommand implements Runnable {
       description = "Restores a stack from a backup, after checking all of it.")
   void restore(
       @Parameters(paramLabel = "ID") String id,
-      @Option(names = "--as", paramLabel = "STACK", description = "Another name.")
-          Optional<String> as,
       @Option(
-              names = "--replace",
-              description = "Replaces the data that are there; they are saved first.")
+              names = "--as",
+              paramLabel = "STACK",
+              description = "Restores as a clone with this name.")
+          Optional<String> as,
+      @Option(names = "--replace", description = "Replaces existing data, after backing it up.")
           boolean replace,
       @Option(
               names = "--overwrite-shared",
@@ -335,7 +334,8 @@ final class BackupCommand implements Runnable {
           boolean overwrite,
       @Option(
               names = "--keep-shared",
-              description = "Leaves those as they are, and counts that as success.")
+              description =
+                  "Keeps host folders and external volumes that have files, without failing.")
           boolean keep,
       @Option(names = "--allow", paramLabel = "EXCEPTION", description = AppCommand.ALLOW)
           @Nullable List<String> allow) {
@@ -389,14 +389,13 @@ final class BackupCommand implements Runnable {
   @Command(
       name = "node",
       description = {
-        "Saves what makes this node the node it is: configuration, keys, people, catalogue, stacks'"
-            + " files and what modules keep. Not the data of stacks, and not what is too large.",
+        "Backs up the node: configuration, keys, accounts, catalogue, stack files and module state. Excludes stack data and large module data.",
         "`cloudy restore` makes a box that node."
       })
   void node(
       @Parameters(
               paramLabel = "FILE",
-              description = "A new file, cloudy-attic.tar.gz for one. It holds keys: keep it safe.")
+              description = "A new file, such as cloudy-attic.tar.gz. It holds keys: keep it safe.")
           Path file,
       @Mixin ConfigOptions config) {
     try {
@@ -447,18 +446,22 @@ final class BackupCommand implements Runnable {
   @Command(
       name = "schedule",
       description = {
-        "Backs up a stack every night, or when you say.",
+        "Sets a stack's backup schedule and retention (default: nightly).",
         "Stacks with data are backed up every night by themselves, unless somebody turned it off."
       })
   void schedule(
       @Parameters(paramLabel = "STACK", arity = "0..1") Optional<String> stack,
-      @Option(names = "--all", description = "All stacks that wait for an answer.") boolean all,
+      @Option(names = "--all", description = "All stacks whose schedule is still undecided.")
+          boolean all,
       @Option(
               names = "--at",
               paramLabel = "HH:MM",
-              description = "When; at a quiet hour that the node chooses without it.")
+              description = "Time of day (default: a time at night that the node chooses).")
           Optional<String> at,
-      @Option(names = "--day", paramLabel = "DAY", description = "sunday, for one.")
+      @Option(
+              names = "--day",
+              paramLabel = "DAY",
+              description = "Day of a weekly backup, such as sunday.")
           Optional<String> day,
       @Option(names = "--daily", paramLabel = "N") Optional<Integer> daily,
       @Option(names = "--weekly", paramLabel = "N") Optional<Integer> weekly,
@@ -512,10 +515,11 @@ final class BackupCommand implements Runnable {
 
   @Command(
       name = "unschedule",
-      description = "Ends a stack's scheduled backups; those that were made stay.")
+      description = "Turns off a stack's scheduled backups, and keeps existing ones.")
   void unschedule(
       @Parameters(paramLabel = "STACK", arity = "0..1") Optional<String> stack,
-      @Option(names = "--all", description = "All stacks that wait for an answer.") boolean all) {
+      @Option(names = "--all", description = "All stacks whose schedule is still undecided.")
+          boolean all) {
     if (all) {
       choose(stack, all, false);
       return;

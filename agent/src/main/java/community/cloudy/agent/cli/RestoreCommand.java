@@ -24,8 +24,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "restore",
     description = {
-      "Makes this box the node that `cloudy backup node` saved, while no agent runs here, or the"
-          + " one whose copies a neighbour has, with its stacks and their data.",
+      "Restores a node from a `cloudy backup node` file, with the agent stopped, or from an off-site backup, with its stacks and their data.",
       "All of the file is checked before; what was here is moved aside, not deleted."
     })
 final class RestoreCommand implements Runnable {
@@ -37,13 +36,13 @@ final class RestoreCommand implements Runnable {
   @Option(
       names = "--from",
       paramLabel = "NODE",
-      description = "The neighbour that has copies of the node. Asks for the recovery key.")
+      description = "The neighbour that stores the backups. Asks for the recovery key.")
   private Optional<String> from = Optional.empty();
 
   @Option(
       names = "--at",
       paramLabel = "ADDRESS",
-      description = "Where the neighbour answers, as on the recovery sheet.")
+      description = "The neighbour's address, as on the recovery sheet.")
   private Optional<String> at = Optional.empty();
 
   @Option(
@@ -56,7 +55,7 @@ final class RestoreCommand implements Runnable {
       names = "--as-of",
       paramLabel = "DATE",
       description =
-          "With --from: the node as it was then, such as 2026-12-01 (default: the newest copies).")
+          "With --from: the date to restore, such as 2026-12-01 (default: the newest backup).")
   private Optional<String> asOf = Optional.empty();
 
   @Option(names = "--yes", description = "The old box is off, and will stay off.")

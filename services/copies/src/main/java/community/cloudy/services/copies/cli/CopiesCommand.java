@@ -22,8 +22,7 @@ import picocli.CommandLine.Parameters;
 /** Keeps copies of backups at neighbours, and gives neighbours room for theirs. */
 @Command(
     name = "copies",
-    description =
-        "Keeps encrypted copies of backups at neighbours, and gives neighbours room for theirs.",
+    description = "Manages encrypted off-site backups, and storage for neighbours' backups.",
     synopsisSubcommandLabel =
         "[ls|ask|add|leave|now|check|trial|fetch|sheet|requests|allow|refuse|bring-back]")
 public final class CopiesCommand implements Runnable {
@@ -174,13 +173,15 @@ public final class CopiesCommand implements Runnable {
     return new RequestPath(path).at(node).toString();
   }
 
-  @Command(name = "ask", description = "Asks a neighbour for room; its owner says yes once.")
+  @Command(
+      name = "ask",
+      description = "Requests a quota from a neighbour, whose owner approves it once.")
   void ask(
       @Parameters(paramLabel = "NODE", description = "The neighbour.") String node,
       @Parameters(
               paramLabel = "ROOM",
               arity = "0..1",
-              description = "How much is wanted, such as 10g.")
+              description = "The requested quota, such as 10g.")
           Optional<String> room) {
     ObjectNode body = Json.object().put("node", node);
     room.ifPresent(text -> body.put("room", text));
@@ -190,18 +191,14 @@ public final class CopiesCommand implements Runnable {
             .formatted(node));
   }
 
-  @Command(
-      name = "add",
-      description = "Has copies on another disk of this box, or at an address, too.")
+  @Command(name = "add", description = "Adds a disk or an rclone remote as a backup destination.")
   void add(
       @Parameters(paramLabel = "NAME", description = "What to call it, such as usb.") String name,
       @Parameters(
               paramLabel = "FOLDER",
               arity = "0..1",
               description =
-                  "A folder on it, such as /media/usb, or an address that rclone knows, such as"
-                      + " rclone:nas:backups (default: the disk on USB that is plugged in). What else"
-                      + " is there stays as it is.")
+                  "A folder, such as /media/usb, or an rclone remote, such as rclone:nas:backups (default: the connected USB disk). Other files there are untouched.")
           Optional<String> where) {
     String folder = where.orElseGet(this::onlyDisk);
     JsonNode answer =
@@ -216,20 +213,24 @@ public final class CopiesCommand implements Runnable {
 
   @Command(
       name = "leave",
-      description = "Brings a neighbour no more copies. Those there stay until its owner acts.")
+      description =
+          "Stops uploading to a neighbour. Existing backups stay until its owner deletes them.")
   void leave(@Parameters(paramLabel = "NODE") String node) {
     JsonNode answer = cloudy.client().delete(at(NEIGHBOURS, node), Json.object());
     cloudy.print(answer, node + " gets no more copies.");
   }
 
-  @Command(name = "now", description = "Copies what is due now, whatever the hours of this node.")
+  @Command(
+      name = "now",
+      description = "Uploads pending backups now, ignoring this node's upload hours.")
   void now() {
     follow(cloudy.client().post(PATH + "/now", Json.object()));
   }
 
   @Command(
       name = "check",
-      description = "Reads all that a neighbour has. A thirtieth is read every day by itself.")
+      description =
+          "Verifies all backups at a neighbour. A thirtieth is verified automatically each day.")
   void check(@Parameters(paramLabel = "NODE") String node) {
     follow(cloudy.client().post(at(NEIGHBOURS, node) + "/check", Json.object()));
   }
@@ -237,13 +238,12 @@ public final class CopiesCommand implements Runnable {
   @Command(
       name = "trial",
       description =
-          "Starts a stack from its copy, cut off from every network, and removes it. This is done"
-              + " every month by itself.")
+          "Runs an isolated restore test of a stack. This also runs automatically each month.")
   void trial(@Parameters(paramLabel = "STACK") String stack) {
     follow(cloudy.client().post(PATH + "/trials", Json.object().put("stack", stack)));
   }
 
-  @Command(name = "ls", description = "Lists all copies at neighbours, older ones too.")
+  @Command(name = "ls", description = "Lists all off-site backups, including older ones.")
   void list(
       @Parameters(paramLabel = "STACK", arity = "0..1", description = "Only those of a stack.")
           Optional<String> stack) {
@@ -265,7 +265,7 @@ public final class CopiesCommand implements Runnable {
 
   @Command(
       name = "fetch",
-      description = "Puts a copy of a stack among the backups here: the newest, or an older one.")
+      description = "Downloads a stack's off-site backup into the local backups.")
   void fetch(
       @Parameters(paramLabel = "NODE") String node,
       @Parameters(paramLabel = "STACK") String stack,
@@ -273,8 +273,7 @@ public final class CopiesCommand implements Runnable {
               names = "--as-of",
               paramLabel = "DATE",
               description =
-                  "The newest that is not after this day, such as 2026-12-01, or time; or the ID of"
-                      + " a copy.")
+                  "A backup's ID, or a date (such as 2026-12-01) or time to get the newest backup up to then.")
           Optional<String> asOf) {
     ObjectNode body = Json.object().put("stack", stack);
     asOf.ifPresent(text -> body.put("as_of", text));
@@ -297,7 +296,7 @@ public final class CopiesCommand implements Runnable {
   @Command(
       name = "sheet",
       description =
-          "Prints the recovery sheet, by which all comes back when the box is gone. It is secret.")
+          "Prints the recovery sheet, which you need to restore a lost box. It is secret.")
   void sheet(
       @Option(
               names = "--parts",
@@ -325,7 +324,7 @@ public final class CopiesCommand implements Runnable {
     }
   }
 
-  @Command(name = "requests", description = "Lists who has room here, and who asks for some.")
+  @Command(name = "requests", description = "Lists quotas and pending requests.")
   void requests() {
     JsonNode answer = cloudy.client().get(GUESTS);
     Table table = cloudy.table(answer, "NODE", "STATE", "ROOM", "TAKEN", "LAST COPY", "KEY");
@@ -352,24 +351,22 @@ public final class CopiesCommand implements Runnable {
     table.print();
   }
 
-  @Command(name = "allow", description = "Gives a node that asks room here, or changes how much.")
+  @Command(name = "allow", description = "Approves a node's request, or changes its quota.")
   void allow(
       @Parameters(paramLabel = "NODE", description = "Its name, or the beginning of its key.")
           String node,
-      @Parameters(paramLabel = "ROOM", description = "How much, such as 10g.") String room) {
+      @Parameters(paramLabel = "ROOM", description = "The quota, such as 10g.") String room) {
     JsonNode answer =
         cloudy.client().post(GUESTS, Json.object().put("node", node).put("room", room));
     cloudy.print(answer, "%s may keep %s here.".formatted(node, room));
   }
 
-  @Command(
-      name = "refuse",
-      description = "Says no to a node that asks, or takes its room back from one that has some.")
+  @Command(name = "refuse", description = "Rejects a node's request, or withdraws its quota.")
   void refuse(
       @Parameters(paramLabel = "NODE") String node,
       @Option(
               names = "--delete-copies",
-              description = "Deletes the copies of a node that has room here, for good.")
+              description = "Permanently deletes the node's backups stored here.")
           boolean delete) {
     boolean asks = false;
     for (JsonNode request : cloudy.client().get(GUESTS).path("requests")) {
@@ -386,7 +383,7 @@ public final class CopiesCommand implements Runnable {
 
   @Command(
       name = "bring-back",
-      description = "Brings back what was removed of a node's copies here in the last 30 days.")
+      description = "Undeletes the backups that a node removed here in the last 30 days.")
   void bringBack(@Parameters(paramLabel = "NODE") String node) {
     JsonNode answer = cloudy.client().post(at(GUESTS, node) + "/bring-back", Json.object());
     cloudy.print(answer, "%d files are back.".formatted(answer.path("files").asInt()));

@@ -10,17 +10,17 @@ import java.util.Optional;
 /** What a person can set of the room that neighbours get. */
 public record OfferSettings(
     @Setting(
-            value = "Room for copies of neighbours, such as 40g; without it nothing is offered",
+            value = "Disk space for neighbours' backups, such as 40g; none if empty",
             ca = "Espai per a còpies dels veïns, com 40g; sense això no s'ofereix res",
             es = "Espacio para copias de los vecinos, como 40g; sin esto no se ofrece nada")
         Optional<Size> room,
     @Setting(
-            value = "Folder they lie in; one of the node's own if nothing is written",
+            value = "Folder for neighbours' backups; in the state folder if empty",
             ca = "Carpeta on es guarden; si no s'escriu res, una del node",
             es = "Carpeta donde se guardan; si no se escribe nada, una del nodo")
         Optional<Path> folder,
     @Setting(
-            value = "Port on which neighbours bring and fetch them",
+            value = "TCP port for neighbours' uploads and downloads",
             ca = "Port on els veïns les porten i les recullen",
             es = "Puerto en el que los vecinos las traen y las recogen",
             fallback = "7047",
@@ -28,12 +28,12 @@ public record OfferSettings(
             max = 65535)
         int port,
     @Setting(
-            value = "Hours in which neighbours may bring them, such as 22:00-07:00; always if none",
+            value = "Hours when neighbours may upload, such as 22:00-07:00; always if empty",
             ca = "Hores en què els veïns les poden portar, com 22:00-07:00; sempre si no n'hi ha",
             es = "Horas en que los vecinos pueden traerlas, como 22:00-07:00; siempre si no hay")
         List<Times> hours,
     @Setting(
-            value = "Most that all neighbours together may bring in a second, such as 500k",
+            value = "Upload limit per second for all neighbours together, such as 500k",
             ca = "Màxim que tots els veïns junts poden portar per segon, com 500k",
             es = "Máximo que todos los vecinos juntos pueden traer por segundo, como 500k")
         Optional<Size> rate) {}

@@ -10,28 +10,28 @@ import java.util.Optional;
 /** What a person can set of this node's copies at neighbours. */
 public record OwnSettings(
     @Setting(
-            value = "Hours in which this node copies, such as 01:00-06:00; always if none",
+            value = "Hours when this node uploads, such as 01:00-06:00; always if empty",
             ca = "Hores en què aquest node copia, com 01:00-06:00; sempre si no n'hi ha",
             es = "Horas en que este nodo copia, como 01:00-06:00; siempre si no hay")
         List<Times> hours,
     @Setting(
-            value = "Most that is sent in a second, such as 500k",
+            value = "Upload limit per second, such as 500k",
             ca = "Màxim que s'envia per segon, com 500k",
             es = "Máximo que se envía por segundo, como 500k")
         Optional<Size> upload,
     @Setting(
-            value = "Most that is fetched in a second when copies are read again",
+            value = "Download limit per second for verification",
             ca = "Màxim que es recull per segon quan es rellegeixen les còpies",
             es = "Máximo que se recoge por segundo cuando se releen las copias")
         Optional<Size> download,
     @Setting(
-            value = "Starts a stack from its copy each month, cut off from every network",
+            value = "Runs an isolated restore test of each stack monthly",
             ca = "Cada mes arrenca un servei des de la còpia, aïllat de tota xarxa",
             es = "Cada mes arranca un servicio desde su copia, aislado de toda red",
             fallback = "true")
         boolean trials,
     @Setting(
-            value = "The program",
+            value = "Path to restic",
             ca = "El programa",
             es = "El programa",
             fallback = "/usr/bin/restic")
