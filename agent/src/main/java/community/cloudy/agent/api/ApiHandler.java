@@ -125,8 +125,10 @@ final class ApiHandler extends Handler.Abstract {
       return body(request, found.route().most())
           .thenCompose(content -> change(request, caller, found, query, content));
     }
+    boolean gzip = request.getHeaders().contains(HttpHeader.ACCEPT_ENCODING, "gzip");
     return answer(found, call(request, caller, found.path(), query, new Body(new byte[0])))
-        .thenApply(answer -> preconditions.unlessKnown(answer, request.getHeaders()));
+        .thenApply(answer -> preconditions.unlessKnown(answer, request.getHeaders()))
+        .thenApply(answer -> gzip ? Compression.of(path, answer) : answer);
   }
 
   private Optional<Reply> page(Request request, String path) {
