@@ -23,4 +23,17 @@ final class SiteIT {
         .contains("<h1 id=", "style.css", "<pre>");
     assertThat(folder.resolve("docs/pictures/house.svg")).exists();
   }
+
+  @Test
+  void theFirstHitOfItsSearchIsOnThePageThatAnswers() throws Exception {
+    assumeTrue(Files.isExecutable(Path.of("/usr/bin/mkdocs")), "needs mkdocs");
+    Path questions = Path.of("src/test/resources/questions.txt");
+    assertThat(Shell.run("../site/build", folder.toString()).exit()).isZero();
+
+    Shell hits =
+        Shell.run("node", "src/test/resources/ask.cjs", folder.toString(), questions.toString());
+
+    assertThat(hits.all().strip().lines().map(hit -> hit.replaceFirst("#.*", "")))
+        .containsExactlyElementsOf(Files.readAllLines(questions));
+  }
 }
