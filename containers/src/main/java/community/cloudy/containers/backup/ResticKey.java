@@ -3,18 +3,9 @@ package community.cloudy.containers.backup;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.gossip.discovery.store.Sha256;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
-import javax.crypto.Cipher;
-import javax.crypto.spec.IvParameterSpec;
-import javax.crypto.spec.SecretKeySpec;
-import org.bouncycastle.crypto.engines.AESLightEngine;
 import org.bouncycastle.crypto.generators.SCrypt;
-import org.bouncycastle.crypto.macs.Poly1305;
-import org.bouncycastle.crypto.params.KeyParameter;
-import org.bouncycastle.crypto.params.ParametersWithIV;
 
 /**
  * A key file of restic that opens at once. Those that restic makes cost each run half a second of a
@@ -31,8 +22,6 @@ public record ResticKey(String json) {
   private static final int PARALLEL = 1;
 
   private static final int SALT = 64;
-  private static final int AES_KEY = 32;
-  private static final int BLOCK = 16;
 
   /**
    * Makes one.
@@ -43,14 +32,11 @@ public record ResticKey(String json) {
   public static ResticKey of(String masterKey, String password) {
     byte[] salt = random(SALT);
     byte[] keys =
-        SCrypt.generate(utf8(password), salt, COST, BLOCK_SIZE, PARALLEL, AES_KEY + 2 * BLOCK);
-    byte[] nonce = random(BLOCK);
-    byte[] encrypted = encrypt(keys, nonce, utf8(masterKey));
-    ByteBuffer data = ByteBuffer.allocate(BLOCK + encrypted.length + BLOCK);
-    data.put(nonce).put(encrypted).put(mac(keys, nonce, encrypted));
+        SCrypt.generate(utf8(password), salt, COST, BLOCK_SIZE, PARALLEL, ResticCipher.KEY_BYTES);
+    byte[] data = new ResticCipher(keys).seal(utf8(masterKey));
     ObjectNode file = JsonNodeFactory.instance.objectNode().put("username", "cloudy");
     file.put("kdf", "scrypt").put("N", COST).put("r", BLOCK_SIZE).put("p", PARALLEL);
-    return new ResticKey(file.put("salt", salt).put("data", data.array()).toString());
+    return new ResticKey(file.put("salt", salt).put("data", data).toString());
   }
 
   /** Returns what the file is called in the folder {@code keys}. */
@@ -61,29 +47,6 @@ public record ResticKey(String json) {
   /** Returns the file. */
   public byte[] bytes() {
     return utf8(json);
-  }
-
-  private static byte[] encrypt(byte[] keys, byte[] nonce, byte[] plain) {
-    try {
-      Cipher aes = Cipher.getInstance("AES/CTR/NoPadding");
-      SecretKeySpec key = new SecretKeySpec(keys, 0, AES_KEY, "AES");
-      aes.init(Cipher.ENCRYPT_MODE, key, new IvParameterSpec(nonce));
-      return aes.doFinal(plain);
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("this Java lacks AES", e);
-    }
-  }
-
-  /** Poly1305-AES. Restic has its k before its r, and Bouncy Castle after it. */
-  private static byte[] mac(byte[] keys, byte[] nonce, byte[] encrypted) {
-    ByteBuffer key = ByteBuffer.allocate(2 * BLOCK);
-    key.put(keys, AES_KEY + BLOCK, BLOCK).put(keys, AES_KEY, BLOCK);
-    Poly1305 poly = new Poly1305(new AESLightEngine());
-    poly.init(new ParametersWithIV(new KeyParameter(key.array()), nonce));
-    poly.update(encrypted, 0, encrypted.length);
-    byte[] mac = new byte[BLOCK];
-    poly.doFinal(mac, 0);
-    return mac;
   }
 
   private static byte[] random(int count) {
