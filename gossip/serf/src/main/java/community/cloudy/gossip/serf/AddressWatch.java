@@ -55,9 +55,16 @@ final class AddressWatch {
   void start(InetAddress bound) {
     if (own.reason() != OwnAddress.Reason.CONFIGURED) {
       scheduler.schedule(LOOK, this::look);
-    } else if (!own.address().equals(bound) && !own.address().isLoopbackAddress()) {
+    } else if (mayBeRouter(own.address(), bound)) {
       lookBehindNat(bound);
     }
+  }
+
+  /** No router forwards from or to loopback. */
+  private static boolean mayBeRouter(InetAddress advertised, InetAddress bound) {
+    return !advertised.equals(bound)
+        && !advertised.isLoopbackAddress()
+        && !bound.isLoopbackAddress();
   }
 
   private void lookBehindNat(InetAddress bound) {
