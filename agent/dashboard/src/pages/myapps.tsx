@@ -64,10 +64,15 @@ function App({ app }: { app: Installed }) {
         <Picture name={app.name} title={title} src={app.icon} />
         {title}
         {app.state !== 'ok' && <small>{wordOf(app.state)}</small>}
-        {app.state === 'ok' && app.address && <small>{hostAndPort(app.address)}</small>}
+        {app.state === 'ok' && app.address && <Address text={hostAndPort(app.address)} />}
       </a>
     </li>
   );
+}
+
+/** A tile is narrow: the line breaks between numbers, never inside one. */
+function Address({ text }: { text: string }) {
+  return <small>{text.split(/(?=[.:])/).map((part) => [part, <wbr />])}</small>;
 }
 
 /** An address that a browser may be sent to; nothing but http and https. */
