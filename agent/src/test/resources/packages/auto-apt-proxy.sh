@@ -1,13 +1,12 @@
 #!/bin/sh
 # auto-apt-proxy.sh CLOUDY FOLDER: starts apt-cacher-ng and a node with its DNS in a network of their
-# own, and prints what Debian's auto-apt-proxy finds there by DNS. Ends with 77 where it cannot be had.
+# own, and prints what Debian's auto-apt-proxy finds there by DNS. Ends with 77 unless ./test downloaded it.
 set -eu
 cloudy=$1
 folder=$2
 net=apt$$
+dpkg-deb -x ../target/debs/auto-apt-proxy_*.deb "$folder" || exit 77
 cd "$folder"
-apt-get download -q auto-apt-proxy >fetched 2>&1 || exit 77
-dpkg-deb -x auto-apt-proxy_*.deb .
 mkdir -m 777 cache log
 cat >cloudy.yaml <<END
 node: {name: attic, data: $folder/data}
