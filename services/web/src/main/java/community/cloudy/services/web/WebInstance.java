@@ -71,6 +71,7 @@ public final class WebInstance
   private ModuleContext.Cancellable listening = () -> {};
   private volatile SortedMap<String, String> alerts = new TreeMap<>();
   private int ticks;
+  private boolean stopped;
 
   private WebInstance(WebSettings settings, ModuleContext context) {
     this.context = context;
@@ -233,6 +234,9 @@ public final class WebInstance
 
   /** What failed is tried again every minute. */
   private synchronized void follow(boolean again) {
+    if (stopped) {
+      return;
+    }
     try {
       Plan.Made now = plan.make(settings, own);
       if (!now.equals(made) && (again || !Optional.of(now).equals(tried))) {
@@ -401,6 +405,10 @@ public final class WebInstance
   public void stop() {
     context.believeProxy(false);
     upkeep.close();
+    // Waits for a reload in progress, which would fail without Caddy and roll its files back.
+    synchronized (this) {
+      stopped = true;
+    }
     workload.stop();
     doorkeeper.end();
     close();
