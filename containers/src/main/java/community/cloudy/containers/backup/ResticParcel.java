@@ -270,7 +270,7 @@ final class ResticParcel implements Parcel {
       return stacks.alone(
           stack,
           () -> {
-            how.accept(restoring);
+            stacks.relief().urgently(stack, () -> how.accept(restoring));
             return stack;
           });
     } catch (IOException e) {

@@ -37,4 +37,10 @@ public record Container(
     ports = List.copyOf(ports);
     networks = List.copyOf(networks);
   }
+
+  /** Returns the same with another health. */
+  public Container with(ContainerHealth other) {
+    return new Container(
+        id, name, image, imageId, state, status, other, created, labels, ports, networks);
+  }
 }

@@ -284,6 +284,18 @@ public final class ContainerApi {
     return new Execution(connection, container, argv).run(atMost, maxOutput);
   }
 
+  /** Runs its health check now, which the engine's own verdict ignores; false if it has none. */
+  public boolean passesHealthCheck(String container, Duration atMost) {
+    Names.container(container);
+    List<String> command =
+        connection.ask(
+            Message.of("action-inspect-container", container),
+            client ->
+                ContainerReader.healthCommand(
+                    Raw.of(client.inspectContainerCmd(container).exec())));
+    return !command.isEmpty() && exec(container, command, atMost, 0).exitCode() == 0;
+  }
+
   /**
    * Returns a file or folder of one as a tar; it need not run. Links are not followed.
    *

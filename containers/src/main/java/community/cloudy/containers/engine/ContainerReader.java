@@ -103,6 +103,19 @@ final class ContainerReader {
         raw.object("HostConfig").frozen());
   }
 
+  /** Returns the arguments of a container's health check; none if it has no check. */
+  static List<String> healthCommand(Raw container) {
+    Raw config = container.object("Config");
+    List<String> test = config.object("Healthcheck").texts("Test");
+    List<String> command = new ArrayList<>();
+    if (test.indexOf("CMD-SHELL") == 0) {
+      List<String> shell = config.texts("Shell");
+      command.addAll(shell.isEmpty() ? List.of("/bin/sh", "-c") : shell);
+    }
+    test.stream().skip(1).forEach(command::add);
+    return command;
+  }
+
   private static ContainerHealth health(Raw health) {
     ContainerHealth.State state =
         switch (health.text("Status")) {

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -41,6 +42,7 @@ final class Deployment {
   private final Containers containers;
   private final Settling settling;
   private final Duration steady;
+  private UnaryOperator<Container> probes = UnaryOperator.identity();
   private boolean ready;
 
   Deployment(Engine engine, Policy policy, Compose compose, Settling settling, Duration steady) {
@@ -52,6 +54,15 @@ final class Deployment {
     projects = new Projects(engine);
     spaces = new SharedSpaces(engine, compose, projects);
     containers = new Containers(engine, policy);
+  }
+
+  /** Has it run health checks itself, instead of waiting for Docker's first. */
+  void probeEarly() {
+    probes = new StartupProbes(engine);
+  }
+
+  private List<Container> probed(String project) {
+    return projects.containers(project).stream().map(probes).toList();
   }
 
   /**
@@ -195,8 +206,7 @@ final class Deployment {
 
   private void startOurselves(String project, Yaml.Fields run, Progress progress) {
     try {
-      Supplier<List<ServiceState>> look =
-          () -> Projects.services(projects.containers(project), List.of());
+      Supplier<List<ServiceState>> look = () -> Projects.services(probed(project), List.of());
       new Starter(engine, project, run, look, settling.pause()).start(progress);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -263,10 +273,7 @@ final class Deployment {
   private Set<String> settle(
       String project, Yaml.Fields model, Duration patience, Progress progress) {
     return settle(
-        project,
-        () -> Projects.services(projects.containers(project), expected(model)),
-        patience,
-        progress);
+        project, () -> Projects.services(probed(project), expected(model)), patience, progress);
   }
 
   private Set<String> settle(

@@ -40,6 +40,9 @@ record StackRuntime(String name, StackStore store, AppliedStacks applied, Engine
   void bringUp(int version, boolean build, Runnable starting, Progress progress) {
     Journal journal = store.journal(name);
     Deployment deployment = applied.deployment();
+    if (applied.urgent().contains(name)) {
+      deployment.probeEarly();
+    }
     Scope scope = applied.madeScope(name, journal);
     Yaml.Fields run = writeRun(journal, allowed(journal, version, progress), build, progress);
     Duration patience = applied.patience(name, version);

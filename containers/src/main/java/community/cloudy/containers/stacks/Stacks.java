@@ -326,6 +326,7 @@ public final class Stacks {
           }
           wishes.allowing(
               name, wanted, by, files -> updates.update(name, files, by, saving, progress));
+          relief.warnIfTied(name, progress);
           log.info("stack updated name={} by={}", name, by);
         });
   }
@@ -360,6 +361,7 @@ public final class Stacks {
         progress,
         stack -> {
           updates.apply(name, by, saving, progress);
+          relief.warnIfTied(name, progress);
           log.info("stack applied name={} by={}", name, by);
         });
   }
@@ -382,6 +384,7 @@ public final class Stacks {
         stack -> {
           store.versions(name).require(version);
           updates.rollback(name, version, saving, progress);
+          relief.warnIfTied(name, progress);
           log.info("stack rolled back name={} version={} by={}", name, version, by);
         });
   }
