@@ -7,6 +7,8 @@
     $url = in_array($asked, [...$urls, ...$own], true) ? $asked : $urls[0];
     defined('WP_HOME') || define('WP_HOME', $url);
     defined('WP_SITEURL') || define('WP_SITEURL', $url);
+    // start.sh runs the schedule. A page view would take its lock, and then fail at the node's login.
+    defined('DISABLE_WP_CRON') || define('DISABLE_WP_CRON', true);
 
     // add_filter() does not exist yet. Plugins come later, so their settings win.
     $hook = fn($name, $function) => $GLOBALS['wp_filter'][$name][1][] = ['function' => $function, 'accepted_args' => 1];
