@@ -22,8 +22,16 @@ public record AppFailover(ReadRules requests, List<String> ignore, Optional<Data
 
   private static final Pattern PATH = Pattern.compile("[\\w.-]{1,64}/[\\w./*-]{1,120}");
 
-  /** A volume whose files change at every stop, and a command that prints a hash of its content. */
-  public record Database(String volume, App.Hook digest) {}
+  private static final Pattern FILE = Pattern.compile("\\w[\\w./-]{0,119}");
+
+  /**
+   * A database, whose files change although nobody writes.
+   *
+   * @param prefix how their names begin: {@code VOLUME/}, or {@code VOLUME/FILE} to include the
+   *     file's journals
+   * @param digest prints a hash of its content
+   */
+  public record Database(String prefix, App.Hook digest) {}
 
   /** Returns that of the app with these files. */
   public static AppFailover among(Map<String, byte[]> files) {
@@ -39,7 +47,7 @@ public record AppFailover(ReadRules requests, List<String> ignore, Optional<Data
     return data.read(
         besides,
         path -> ignored.stream().anyMatch(it -> it.matches(path)),
-        database.map(Database::volume));
+        database.map(Database::prefix));
   }
 
   static AppFailover read(Section section) {
@@ -64,6 +72,8 @@ public record AppFailover(ReadRules requests, List<String> ignore, Optional<Data
 
   private static Optional<Database> database(Section section) {
     Optional<String> volume = section.needed("volume", App::checkService);
-    return Metadata.hook(section).flatMap(hook -> volume.map(it -> new Database(it, hook)));
+    String file = section.value("file", "", Metadata.matching(FILE, "a path such as app.db"));
+    return Metadata.hook(section)
+        .flatMap(hook -> volume.map(it -> new Database(it + "/" + file, hook)));
   }
 }

@@ -75,7 +75,8 @@ public record Changes(String fingerprint, long last, List<String> files) {
     }
 
     /**
-     * Leaves out ignored files; with a database, the fingerprint has a second part for its volume.
+     * Leaves out ignored files. Those whose names begin with {@code database} make a second part of
+     * the fingerprint.
      */
     public Changes read(String besides, Predicate<String> ignored, Optional<String> database)
         throws IOException {
@@ -91,8 +92,7 @@ public record Changes(String fingerprint, long last, List<String> files) {
               new BufferedInputStream(in),
               (file, line) -> {
                 if (!ignored.test(file.name())) {
-                  boolean isDatabase =
-                      database.filter(it -> file.name().startsWith(it + "/")).isPresent();
+                  boolean isDatabase = database.filter(file.name()::startsWith).isPresent();
                   (isDatabase ? ofDatabase : all).update(line);
                   newest.add(file);
                   if (newest.size() > NEWEST) {

@@ -279,7 +279,7 @@ final class ParcelIT {
         """
         {id: wiki, version: "1", title: {en: W}, tagline: {en: W}, description: {en: W},
          category: documents, licence: MIT, memory: 16m, disk: 1m,
-         failover: {ignore: [data/*.cache], database: {volume: data, service: app, command: [cat, /data/rows]}}}
+         failover: {ignore: [data/*.cache], database: {volume: data, file: rows, service: app, command: [cat, /data/rows]}}}
         """;
     node.stacks()
         .update(
@@ -293,9 +293,31 @@ final class ParcelIT {
     in("wiki", "touch /data/page.cache");
     assertThat(here.pack("wiki", Progress.NONE).changes()).isEqualTo(base.changes());
 
-    in("wiki", "touch /data/rows /data/checkpoint");
+    in("wiki", "touch /data/rows /data/rows-wal");
+    assertThat(here.pack("wiki", Progress.NONE).changes().sameOutsideDatabase(base.changes()))
+        .isTrue();
     assertThat(here.hasSameDatabase(base, "wiki")).isTrue();
-    in("wiki", "echo two >/data/rows");
+    in("wiki", "echo two >/data/rows; touch /data/photo");
+    assertThat(here.pack("wiki", Progress.NONE).changes().sameOutsideDatabase(base.changes()))
+        .isFalse();
     assertThat(here.hasSameDatabase(base, "wiki")).isFalse();
+  }
+
+  @Test
+  void aReplicaIsUpOnceItsCheckPassesThoughDockerHasNotRunIt() throws Exception {
+    // The check passes at its second run.
+    String check =
+        "healthcheck: {test: 'test -e /asked && touch /passed || ! touch /asked', interval: 1h}";
+    StackFiles files = StackFiles.of(APP.formatted(check));
+    node.stacks()
+        .relief()
+        .urgently(
+            "wiki",
+            () -> node.stacks().update("wiki", files, Optional.empty(), "ana", Progress.NONE));
+    node.stacks().down("wiki", Progress.NONE);
+
+    here.start(here.pack("wiki", Progress.NONE), "wiki-attic", Progress.NONE);
+
+    assertThat(in("wiki-attic", "ls /passed")).isEqualTo("/passed");
   }
 }

@@ -135,3 +135,8 @@ failover:
     - data/homeserver.log*
     - data/homeserver.db-shm
     - data/login.yaml
+  database:
+    volume: data
+    file: homeserver.db
+    service: app
+    command: [python3, /cloudy/digest.py]

@@ -21,6 +21,7 @@ services:
     volumes:
       - data:/data
       - ./start.sh:/cloudy/start.sh:ro
+      - ./digest.py:/cloudy/digest.py:ro
     secrets:
       - admin_password
       - cloudy_ca

@@ -118,15 +118,7 @@ failover:
   ignore:
     - site/wp-content/cache/*
     - site/wp-content/debug.log
-  # WordPress itself rewrites its transients and its schedule whenever a page is viewed.
   database:
     volume: db
     service: db
-    command:
-      - bash
-      - -ec
-      - >-
-        set -o pipefail; export MYSQL_PWD=$MARIADB_PASSWORD;
-        { mariadb-dump -uwordpress --compact --order-by-primary --ignore-table=wordpress.wp_options wordpress;
-        mariadb -uwordpress wordpress -e "select option_name, option_value from wp_options
-        where option_name not regexp '^(_site)?_transient_|^cron$' order by 1"; } | sha256sum
+    command: [bash, /cloudy/digest.sh]

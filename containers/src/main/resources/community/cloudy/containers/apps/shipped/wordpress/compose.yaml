@@ -68,6 +68,7 @@ services:
       - db_root_password
     volumes:
       - db:/var/lib/mysql
+      - ./digest.sh:/cloudy/digest.sh:ro
     restart: unless-stopped
     mem_limit: 384m
     cpus: 1.0
