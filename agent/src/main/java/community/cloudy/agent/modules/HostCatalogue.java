@@ -37,7 +37,7 @@ final class HostCatalogue implements Catalogue {
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
   private final AtomicBoolean telling = new AtomicBoolean();
   private final List<Consumer<Optional<String>>> nodeListeners = new CopyOnWriteArrayList<>();
-  private final Map<Set<String>, TypeView> views = new ConcurrentHashMap<>();
+  private final Map<TypeView.Selection, TypeView> views = new ConcurrentHashMap<>();
   private final AtomicReference<Set<String>> kept = new AtomicReference<>(Set.of());
   private final MemberIndex members;
 
@@ -67,12 +67,24 @@ final class HostCatalogue implements Catalogue {
 
   @Override
   public List<Service> ofTypes(String... types) {
+    return view(new TypeView.Selection(Set.copyOf(List.of(types)), Optional.empty(), false));
+  }
+
+  @Override
+  public List<Service> nearest(String type) {
+    return view(new TypeView.Selection(Set.of(type), Optional.empty(), true));
+  }
+
+  @Override
+  public List<Service> withAttribute(String type, String attribute) {
+    return view(new TypeView.Selection(Set.of(type), Optional.of(attribute), false));
+  }
+
+  private List<Service> view(TypeView.Selection selection) {
     if (views.size() > MOST_VIEWS) {
       views.clear();
     }
-    return views
-        .computeIfAbsent(Set.copyOf(List.of(types)), TypeView::new)
-        .read(community.services(), this::order);
+    return views.computeIfAbsent(selection, TypeView::new).read(community.services(), this::order);
   }
 
   @Override

@@ -1,6 +1,7 @@
 package community.cloudy.agent.modules;
 
 import community.cloudy.agent.community.Services;
+import community.cloudy.gossip.discovery.Health;
 import community.cloudy.gossip.discovery.Service;
 import community.cloudy.services.spi.ChangedNodes;
 import java.util.ArrayList;
@@ -17,8 +18,11 @@ import java.util.function.Supplier;
  * only the nodes that changed are decoded again. Thread-safe.
  */
 final class TypeView {
-  /** A shorter list is read anew each time. */
+  /** With fewer services of its types, it is read anew each time. */
   private static final int LONG = 32;
+
+  /** Nodes: twice what is promised, so that most losses need no new search. */
+  private static final int NEAREST = 32;
 
   /**
    * Ages, order and witnesses' silence drift without a signal; so this bounds the cost of
@@ -27,13 +31,27 @@ final class TypeView {
   private static final long FRESH_PER_SERVICE = TimeUnit.MILLISECONDS.toNanos(500);
 
   private final ChangedNodes changed = new ChangedNodes(1000);
-  private final Set<String> types;
+  private final Selection selection;
   private List<Service> list = List.of();
   private Comparator<Service> order = Comparator.comparing(Service::node);
   private long freshUntil;
+  private int scanned;
+  private boolean isCut;
 
-  TypeView(Set<String> types) {
-    this.types = types;
+  /**
+   * Which services a view holds; with {@code nearest}, those of the first few nodes, unless they
+   * are failing.
+   */
+  record Selection(Set<String> types, Optional<String> attribute, boolean nearest) {
+    boolean includes(Service service) {
+      return HostCatalogue.isListed(service)
+          && attribute.map(it -> service.offer().attributes().containsKey(it)).orElse(true)
+          && !(nearest && service.offer().health().state() == Health.State.FAILING);
+    }
+  }
+
+  TypeView(Selection selection) {
+    this.selection = selection;
   }
 
   void changed(Optional<String> node) {
@@ -41,17 +59,31 @@ final class TypeView {
   }
 
   synchronized List<Service> read(Services services, Supplier<Comparator<Service>> nearestFirst) {
-    if (list.size() < LONG || System.nanoTime() - freshUntil >= 0) {
+    if (scanned < LONG || System.nanoTime() - freshUntil >= 0) {
       changed(Optional.empty());
     }
-    changed.drain(
-        nodes -> replace(nodes, services),
-        () -> {
-          order = nearestFirst.get();
-          list = services.ofTypes(types).filter(HostCatalogue::isListed).sorted(order).toList();
-          freshUntil = System.nanoTime() + FRESH_PER_SERVICE * list.size();
-        });
+    Runnable scan = () -> scan(services, nearestFirst.get());
+    changed.drain(nodes -> replace(nodes, services), scan);
+    if (isCut && nodes(list) < NEAREST / 2) {
+      scan.run();
+    }
     return list;
+  }
+
+  private void scan(Services services, Comparator<Service> nearestFirst) {
+    order = nearestFirst;
+    scanned = 0;
+    isCut = false;
+    List<Service> next = new ArrayList<>();
+    services
+        .ofTypes(selection.types())
+        .forEach(
+            service -> {
+              scanned++;
+              insert(service, next);
+            });
+    list = Collections.unmodifiableList(next);
+    freshUntil = System.nanoTime() + FRESH_PER_SERVICE * scanned;
   }
 
   private void replace(Set<String> nodes, Services services) {
@@ -60,14 +92,34 @@ final class TypeView {
     }
     List<Service> next = new ArrayList<>(list);
     next.removeIf(service -> nodes.contains(service.node()));
-    services
-        .stored(nodes, types)
-        .filter(HostCatalogue::isListed)
-        .forEach(
-            service -> {
-              int at = Collections.binarySearch(next, service, order);
-              next.add(at < 0 ? -at - 1 : at, service);
-            });
+    services.stored(nodes, selection.types()).forEach(service -> insert(service, next));
     list = Collections.unmodifiableList(next);
+  }
+
+  private void insert(Service service, List<Service> sorted) {
+    if (!selection.includes(service)) {
+      return;
+    }
+    int found = Collections.binarySearch(sorted, service, order);
+    int at = found < 0 ? -found - 1 : found;
+    // Behind the last node of a cut list, those that were left out may be nearer.
+    if (isCut && at == sorted.size() && (at == 0 || !lastNode(sorted).equals(service.node()))) {
+      return;
+    }
+    sorted.add(at, service);
+    // By nodes, so that one with many services cannot displace all others.
+    if (selection.nearest() && nodes(sorted) > NEAREST) {
+      String farthest = lastNode(sorted);
+      sorted.removeIf(it -> it.node().equals(farthest));
+      isCut = true;
+    }
+  }
+
+  private static String lastNode(List<Service> services) {
+    return services.get(services.size() - 1).node();
+  }
+
+  private static long nodes(List<Service> services) {
+    return services.stream().map(Service::node).distinct().count();
   }
 }

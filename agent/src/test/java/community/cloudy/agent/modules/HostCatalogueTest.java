@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class HostCatalogueTest {
@@ -61,5 +62,39 @@ final class HostCatalogueTest {
         .hasSize(1000)
         .startsWith("n1001", "n1001a", "n1002");
     assertThat(first.get(0).node()).isEqualTo("n1000");
+  }
+
+  @Test
+  void theNearestAreFewAndAreRefilledInOrderAsTheyGo() {
+    Changes changes = new Changes();
+    FakeCommunity community = new FakeCommunity("attic", changes);
+    HostCatalogue catalogue = new HostCatalogue(community, changes, Runnable::run);
+    for (int first = 100; first < 160; first++) {
+      List<String> nodes = IntStream.range(first, 200).mapToObj(it -> "n" + it).toList();
+      community.services().clear();
+      nodes.forEach(it -> community.services().add(hidden(it, Service.Trust.OWN)));
+      changes.signal("n" + (first - 1));
+      changes.signal("n199");
+
+      List<String> nearest = catalogue.nearest("website").stream().map(Service::node).toList();
+
+      assertThat(nearest).hasSizeBetween(16, 32).isEqualTo(nodes.subList(0, nearest.size()));
+      assertThat(catalogue.withAttribute("website", "signs")).isEmpty();
+    }
+  }
+
+  @Test
+  void oneNodeWithManyServicesDisplacesNoOtherFromTheNearest() {
+    Changes changes = new Changes();
+    FakeCommunity community = new FakeCommunity("attic", changes);
+    for (int i = 0; i < 50; i++) {
+      community.services().add(hidden("barn", Service.Trust.OWN));
+    }
+    community.services().add(hidden("cellar", Service.Trust.OWN));
+
+    assertThat(new HostCatalogue(community, changes, Runnable::run).nearest("website"))
+        .map(Service::node)
+        .hasSize(51)
+        .endsWith("cellar");
   }
 }

@@ -207,7 +207,7 @@ final class Images implements ServiceInstance<ImagesSettings> {
         services,
         new TreeMap<>(
             Map.of(
-                "neighbours", String.valueOf(neighbours.all().size()),
+                "neighbours", String.valueOf(neighbours.count()),
                 "left_out", String.join(", ", neighbours.left().keySet()))),
         new TreeMap<>(
             Map.of(

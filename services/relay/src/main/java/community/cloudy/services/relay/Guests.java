@@ -92,7 +92,7 @@ final class Guests {
   }
 
   private List<Wish> wishes() {
-    return context.catalogue().ofTypes("door").stream()
+    return context.catalogue().withAttribute("door", Relays.ASKED).stream()
         .flatMap(service -> Relays.wishes(service, context.node()).stream())
         .distinct()
         .toList();

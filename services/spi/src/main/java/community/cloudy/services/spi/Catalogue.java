@@ -1,5 +1,6 @@
 package community.cloudy.services.spi;
 
+import community.cloudy.gossip.discovery.Health;
 import community.cloudy.gossip.discovery.NodeKey;
 import community.cloudy.gossip.discovery.Service;
 import java.net.InetAddress;
@@ -21,6 +22,23 @@ public interface Catalogue {
   default List<Service> ofTypes(String... types) {
     Set<String> wanted = Set.copyOf(List.of(types));
     return services().stream().filter(it -> it.hasType(wanted)).toList();
+  }
+
+  /**
+   * Returns the services of a type that are not failing, of the nearest 16 nodes at least. Unlike
+   * {@link #ofTypes}, it holds no more memory in a large community.
+   */
+  default List<Service> nearest(String type) {
+    return ofTypes(type).stream()
+        .filter(it -> it.offer().health().state() != Health.State.FAILING)
+        .toList();
+  }
+
+  /** Returns those of a type that have an attribute, and holds no memory for the others. */
+  default List<Service> withAttribute(String type, String attribute) {
+    return ofTypes(type).stream()
+        .filter(it -> it.offer().attributes().containsKey(attribute))
+        .toList();
   }
 
   /**

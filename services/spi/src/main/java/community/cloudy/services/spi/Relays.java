@@ -27,8 +27,10 @@ public final class Relays {
   /** The attribute of a relay with what public names must lead to. */
   public static final String PUBLIC = "public";
 
+  /** The attribute of a reverse proxy with the relays that it asks. */
+  public static final String ASKED = "outside.relays";
+
   private static final String NAMES = "outside";
-  private static final String ASKED = "outside.relays";
   private static final String PORT = "outside.port";
   private static final String LEADS = "leads";
   private static final Pattern NAME =

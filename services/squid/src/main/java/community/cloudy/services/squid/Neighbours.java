@@ -49,7 +49,7 @@ final class Neighbours {
    * already stay while they can, and in their order, unless another is much faster.
    */
   List<Parent> choose(Parents wanted, List<Parent> current) {
-    List<Parent> fastest = parents(wanted);
+    List<Parent> fastest = wanted.count() == 0 ? List.of() : parents(wanted);
     List<Parent> chosen =
         new ArrayList<>(current.stream().filter(fastest::contains).limit(wanted.count()).toList());
     for (Parent candidate : fastest) {

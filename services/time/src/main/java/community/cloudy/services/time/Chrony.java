@@ -3,6 +3,7 @@ package community.cloudy.services.time;
 import community.cloudy.base.Message;
 import community.cloudy.gossip.discovery.Announcement;
 import community.cloudy.gossip.discovery.Health;
+import community.cloudy.gossip.discovery.Service;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.gossip.discovery.ServiceSpec;
 import community.cloudy.services.spi.ModuleContext;
@@ -19,6 +20,7 @@ import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,7 +55,7 @@ final class Chrony implements ServiceInstance<TimeSettings> {
     check(settings);
     this.context = context;
     this.settings = settings;
-    neighbours = Sources.choose(context.catalogue().ofTypes(Sources.TYPE), List.of());
+    neighbours = Sources.choose(context.catalogue().nearest(Sources.TYPE), List.of());
     server = started(settings, neighbours);
     looking = context.every(LOOK, this::look);
   }
@@ -124,8 +126,13 @@ final class Chrony implements ServiceInstance<TimeSettings> {
   }
 
   private synchronized void look() {
-    List<Sources.Source> chosen =
-        Sources.choose(context.catalogue().ofTypes(Sources.TYPE), neighbours);
+    List<Service> known = new ArrayList<>(context.catalogue().nearest(Sources.TYPE));
+    for (Sources.Source asked : neighbours) {
+      if (known.stream().noneMatch(it -> it.node().equals(asked.node()))) {
+        known.addAll(context.catalogue().stored(asked.node()));
+      }
+    }
+    List<Sources.Source> chosen = Sources.choose(known, neighbours);
     // One that has gone costs no start: without it the time that was learnt would be lost.
     if (!closed && !neighbours.containsAll(chosen)) {
       replace(settings, chosen);

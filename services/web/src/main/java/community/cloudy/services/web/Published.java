@@ -73,10 +73,9 @@ record Published(WebFolders folders) {
   /** Looks at other nodes' doors for what was signed for {@code key}; blocks. */
   static Optional<NodeChain> fetch(ModuleContext context, PublicKey key) {
     List<Service> doors =
-        context.catalogue().ofTypes(WebModule.TYPE).stream()
+        context.catalogue().withAttribute(WebModule.TYPE, WebModule.SIGNS).stream()
             .filter(service -> service.offer().type().equals(WebModule.TYPE))
             .filter(service -> service.trust() != Service.Trust.OWN && !service.elsewhere())
-            .filter(service -> service.offer().attributes().containsKey(WebModule.SIGNS))
             .filter(service -> service.offer().health().state() != Health.State.FAILING)
             .limit(MOST_ASKED)
             .toList();

@@ -1,6 +1,5 @@
 package community.cloudy.services.web;
 
-import community.cloudy.gossip.discovery.Health;
 import community.cloudy.gossip.discovery.Service;
 import community.cloudy.services.spi.ModuleContext;
 import java.io.IOException;
@@ -30,9 +29,8 @@ record ServedNames(ModuleContext context) {
 
   /** Does the same without the server of the node {@code absent}. */
   boolean leadWithout(String name, String absent) {
-    return context.catalogue().ofTypes(DNS).stream()
+    return context.catalogue().nearest(DNS).stream()
         .filter(service -> service.offer().type().equals(DNS) && !service.elsewhere())
-        .filter(service -> service.offer().health().state() != Health.State.FAILING)
         .filter(service -> !service.node().equals(absent))
         .limit(MOST_ASKED)
         .anyMatch(server -> leads(server, "door." + name));

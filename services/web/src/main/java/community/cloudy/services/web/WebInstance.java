@@ -54,7 +54,7 @@ public final class WebInstance
   private static final Logger log = LoggerFactory.getLogger(WebInstance.class);
   private static final Duration UPKEEP = Duration.ofSeconds(2);
 
-  /** Among more reverse proxies than this, other nodes' changes are followed once a minute. */
+  /** Among more nodes than this, other nodes' changes are followed once a minute. */
   private static final int CROWD = 100;
 
   private static final int TICKS_A_MINUTE = 30;
@@ -265,7 +265,7 @@ public final class WebInstance
     }
     boolean isMinute = ticks++ % TICKS_A_MINUTE == 0;
     if (isMinute) {
-      isCrowded = context.catalogue().ofTypes(WebModule.TYPE).size() > CROWD;
+      isCrowded = context.catalogue().nodes().size() > CROWD;
       doorkeeper.askAgain();
       alerts = outside().alerts();
       if (own.isWanted(context.clock().instant(), settings.root())) {

@@ -80,14 +80,21 @@ public final class Neighbours implements AutoCloseable {
         .toList();
   }
 
+  /** Returns how many there are. */
+  public long count() {
+    return catalogue.ofTypes(TYPE).stream().filter(this::fits).count();
+  }
+
+  private boolean fits(Service service) {
+    return service.offer().type().equals(TYPE)
+        && service.trust() != Service.Trust.OWN
+        && !service.elsewhere()
+        && service.offer().health().state() != Health.State.FAILING
+        && !left.containsKey(service.node());
+  }
+
   private Optional<Neighbour> neighbour(Service service) {
-    boolean fits =
-        service.offer().type().equals(TYPE)
-            && service.trust() != Service.Trust.OWN
-            && !service.elsewhere()
-            && service.offer().health().state() != Health.State.FAILING
-            && !left.containsKey(service.node());
-    if (!fits) {
+    if (!fits(service)) {
       return Optional.empty();
     }
     var endpoint = service.offer().endpoints().get(0);
