@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,6 +23,7 @@ final class LogFile {
   private static final long FULL = 1 << 20;
   private static final int TAIL = 128 * 1024;
   private static final int LINE = 4096;
+  private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cntrl}\\p{Cf}]");
 
   private final Path path;
 
@@ -46,23 +48,32 @@ final class LogFile {
       while (bytes.hasRemaining() && file.read(bytes, from + bytes.position()) >= 0) {
         // Until the end.
       }
+      int start = startOfLast(lines, bytes.array(), bytes.position());
       List<String> all =
-          StandardCharsets.UTF_8
-              .decode(bytes.flip())
-              .toString()
+          new String(bytes.array(), start, bytes.position() - start, StandardCharsets.UTF_8)
               .lines()
-              .map(LogFile::safe)
               .toList();
-      return all.subList(Math.max(0, all.size() - lines), all.size());
+      return all.stream().skip(Math.max(0, all.size() - lines)).map(LogFile::safe).toList();
     } catch (IOException e) {
       return List.of();
     }
   }
 
+  /** Health checks read the end every few seconds, so what is before it is not decoded. */
+  private static int startOfLast(int lines, byte[] text, int length) {
+    int ends = 0;
+    for (int at = length - 1; at >= 0; at--) {
+      if (text[at] == '\n' && ends++ == lines) {
+        return at + 1;
+      }
+    }
+    return 0;
+  }
+
   /** Returns a line fit to print. */
   static String safe(String line) {
     String cut = line.length() > LINE ? line.substring(0, LINE) : line;
-    return cut.replace('\t', ' ').replaceAll("[\\p{Cntrl}\\p{Cf}]", "?");
+    return UNPRINTABLE.matcher(cut.replace('\t', ' ')).replaceAll("?");
   }
 
   /** Keeps the size in bounds. */
