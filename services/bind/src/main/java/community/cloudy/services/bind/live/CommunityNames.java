@@ -42,6 +42,8 @@ public final class CommunityNames {
   /** What lets people in to all web sites of its node, by names that it gives them. */
   private static final String DOOR = "door";
 
+  private static final int MOST_DECODED = 64;
+
   private final Name zone;
   private final long ttl;
   private final PlaceIndex index = new PlaceIndex();
@@ -99,11 +101,17 @@ public final class CommunityNames {
    * shared.
    */
   Map<String, Set<Record>> update(Set<String> labels, Source source) {
-    labels.forEach(label -> index.put(label, places(label, source)));
+    // Decoding is most of the work, but a whole community's services would fill the heap.
+    Map<String, List<Service>> decoded = new HashMap<>();
+    Function<String, List<Service>> servicesOf =
+        labels.size() > MOST_DECODED
+            ? source.services()
+            : label -> decoded.computeIfAbsent(label, source.services());
+    labels.forEach(label -> index.put(label, places(label, servicesOf.apply(label), source)));
     Set<String> changed = index.choose();
     changed.addAll(labels);
     Map<String, Set<Record>> parts = new HashMap<>();
-    changed.forEach(label -> parts.put(label, records(label, source)));
+    changed.forEach(label -> parts.put(label, records(label, servicesOf.apply(label), source)));
     Set<Record> shared = new HashSet<>();
     addresses(shared, Records.below("ns1", zone), List.of(source.server()));
     Name below = Records.below(Labels.NEAREST, zone);
@@ -133,8 +141,7 @@ public final class CommunityNames {
         Records.address(Records.below("*", host), ttl, address));
   }
 
-  private static List<Place> places(String label, Source source) {
-    List<Service> services = source.services().apply(label);
+  private static List<Place> places(String label, List<Service> services, Source source) {
     Hosts hosts = new Hosts(source.node(), source.self(), services);
     List<Place> places = new ArrayList<>();
     for (Service service : named(services, hosts).values()) {
@@ -153,7 +160,7 @@ public final class CommunityNames {
                           kinds(service),
                           service.offer().health().state(),
                           hosts.addresses(label),
-                          far)));
+                          far.map(Duration::toNanos).orElse(Place.FAR))));
     }
     return places;
   }
@@ -179,8 +186,7 @@ public final class CommunityNames {
     return List.copyOf(kinds.stream().map(String::intern).toList());
   }
 
-  private Set<Record> records(String label, Source source) {
-    List<Service> services = source.services().apply(label);
+  private Set<Record> records(String label, List<Service> services, Source source) {
     Hosts hosts = new Hosts(source.node(), source.self(), services);
     Set<Record> records = new HashSet<>();
     if (hosts.labels().contains(label)) {

@@ -30,7 +30,7 @@ public final class CommunityZone {
   private static final int REFRESHED = 40;
 
   private static final int REFRESH_SECONDS = 60;
-  private static final int MOST_AT_ONCE = 400;
+  private static final int MOST_AT_ONCE = 200;
 
   private final Catalogue catalogue;
   private final LiveZone zone;
@@ -39,7 +39,7 @@ public final class CommunityZone {
   private final CarriedNames carried;
   private final ChangedNodes changed = new ChangedNodes(10_000);
   private final Map<String, Set<String>> nodesByLabel = new HashMap<>();
-  private final Map<String, Set<Record>> parts = new HashMap<>();
+  private final Map<String, PackedRecords> parts = new HashMap<>();
   private final Queue<String> toRefresh = new ArrayDeque<>();
   private final Set<String> postponed = new LinkedHashSet<>();
   private List<Service> claims = List.of();
@@ -115,15 +115,20 @@ public final class CommunityZone {
               second);
       made.forEach(
           (label, records) -> {
-            before.addAll(replace(label, records));
-            after.addAll(records);
+            PackedRecords now = new PackedRecords(records);
+            PackedRecords old = replace(label, now);
+            // A failover that begins or ends hides or uncovers records that have not changed.
+            if (!now.isSame(old) || !former.equals(delegations)) {
+              before.addAll(old.unpack());
+              after.addAll(records);
+            }
           });
     } catch (RuntimeException e) {
       changed(Optional.empty());
       throw e;
     }
     if (!wasKnown) {
-      parts.values().forEach(after::addAll);
+      parts.values().forEach(part -> after.addAll(part.unpack()));
     }
     int count =
         zone.change(
@@ -237,7 +242,7 @@ public final class CommunityZone {
             .ifPresent(address -> part.setValue(names.ofDistant(label, address)));
       }
       if (part.getValue().isEmpty()) {
-        left.addAll(parts.getOrDefault(label, Set.of()));
+        left.addAll(parts.getOrDefault(label, PackedRecords.NONE).unpack());
         nodesByLabel.remove(label);
       } else {
         leavers.forget(label);
@@ -254,11 +259,12 @@ public final class CommunityZone {
   }
 
   /** Returns the records that the label had. */
-  private Set<Record> replace(String label, Set<Record> records) {
-    Set<Record> before =
+  private PackedRecords replace(String label, PackedRecords records) {
+    PackedRecords before =
         Objects.requireNonNullElse(
-            records.isEmpty() ? parts.remove(label) : parts.put(label, records), Set.of());
-    size += records.size() - before.size();
+            records.count() == 0 ? parts.remove(label) : parts.put(label, records),
+            PackedRecords.NONE);
+    size += records.count() - before.count();
     return before;
   }
 }

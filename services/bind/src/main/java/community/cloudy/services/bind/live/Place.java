@@ -5,7 +5,6 @@ import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * A service, and where it is.
@@ -15,7 +14,7 @@ import java.util.Optional;
  * @param type the label of its type
  * @param kinds the DNS-SD types under which it is browsed
  * @param addresses of its node
- * @param distance to its node
+ * @param nanos the round trip to its node
  */
 record Place(
     String host,
@@ -24,19 +23,20 @@ record Place(
     List<String> kinds,
     Health.State state,
     List<InetAddress> addresses,
-    Optional<Duration> distance) {
-  private static final long FAR = Duration.ofMinutes(1).toNanos();
+    long nanos) {
+  /** Stands for an unknown round trip. */
+  static final long FAR = Duration.ofMinutes(1).toNanos();
 
+  /** Only roughly by distance, or every new estimate would change the zone's lists. */
   static final Comparator<Place> NEAREST_FIRST =
-      Comparator.comparingLong(Place::nanos).thenComparing(Place::host).thenComparing(Place::id);
+      Comparator.comparingInt(Place::magnitude).thenComparing(Place::host).thenComparing(Place::id);
 
-  long nanos() {
-    return distance.map(Duration::toNanos).orElse(FAR);
+  private int magnitude() {
+    return Long.SIZE - Long.numberOfLeadingZeros(nanos / 1_000_000);
   }
 
   /** Returns how others are to prefer it (RFC 2782): by powers of two, that it may stay a while. */
   int priority() {
-    int order = Long.SIZE - Long.numberOfLeadingZeros(nanos() / 1_000_000);
-    return state() == Health.State.OK ? order : 100 + order;
+    return state() == Health.State.OK ? magnitude() : 100 + magnitude();
   }
 }

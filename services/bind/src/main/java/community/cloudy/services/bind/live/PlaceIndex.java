@@ -35,12 +35,17 @@ final class PlaceIndex {
   /** Replaces the services of a host. */
   void put(String host, List<Place> places) {
     List<Place> before = byHost.getOrDefault(host, List.of());
-    before.stream().filter(it -> !places.contains(it)).forEach(it -> change(it, Set::remove));
-    places.stream().filter(it -> !before.contains(it)).forEach(it -> change(it, Set::add));
-    if (places.isEmpty()) {
+    // The indexes keep the old instance of an unchanged place.
+    List<Place> now =
+        places.stream()
+            .map(it -> before.contains(it) ? before.get(before.indexOf(it)) : it)
+            .toList();
+    before.stream().filter(it -> !now.contains(it)).forEach(it -> change(it, Set::remove));
+    now.stream().filter(it -> !before.contains(it)).forEach(it -> change(it, Set::add));
+    if (now.isEmpty()) {
       byHost.remove(host);
-    } else if (!places.equals(before)) {
-      byHost.put(host, places);
+    } else {
+      byHost.put(host, now);
     }
   }
 
