@@ -102,9 +102,23 @@ public final class BroadcastQueue {
     return take(true, overhead, limit, packet);
   }
 
-  private void requeue(boolean counted) {
+  private int enough() {
     int known = members.getAsInt();
-    int enough = Math.max(transmitLimit(retransmitMult, known), Math.min(known - 1, TOLD_EACH));
+    return Math.max(transmitLimit(retransmitMult, known), Math.min(known - 1, TOLD_EACH));
+  }
+
+  /** Has the message about {@code name} sent only once more, behind all fresher ones. */
+  void demote(Bytes name) {
+    Broadcast broadcast = named.get(name);
+    if (broadcast != null) {
+      queue.remove(broadcast);
+      broadcast.transmits = enough() - 1;
+      queue.add(broadcast);
+    }
+  }
+
+  private void requeue(boolean counted) {
+    int enough = enough();
     for (Broadcast broadcast : sent) {
       broadcast.transmits += counted ? 1 : 0;
       if (broadcast.transmits >= enough) {

@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
  * Spreads news in rounds, each to a few random peers (WIRE.md: Gossip).
  *
  * <p>Rounds run only while there is news. Fresh news does not wait for the next round: it starts
- * one within a twentieth of the interval, at most four in an interval, and when much waits, each
- * peer gets several packets. Each message is still sent only as often as the transmit limit says,
- * so this costs latency, not traffic.
+ * one within a twentieth of the interval and a second a quarter later, at most four in an interval.
+ * When much waits, each peer gets several packets. Each message is still sent only as often as the
+ * transmit limit says, so this costs latency, not traffic.
  */
 final class Gossip {
   /** Messages waiting for which a round sends each peer one packet more. */
@@ -31,6 +31,7 @@ final class Gossip {
   private long due;
   private long lastRound;
   private boolean hurried;
+  private boolean woken;
   private boolean stopped;
 
   Gossip(
@@ -51,6 +52,7 @@ final class Gossip {
 
   /** Says that there may be fresh news. */
   void wake() {
+    woken = true;
     long interval = context.config().gossipInterval();
     long soon = context.now() + interval / 20;
     long wanted = Math.max(soon, lastRound + interval / 4);
@@ -86,6 +88,8 @@ final class Gossip {
   private void round() {
     timer = null;
     lastRound = context.now();
+    boolean isFirst = woken;
+    woken = false;
     if (!hasNews()) {
       return;
     }
@@ -93,7 +97,7 @@ final class Gossip {
     boolean anybody = tell(listeners(), burst);
     if (anybody && timer == null && hasNews()) {
       long interval = context.config().gossipInterval();
-      boolean soon = hurried || burst > 1 || queue.hasFresh();
+      boolean soon = isFirst || hurried || burst > 1 || queue.hasFresh();
       scheduleAt(lastRound + (soon ? interval / 4 : interval));
     }
   }

@@ -23,6 +23,9 @@ final class Membership {
    */
   private static final long MAX_JUMP = 1 << 20;
 
+  /** The alive messages of so many members fit a packet or two. */
+  private static final int FEW = 10;
+
   private final Context context;
   private final Peers peers;
   private final Peer self;
@@ -269,6 +272,16 @@ final class Membership {
     peer.incarnation = dead.incarnation();
     become(peer, dead.node().equals(dead.from()) ? State.LEFT : State.DEAD);
     delegate.left(peer);
+  }
+
+  /** Applies a peer's push/pull. */
+  void merge(List<PushPullNode> nodes, int defaultPort) {
+    boolean isNewcomer = peers.size() == 1;
+    nodes.forEach(node -> merge(node, defaultPort));
+    if (isNewcomer && peers.size() > FEW) {
+      // Those members know each other; the only news is this node.
+      peers.all().stream().filter(it -> it != self).forEach(it -> queue.demote(it.name()));
+    }
   }
 
   /** Applies one entry of a peer's push/pull. */

@@ -9,7 +9,6 @@ import community.cloudy.gossip.serf.wire.Bytes;
 import community.cloudy.gossip.serf.wire.ErrorReply;
 import community.cloudy.gossip.serf.wire.Message;
 import community.cloudy.gossip.serf.wire.PushPull;
-import community.cloudy.gossip.serf.wire.PushPullNode;
 import community.cloudy.gossip.serf.wire.PushPullNode.State;
 import community.cloudy.gossip.serf.wire.RefusedStreamException;
 import community.cloudy.gossip.serf.wire.StreamCodec;
@@ -255,9 +254,7 @@ final class StateExchange implements Prober.StreamPing {
   private void merge(PushPull remote) {
     context.counters().add(Counter.PUSH_PULLS);
     context.counters().add(Counter.REJECTED_MALFORMED, remote.refused());
-    for (PushPullNode node : remote.nodes()) {
-      membership.merge(node, self.endpoint.port());
-    }
+    membership.merge(remote.nodes(), self.endpoint.port());
     if (!remote.userState().isEmpty()) {
       delegate.mergeState(remote.userState(), remote.join());
     }

@@ -44,7 +44,8 @@ record ScaleModel(int nodes) {
         last = now;
         for (int copy = 0; copy < copies(); copy++) {
           int round = copy / LAN.gossipNodes();
-          arrivals.add(now + GOSSIP_SECONDS * (0.05 + round) + hopSeconds);
+          double intervals = round == 0 ? 0 : 0.25 + (round - 1);
+          arrivals.add(now + GOSSIP_SECONDS * (0.05 + intervals) + hopSeconds);
         }
       }
     }

@@ -183,4 +183,14 @@ class BroadcastQueueTest {
     assertThat(queue.hasFresh()).isFalse();
     assertThat(queue.isEmpty()).isFalse();
   }
+
+  @Test
+  void aDemotedMessageGoesLastAndOnce() {
+    replace("self", "new");
+    replace("other", "known to all");
+    queue.demote(Bytes.utf8("other"));
+
+    assertThat(take(2, 1400)).containsExactly("new", "known to all");
+    assertThat(take(2, 1400)).containsExactly("new");
+  }
 }
