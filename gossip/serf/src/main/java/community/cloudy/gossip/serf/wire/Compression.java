@@ -21,6 +21,7 @@ final class Compression {
   /** Drops what was decompressed. */
   void reset() {
     lzw.reset();
+    compressed.set(Bytes.EMPTY.array(), 0, 0);
   }
 
   /**

@@ -118,6 +118,15 @@ public final class StreamCodec {
   }
 
   private Message expanded(byte[] data, int start, int end) throws WireException {
+    try {
+      return expand(data, start, end);
+    } finally {
+      // A large community's state is megabytes, and the next message may be minutes away.
+      in.reset(Bytes.EMPTY.array(), 0, 0);
+    }
+  }
+
+  private Message expand(byte[] data, int start, int end) throws WireException {
     if (start == end) {
       throw new WireException("stream message is empty");
     }
