@@ -35,6 +35,9 @@ public final class PeerService implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(PeerService.class);
   private static final long STEP_SECONDS = 3;
 
+  /** Once so many steps have found nothing to follow, only one in so many is made. */
+  private static final int RESTING = 5;
+
   private final Parts node;
   private final AgreementDecisions decisions;
   private final RouterMapping router;
@@ -48,6 +51,7 @@ public final class PeerService implements AutoCloseable {
   private volatile Optional<PeerNetwork> network = Optional.empty();
   private volatile List<Issue> agreementIssues = List.of();
   private List<Object> shown = List.of();
+  private int idleTicks;
 
   /** What it needs of the node. */
   public record Parts(
@@ -75,13 +79,19 @@ public final class PeerService implements AutoCloseable {
   }
 
   public PeerService start() {
-    var unused = timer.scheduleWithFixedDelay(this::step, 0, STEP_SECONDS, TimeUnit.SECONDS);
+    var unused = timer.scheduleWithFixedDelay(this::tick, 0, STEP_SECONDS, TimeUnit.SECONDS);
     node.modules().agreements().onChange(this::stepSoon);
     return this;
   }
 
   private void stepSoon() {
     timer.execute(this::step);
+  }
+
+  private synchronized void tick() {
+    if (++idleTicks < RESTING || idleTicks % RESTING == 0) {
+      step();
+    }
   }
 
   private synchronized void step() {
@@ -115,11 +125,18 @@ public final class PeerService implements AutoCloseable {
                 });
           }
           network.ifPresent(open -> tellPages(List.of(all, status())));
+          if (network.isEmpty()
+              || !all.isEmpty()
+              || !node.modules().running().isEmpty()
+              || !issues().isEmpty()) {
+            idleTicks = 0;
+          }
         });
   }
 
   private void tellPages(List<Object> now) {
     if (!shown.isEmpty() && !now.equals(shown)) {
+      idleTicks = 0;
       node.events()
           .publishNewest(
               EventType.RESOURCE, PeerServer.NODE, Json.object().put("name", PeerServer.NODE));

@@ -59,9 +59,12 @@ public final class StackKeeper implements EngineListener, AutoCloseable {
 
   /** Leaves threads free for events. A controller that gets none stays due. */
   private void runDue() {
+    if (!reachable) {
+      return;
+    }
     StackControllers controllers = stacks.controllers();
     controllers.due().stream()
-        .filter(stack -> reachable && stack.queue().isFree())
+        .filter(stack -> stack.queue().isFree())
         .limit(Math.max(0, StackControllers.AT_ONCE - threads.getActiveCount()))
         .forEach(stack -> threads.execute(() -> controllers.reconcileIfDue(stack)));
   }

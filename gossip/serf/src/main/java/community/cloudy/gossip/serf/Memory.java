@@ -1,6 +1,6 @@
 package community.cloudy.gossip.serf;
 
-import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.SECONDS;
 
 import community.cloudy.gossip.serf.SerfException.Code;
 import community.cloudy.gossip.serf.cluster.Clocks;
@@ -12,13 +12,16 @@ import community.cloudy.gossip.serf.wire.Bytes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /** Keeps a snapshot of who is alive, so that a node finds its community again after a crash. */
 final class Memory implements AutoCloseable {
-  private static final long CLOCK_INTERVAL = MILLISECONDS.toNanos(500);
+  /** Events record the clocks at once; this is for messages that cause none. */
+  private static final long CLOCK_INTERVAL = SECONDS.toNanos(10);
 
   private final Snapshot snapshot;
   private final Bytes self;
+  private Optional<Cluster> watched = Optional.empty();
 
   private Memory(Snapshot snapshot, Bytes self) {
     this.snapshot = snapshot;
@@ -55,12 +58,19 @@ final class Memory implements AutoCloseable {
 
   /** Records the clocks from now on; on the event loop. */
   void watch(Scheduler scheduler, Cluster cluster) {
-    Clocks.Times times = cluster.times();
-    snapshot.clocks(times.members(), times.events(), times.queries());
+    watched = Optional.of(cluster);
+    recordClocks();
     scheduler.schedule(CLOCK_INTERVAL, () -> watch(scheduler, cluster));
   }
 
+  private void recordClocks() {
+    watched
+        .map(Cluster::times)
+        .ifPresent(it -> snapshot.clocks(it.members(), it.events(), it.queries()));
+  }
+
   void record(SerfEvent event) {
+    recordClocks();
     if (event instanceof SerfEvent.MemberEvent change) {
       Bytes name = Bytes.utf8(change.member().name());
       switch (change.member().status()) {
@@ -78,6 +88,7 @@ final class Memory implements AutoCloseable {
 
   @Override
   public void close() {
+    recordClocks();
     snapshot.close();
   }
 }

@@ -57,6 +57,7 @@ final class Delegate implements SwimDelegate {
   @Override
   public void left(Peer peer) {
     members.left(peer);
+    cluster.reconnector().knockSoon();
   }
 
   @Override

@@ -58,20 +58,31 @@ final class Reconnector {
 
   void start() {
     stopped = false;
-    nextKnock = scheduler.schedule(config.knockInterval(), this::knock);
+    knockSoon();
     nextExchange = scheduler.schedule(config.reconnectInterval(), this::reconnect);
   }
 
   void stop() {
     stopped = true;
-    if (nextKnock != null && nextExchange != null) {
+    if (nextKnock != null) {
       nextKnock.cancel();
+      nextKnock = null;
+    }
+    if (nextExchange != null) {
       nextExchange.cancel();
     }
   }
 
+  /** Starts the pings if a member has failed; without one there is no timer. */
+  void knockSoon() {
+    if (nextKnock == null && !stopped && members.count(MemberStatus.FAILED) > 0) {
+      nextKnock = scheduler.schedule(config.knockInterval(), this::knock);
+    }
+  }
+
   private void knock() {
-    nextKnock = scheduler.schedule(config.knockInterval(), this::knock);
+    nextKnock = null;
+    knockSoon();
     List<Entry> failed = members.failed();
     if (failed.isEmpty() || !isOurTurn(failed.size())) {
       return;

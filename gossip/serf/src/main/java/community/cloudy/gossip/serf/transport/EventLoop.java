@@ -176,6 +176,10 @@ public final class EventLoop implements Scheduler, Executor, AutoCloseable {
   private void select() throws IOException {
     // A stray interrupt would make every select return at once, and close channels in use.
     Thread.interrupted();
+    // Every answered probe leaves a cancelled timer, which is no reason to wake.
+    while (!timers.isEmpty() && timers.element().cancelled()) {
+      timers.remove();
+    }
     Task next = timers.peek();
     long wait = next == null ? Long.MAX_VALUE : next.deadline - System.nanoTime();
     if (wait <= 0 || hasTasks()) {
