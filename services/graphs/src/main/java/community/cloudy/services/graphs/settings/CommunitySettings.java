@@ -16,4 +16,20 @@ public record CommunitySettings(
             ca = "Nom de la credencial SNMP per als dispositius que són a les seves xarxes",
             es = "Nombre de la credencial SNMP para los dispositivos que están en sus redes",
             max = 40)
-        Optional<String> credential) {}
+        Optional<String> credential,
+    @Setting(
+            value = "How many nodes are monitored at most; those that are monitored already stay",
+            ca = "Quants nodes es mesuren com a màxim; els que ja es mesuren es mantenen",
+            es = "Cuántos nodos se miden como máximo; los que ya se miden se mantienen",
+            min = 1,
+            max = 5000,
+            fallback = "" + CommunitySettings.MAX_NODES)
+        int maxNodes) {
+  /** If every node pinged all others, the traffic would grow with the square of the community. */
+  private static final int MAX_NODES = 100;
+
+  /** Makes them with the default limit. */
+  public CommunitySettings(boolean enabled, Optional<String> credential) {
+    this(enabled, credential, MAX_NODES);
+  }
+}

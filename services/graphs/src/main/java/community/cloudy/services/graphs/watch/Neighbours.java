@@ -29,7 +29,6 @@ import java.util.zip.CRC32;
 final class Neighbours {
   private static final Duration MEMORY = Duration.ofDays(30);
   private static final Duration AGES = Duration.ofHours(6);
-  private static final int MAX_NODES = 5000;
   private static final int MAX_FILE = 4 << 20;
   private static final int MAX_NAME = 30;
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -54,11 +53,11 @@ final class Neighbours {
   }
 
   /**
-   * Returns all nodes but this one.
+   * Returns the known nodes, to which those of the first services are added up to {@code maxNodes}.
    *
    * @param self this node's name
    */
-  Listed list(List<Service> services, String self, Instant now) throws IOException {
+  Listed list(List<Service> services, String self, int maxNodes, Instant now) throws IOException {
     boolean changed = false;
     for (Service service : services) {
       Optional<String> address =
@@ -67,7 +66,7 @@ final class Neighbours {
               : service.offer().endpoints().stream().map(ServiceEndpoint::host).findFirst();
       if (address.flatMap(Address::parsed).isPresent()
           && !service.node().equals(self)
-          && (known.containsKey(service.node()) || known.size() < MAX_NODES)) {
+          && (known.containsKey(service.node()) || known.size() < maxNodes)) {
         changed |= see(service.node(), address.get(), now);
       }
     }

@@ -17,7 +17,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -292,9 +293,17 @@ public final class Watch {
     if (readsToSkip-- > 0) {
       return List.of();
     }
-    Set<String> nodes = new HashSet<>();
+    Map<String, Duration> nodes = new HashMap<>();
     List<Service> services =
-        catalogue.each().filter(it -> !it.elsewhere() && nodes.add(it.node())).toList();
+        catalogue
+            .each()
+            .filter(it -> !it.elsewhere())
+            .filter(
+                it ->
+                    nodes.putIfAbsent(it.node(), catalogue.distance(it.node()).orElse(HOUR))
+                        == null)
+            .sorted(Comparator.comparing(it -> nodes.getOrDefault(it.node(), HOUR)))
+            .toList();
     readsToSkip = nodes.size() / NODES_PER_READ;
     return services;
   }
@@ -303,7 +312,7 @@ public final class Watch {
     Listed community = Listed.NOTHING;
     Optional<String> problem = Optional.empty();
     try {
-      community = neighbours.list(oneServicePerNode(), node, at);
+      community = neighbours.list(oneServicePerNode(), node, settings.community().maxNodes(), at);
     } catch (IOException e) {
       problem = Optional.of("Could not keep the community's nodes: " + e.getMessage() + ".");
     }

@@ -20,6 +20,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -181,6 +182,16 @@ final class WatchTest {
     now = now.plus(Duration.ofDays(30));
     watch.refresh();
     assertThat(watch.inventory().all()).isEmpty();
+  }
+
+  @Test
+  void pingsABoundedNumberOfNodesAndKeepsThoseThatItHas() throws IOException {
+    catalogue.set(
+        IntStream.range(1, 200).mapToObj(it -> service("n" + it, "10.5.0." + it)).toList());
+
+    assertThat(watch("{}").pinged()).hasSize(100);
+    assertThat(watch("{\"community\": {\"max_nodes\": 150}}").pinged()).hasSize(150);
+    assertThat(watch("{}").pinged()).hasSize(150);
   }
 
   private static Service service(String node, String host) {
