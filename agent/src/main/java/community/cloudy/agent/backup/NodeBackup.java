@@ -162,7 +162,7 @@ public final class NodeBackup {
             if (!leftOut.contains(path) && !attributes.isOther()) {
               try {
                 add(path, as + "/" + folder.relativize(path));
-              } catch (AccessDeniedException e) {
+              } catch (AccessDeniedException | NoSuchFileException e) {
                 return visitFileFailed(path, e);
               }
             }
@@ -171,6 +171,10 @@ public final class NodeBackup {
 
           @Override
           public FileVisitResult visitFileFailed(Path path, IOException e) throws IOException {
+            // The running agent removes files; a whole folder that is gone is a lost disk.
+            if (e instanceof NoSuchFileException && Files.exists(folder)) {
+              return FileVisitResult.CONTINUE;
+            }
             if (unread.isEmpty() || !(e instanceof AccessDeniedException)) {
               throw e;
             }

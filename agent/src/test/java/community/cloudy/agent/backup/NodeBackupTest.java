@@ -7,9 +7,11 @@ import community.cloudy.agent.config.ConfigFiles;
 import community.cloudy.agent.identity.StateFolder;
 import community.cloudy.base.SafeFile;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Clock;
@@ -220,6 +222,36 @@ final class NodeBackupTest {
 
     assertThat(state.resolve("services/syncthing/data/photo")).hasContent("the only one");
     assertThat(state.resolve("identity/node.key")).hasContent("private");
+  }
+
+  @Test
+  void filesThatAreRemovedWhileItIsWrittenFailNothing() throws IOException {
+    assertThat(savedWhileRemoving(state.resolve("old"))).contains("identity/node.key");
+  }
+
+  @Test
+  void aStateFolderThatVanishesWhileItIsWrittenFailsIt() {
+    assertThatThrownBy(() -> savedWhileRemoving(state)).isInstanceOf(NoSuchFileException.class);
+  }
+
+  /** Removes a folder between the first and the second file of {@code old}. */
+  private String savedWhileRemoving(Path removed) throws IOException {
+    put(state.resolve("old/one"), "marker");
+    put(state.resolve("old/two"), "marker");
+    StringBuilder written = new StringBuilder();
+    OutputStream out =
+        new OutputStream() {
+          @Override
+          public void write(int one) throws IOException {
+            written.append((char) one);
+            if (written.indexOf("marker", written.length() - "marker".length()) >= 0) {
+              SafeFile.deleteTree(removed);
+            }
+          }
+        };
+    var read = new ConfigFiles(Optional.of(config), List.of()).load();
+    NodeBackup.writePlain(read, NodeBackup.of(read, config, "0.1.0", Clock.systemUTC()), out);
+    return written.toString();
   }
 
   private void save() throws IOException {
