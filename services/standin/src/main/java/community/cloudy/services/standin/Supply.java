@@ -51,12 +51,20 @@ final class Supply {
         || (ledger.get().isFollowed()
             && (isLost
                 || isDue(hasIt)
+                || (hasIt && lacksImageIds(theirs, mine))
                 || copies.parcel().isOutdated(mine.copy(), ledger.get().place().stack())))
         || isToBeSeen(theirs)) {
       copies.pack(it -> it);
       copiedForIt = wanted;
       copiedForChoice = theirs.turn().phase() == Phase.TORN;
     }
+  }
+
+  /**
+   * A standby that fetched the copy before its upgrade has dropped them, and cannot rehearse it.
+   */
+  private static boolean lacksImageIds(Word theirs, Held mine) {
+    return theirs.readiness().supported() && !theirs.held().copy().sameVersion(mine.copy());
   }
 
   /** Who is to choose wants to see what was changed here. */
