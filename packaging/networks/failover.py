@@ -12,6 +12,7 @@ import sys
 import tempfile
 from pathlib import Path
 
+import failover_upgrade
 import real_apps
 from features import COMPOSE, IMAGE, PUSH
 from household import NAMESAKES, PASSWORD, Household, becomes, found, standing, url
@@ -22,7 +23,11 @@ from street import start_docker
 
 def prepare(home: Household, app: str) -> None:
     real_apps.open_first(home, app)
+    real_apps.log_in(home.phone, app)
+    before = real_apps.digest(home.attic, app)
     found("20.", real_apps.write(home.phone, app, "firstword"))
+    if before and before == real_apps.digest(home.attic, app):
+        raise Failure(f"a write to {app} would be dropped at failback: its digest is the same")
     home.protect(app)
 
 
@@ -30,6 +35,8 @@ def pull_the_plug(home: Household) -> None:
     for app in real_apps.ALL:
         becomes(home.attic, app, "ready")
     home.phone.open(url("dokuwiki") + "/doku.php?id=wiki:syntax")
+    for app in ("matrix", "wordpress"):
+        real_apps.read(home.phone, app, "firstword")
     home.attic.sh("cloudy stack down wordpress")
     home.attic.cut_power()
     home.phone.forget()
@@ -114,7 +121,7 @@ def break_readiness(home: Household) -> None:
     attic.sh(update, COMPOSE.replace(IMAGE, IMAGE + "b"))
     fails_until("street/app", "iptables -F OUTPUT")
     with_device = COMPOSE.replace("init:", "devices: [/dev/zero]\n    init:")
-    attic.sh(update + " --allow device:/dev/zero", with_device)
+    found("standby node cannot run", attic.sh(update + " --allow device:/dev/zero 2>&1", with_device))
     becomes(attic, "garden", "not-ready", "/dev/zero")
 
 
@@ -137,14 +144,18 @@ def main() -> int:
     parts = {"apps": [apps], "readiness": [plant, break_readiness, lose_docker]}
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawTextHelpFormatter)
     parser.add_argument("--parts", nargs="+", choices=list(parts), default=list(parts))
-    steps = [step for part in parser.parse_args().parts for step in parts[part]]
+    parser.add_argument("--older", type=Path, help="only upgrades two standby nodes from this released build")
+    options = parser.parse_args()
     with tempfile.TemporaryDirectory(prefix="failover") as folder:
         lab = Lab(Path(folder), TREE)
         try:
+            if options.older:
+                failover_upgrade.run(lab, options.older)
+                return 0
             home = Household(lab)
             home.set_up()
             home.move_in()
-            for step in steps:
+            for step in (step for part in options.parts for step in parts[part]):
                 step(home)
         except Failure as failure:
             for host in lab.hosts:

@@ -94,11 +94,7 @@ def apps(street: Street) -> None:
     attic = street.attic
     attic.sh("mkdir app; cat >app/compose.yaml; cloudy stack create garden -f app/compose.yaml", COMPOSE)
     attic.sh("echo tomatoes >$(ls /var/lib/docker/volumes/*/_data/index.html)")
-    attic.sh("echo bread and honey >words; cloudy web root create root.p12 --password-file words")
-    doors = "attic cellar hub" if street.has_tunnels else "attic cellar"
-    sign = f"cloudy web sign {doors} --root root.p12 --password-file words"
-    until("attic signs the doors", lambda: attic.sh(sign))
-    root = attic.sh("openssl pkcs12 -in root.p12 -passin file:words -nokeys")
+    root = street.sign_homes()
     street.visitor.sh("cat >root.pem", root)
     opens(street, "the app opens by name")
     if attic.router:

@@ -104,11 +104,7 @@ class Household(Street):
         # In this order: the neighbour knows only the router's outer address, and it has no hairpin NAT.
         servers = " ".join(f"--server=/cloudy.internal/{it}" for it in (attic.ip, f"{self.prefix}12"))
         self.router.start("dns", f"dnsmasq -k -C /dev/null --no-resolv --strict-order {servers}")
-        attic.sh("echo bread and honey >words; cloudy web root create root.p12 --password-file words")
-        sign = "cloudy web sign attic cellar --root root.p12 --password-file words"
-        until("attic signs both", lambda: attic.sh(sign))
-        root = attic.sh("openssl pkcs12 -in root.p12 -passin file:words -nokeys")
-        self.phone.host.sh("cat >root.pem", root)
+        self.phone.host.sh("cat >root.pem", self.sign_homes())
         for box, password in ((attic, PASSWORD), (cellar, NAMESAKES)):
             box.sh("cat >password; cloudy user add maria --password-file password", password)
         self.add_second_factor()
@@ -132,13 +128,16 @@ class Household(Street):
         until("cellar agrees", lambda: self.cellar.api(f"{APPS}/attic/{app}/allow", {}))
 
     def take_over(self, app: str) -> None:
-        self.phone.submit(self.phone.get(standing(self.cellar, app)["link"]), password=self.passwords[app])
+        form = self.phone.get(standing(self.cellar, app)["link"])
+        begun = time.monotonic()
+        self.phone.submit(form, password=self.passwords[app])
 
         def answers() -> bool:
             is_open = "is open for writing" in self.phone.get(url(app) + "/.cloudy/copy")
             return is_open and "\n200 " in self.phone.get(url(app))
 
-        until(f"from the take-over to the first page of {app}", answers)
+        until(f"{app} takes changes", answers)
+        print(f"{time.monotonic() - begun:5.0f} s  from the take-over to the first page of {app}", flush=True)
 
     def power_attic(self) -> None:
         self.router.sh("ip link del attic || true")

@@ -78,6 +78,15 @@ def open_first(home: Household, app: str) -> None:
     until(f"{app} opens", lambda: found(f"\n200 {url(app)}", home.phone.open(url(app))))
 
 
+def digest(box: Host, app: str) -> str:
+    """Runs the command by which failback compares the app's database; empty if it has none."""
+    template = (SHIPPED / app / "app.yaml").read_text()
+    hook = re.search(r"(?s)  database:.*service: (\w+)\s+command: \[(.*?)]", template)
+    if not hook:
+        return ""
+    return box.sh(f"docker exec $(docker ps -qf name={app}.{hook[1]}) {hook[2].replace(',', '')}")
+
+
 def log_in(phone: Phone, app: str) -> list[str]:
     """Gitea and Synapse ask the node who it is. Returns the options for further requests."""
     base = url(app)

@@ -76,8 +76,11 @@ class Street:
         self.hubs = [self.box("hub", 1), *([self.box("mill", 2)] if self.has_tunnels else [])]
         self.attic, self.cellar = self.homes = self.box("attic", 11), self.box("cellar", 12)
 
+    def tree(self, name: str) -> Path | None:
+        return self.older if name == "cellar" else None
+
     def box(self, name: str, number: int) -> Host:
-        box = self.lab.host(name, self.older if name == "cellar" else None)
+        box = self.lab.host(name, self.tree(name))
         if name in NETWORKS[self.network]:
             router = self.lab.host(f"{name}-router")
             router.make_router(self.visitor, f"{self.prefix}{number}")
@@ -138,6 +141,14 @@ class Street:
                 self.open_way(box, box.router)
             elif not self.older:
                 reached(box, "direct")
+
+    def sign_homes(self) -> str:
+        """Gives their reverse proxies HTTPS, and returns the root certificate."""
+        self.attic.sh("echo bread and honey >words; cloudy web root create root.p12 --password-file words")
+        nodes = "attic cellar hub" if self.has_tunnels else "attic cellar"
+        sign = f"cloudy web sign {nodes} --root root.p12 --password-file words"
+        until(f"attic signs {nodes}", lambda: self.attic.sh(sign))
+        return self.attic.sh("openssl pkcs12 -in root.p12 -passin file:words -nokeys")
 
     def open_way(self, box: Host, router: Host) -> None:
         """Does what the doctor advises."""
