@@ -27,9 +27,11 @@ import org.xbill.DNS.Record;
 /** Keeps a zone as the community is, redoing only the nodes that changed. Used by one thread. */
 public final class CommunityZone {
   /** Distances and hidden services change without a signal: so many nodes are read each period. */
-  private static final int REFRESHED = 40;
+  private static final int REFRESHED = 10;
 
-  private static final int REFRESH_SECONDS = 60;
+  /** Often and few: what a large batch decodes outlives the young generation. */
+  private static final int REFRESH_SECONDS = 20;
+
   private static final int MOST_AT_ONCE = 200;
 
   private final Catalogue catalogue;

@@ -51,9 +51,15 @@ final class PlaceIndex {
 
   private void change(Place place, BiConsumer<Set<Place>, Place> how) {
     how.accept(byType.computeIfAbsent(place.type(), any -> none()), place);
-    place.kinds().forEach(kind -> how.accept(byKind.computeIfAbsent(kind, any -> none()), place));
     changedTypes.add(place.type());
-    changedKinds.addAll(place.kinds());
+    for (String kind : place.kinds()) {
+      how.accept(byKind.computeIfAbsent(kind, any -> none()), place);
+      // Without the failing ones, this list reaches at least as far as the browsed one.
+      NavigableSet<Place> listed = offered.getOrDefault(kind, none());
+      if (listed.size() < MAX_LIST || Place.NEAREST_FIRST.compare(place, listed.last()) <= 0) {
+        changedKinds.add(kind);
+      }
+    }
   }
 
   /** Chooses anew where something changed; returns the hosts that entered or left a list. */
