@@ -143,6 +143,7 @@ public final class NodeBackup {
   }
 
   private void tree(Path folder, String as) throws IOException {
+    Object root = Files.getAttribute(folder, "fileKey");
     Files.walkFileTree(
         folder,
         new SimpleFileVisitor<>() {
@@ -171,8 +172,9 @@ public final class NodeBackup {
 
           @Override
           public FileVisitResult visitFileFailed(Path path, IOException e) throws IOException {
-            // The running agent removes files; a whole folder that is gone is a lost disk.
-            if (e instanceof NoSuchFileException && Files.exists(folder)) {
+            // The running agent removes files. If the folder is another, its disk was lost.
+            if (e instanceof NoSuchFileException
+                && root.equals(Files.getAttribute(folder, "fileKey"))) {
               return FileVisitResult.CONTINUE;
             }
             if (unread.isEmpty() || !(e instanceof AccessDeniedException)) {
