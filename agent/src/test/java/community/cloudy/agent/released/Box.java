@@ -2,9 +2,9 @@ package community.cloudy.agent.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import community.cloudy.agent.RunningAgent;
+import community.cloudy.containers.Privileges;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,11 +34,12 @@ final class Box implements AutoCloseable {
 
   /** Makes one of {@code folder}; skips the test where that cannot be done. */
   static Box of(Path folder) throws IOException {
-    assumeTrue("root".equals(System.getProperty("user.name")), "needs root to mount a folder");
+    Privileges.needNamespaces();
     Files.createDirectories(folder.resolve("run"));
     // Services run as users of their own, who must get there.
     String script =
-        "mount --bind \"$0\" /mnt && chmod 755 /mnt && ip link set lo up && touch /mnt/up && exec cat";
+        "mount --bind \"$0\" /mnt && chmod 755 /mnt && ip link set lo up"
+            + " && ip addr add 127.0.0.2/8 dev lo && touch /mnt/up && exec cat";
     Process place =
         new ProcessBuilder("unshare", "--mount", "--net", "sh", "-c", script, folder.toString())
             .inheritIO()

@@ -47,16 +47,18 @@ final class SavedStackIT {
   @TempDir private Path folder;
 
   static List<Path> backups() throws IOException {
-    return archives(Releases.STACKS);
+    return archives(Releases.STACKS, "wiki");
   }
 
   static List<Path> backupsWithImages() throws IOException {
-    return archives(Releases.NODES);
+    return archives(Releases.NODES, "idle");
   }
 
-  private static List<Path> archives(Path top) throws IOException {
+  private static List<Path> archives(Path top, String stack) throws IOException {
     try (Stream<Path> files = Files.walk(top)) {
-      return files.filter(file -> file.toString().endsWith(".zip")).toList();
+      return files
+          .filter(file -> file.getFileName().toString().matches(stack + "_.*\\.zip"))
+          .toList();
     }
   }
 

@@ -8,6 +8,8 @@ import community.cloudy.auth.Person;
 import community.cloudy.auth.Secret;
 import community.cloudy.auth.Tokens;
 import community.cloudy.containers.Exec;
+import community.cloudy.containers.tenants.Tenancy;
+import community.cloudy.containers.tenants.Tenant;
 import community.cloudy.gossip.discovery.catalogue.Dads;
 import community.cloudy.gossip.discovery.store.CatalogueFile;
 import java.io.IOException;
@@ -160,6 +162,35 @@ final class StoredIT {
       Matcher backup = Pattern.compile("idle_\\w+").matcher(box.cloudy("backup", "ls"));
       assertThat(backup.find()).isTrue();
       box.cloudy("backup", "check", backup.group());
+      assertThat(attic.log() + roof.log()).doesNotContain(" error ", "damaged");
+    }
+  }
+
+  static List<Path> withTenants() throws IOException {
+    return withFailover().stream().filter(it -> !it.endsWith("d2b2f45")).toList();
+  }
+
+  @ParameterizedTest
+  @MethodSource("withTenants")
+  void tenantsAgreementsAndStackRecordsAreKept(Path release) throws Exception {
+    unpack(release, "left.tar.gz");
+    unpack(release, NEIGHBOUR);
+
+    try (Box box = Box.of(folder);
+        Box.Agent roof = box.agent("roof");
+        Box.Agent attic = box.agent()) {
+      assertThat(box.cloudy("user", "list")).containsPattern("joana +tenant +active");
+      Tenancy tenancy = new Tenancy(folder.resolve("lib/attic/stacks/.state/.tenants.json"));
+      assertThat(tenancy.owner("joana-recipes").map(Tenant::until)).contains("2099-01-31");
+      assertThat(tenancy.get("joana").quota().memory()).isEqualTo(128L << 20);
+      assertThat(box.cloudy("stack", "ls")).containsPattern("joana-recipes +unknown +up +1 ");
+      assertThat(box.cloudy("backup", "ls")).contains("joana-recipes_");
+      for (String node : List.of("attic", "roof")) {
+        assertThat(box.cloudy("agreements", "--api=unix:/mnt/run/" + node + ".sock"))
+            .containsPattern("backup .*granted")
+            .containsPattern("copies .*granted")
+            .containsPattern("standin .*granted");
+      }
       assertThat(attic.log() + roof.log()).doesNotContain(" error ", "damaged");
     }
   }
