@@ -1,11 +1,12 @@
 /** Who is signed in; without anybody, the door. */
 
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { get, onSignedOut, Problem, useCsrf } from './api';
+import { call, get, onSignedOut, Problem, useCsrf } from './api';
 import type { Frame } from './frame';
 import { choose, type Language, language } from './i18n';
 import { Login, LoginAgain } from './login';
 import { learn } from './said';
+import { askedBy } from './second';
 import { type Person, PersonContext } from './session';
 import { Dialogs, Failure } from './ui';
 import { dismiss } from './ui/notices';
@@ -13,7 +14,21 @@ import { dismiss } from './ui/notices';
 /** Whether somebody signed in here, so that a browser without a session need not ask who it is. */
 const KEY = 'cloudy.signed-in';
 
-type Who = { person?: Person; View?: typeof Frame; error?: unknown; known: boolean };
+/** `refusal` is the node's answer to a sign-in link that did not let anybody in. */
+type Who = {
+  person?: Person;
+  View?: typeof Frame;
+  error?: unknown;
+  refusal?: unknown;
+  known: boolean;
+};
+
+/** Returns the code of the sign-in link in the address, and removes it from there. */
+function takeLinkCode(): string | undefined {
+  const code = /^#\/link\/(.+)/.exec(location.hash)?.[1];
+  if (code) location.replace('#/');
+  return code;
+}
 
 /** A session has ended under an open page; calls wait until the same person is back, or has gone. */
 interface Lapse {
@@ -26,8 +41,8 @@ export function App() {
   const [, redraw] = useState(0);
   const now = useRef<{ login?: string; lapse?: Lapse }>({});
 
-  const identify = async () => {
-    if (localStorage.getItem(KEY) === null) return setWho({ known: true });
+  const identify = async (refusal?: unknown) => {
+    if (localStorage.getItem(KEY) === null) return setWho({ known: true, refusal });
     try {
       const [person] = await Promise.all([
         get<Person>('/v1/whoami'),
@@ -35,10 +50,20 @@ export function App() {
       ]);
       enter(person);
     } catch (error) {
-      if (error instanceof Problem && error.status === 401) return leave();
+      if (error instanceof Problem && error.status === 401) return leave(refusal);
       setWho({ known: true, error });
       setTimeout(() => void identify(), 3_000);
     }
+  };
+  const followLink = () => {
+    const code = takeLinkCode();
+    if (!code) return false;
+    setWho({ known: false });
+    // Whoever opens a used link again may still have its session.
+    call<Person>('POST', '/v1/login/link', { code }).then(enter, (error: unknown) =>
+      askedBy(error) ? leave(error) : identify(error),
+    );
+    return true;
   };
   const enter = (person: Person) => {
     localStorage.setItem(KEY, 'yes');
@@ -54,12 +79,12 @@ export function App() {
       () => location.reload(),
     );
   };
-  const leave = () => {
+  const leave = (refusal?: unknown) => {
     localStorage.removeItem(KEY);
     now.current.lapse?.end(false);
     now.current = {};
     dismiss();
-    setWho({ known: true });
+    setWho({ known: true, refusal });
   };
   const lapse = () => {
     if (now.current.login && !now.current.lapse) {
@@ -72,7 +97,8 @@ export function App() {
   };
   useEffect(() => {
     onSignedOut(lapse);
-    void identify();
+    addEventListener('hashchange', followLink);
+    if (!followLink()) void identify();
     void learn().then(() => redraw((count) => count + 1));
   }, []);
 
@@ -93,11 +119,11 @@ export function App() {
         <Failure error={who.error} retry={() => void identify()} />
       ) : person && View ? (
         <PersonContext.Provider value={person} key={person.login}>
-          <View lapsed={lapsed} changeLanguage={changeLanguage} leave={leave} />
-          {lapsed && <LoginAgain login={person.login} enter={enter} leave={leave} />}
+          <View lapsed={lapsed} changeLanguage={changeLanguage} leave={() => leave()} />
+          {lapsed && <LoginAgain login={person.login} enter={enter} leave={() => leave()} />}
         </PersonContext.Provider>
       ) : (
-        <Login enter={enter} changeLanguage={changeLanguage} />
+        <Login refusal={who.refusal} enter={enter} changeLanguage={changeLanguage} />
       )}
       <Dialogs />
     </div>

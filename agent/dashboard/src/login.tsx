@@ -16,16 +16,18 @@ import { Welcome } from './welcome';
 type Enter = (person: Person) => void;
 
 export function Login({
+  refusal,
   enter,
   changeLanguage,
 }: {
+  refusal: unknown;
   enter: Enter;
   changeLanguage: (language: Language) => void;
 }) {
   const t = app();
   const { parts } = usePlace();
   const [wants, setWants] = useState<boolean>();
-  const [begun, begin] = useState<unknown>();
+  const [begun, begin] = useState(refusal);
   return (
     <div class="door-page">
       <Wall name={location.hostname} tile={120} />

@@ -45,6 +45,24 @@ describe('users of this node', () => {
     await closed(page);
   });
 
+  it('are signed in by a link, once', async () => {
+    const { url } = await stage.attic.call('POST', '/v1/login-links', { login: 'admin' });
+    const follow = async (locale) => {
+      const page = await openSignedOut({ locale, size: 'phone' });
+      await page.goto(stage.attic.url + new URL(url).hash);
+      return page;
+    };
+    const first = await follow('en');
+    await first.waitForSelector('#menu', { state: 'attached' });
+    assert.ok(!first.url().includes('link'));
+    await closed(first);
+
+    const second = await follow('ca');
+    await second.getByRole('alert').getByText('Aquest enllaç ja s’ha usat').waitFor();
+    await looked(second, 'used-link', 'phone');
+    await closed(second, /401/);
+  });
+
   it('with too short a password are refused, with the reason', async () => {
     const t = words('en').people;
     const page = await open();

@@ -2,6 +2,7 @@ package community.cloudy.auth;
 
 import community.cloudy.base.Message;
 import community.cloudy.base.Printable;
+import community.cloudy.base.RefusedException.Code;
 import java.net.InetAddress;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -17,9 +18,13 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Lets people have a session: by their password, and then by a second factor if they have one; a
- * local user by a passkey alone. Thread-safe; blocks as {@link Login} does.
+ * local user by a passkey alone, or by a link in place of the password. Thread-safe; blocks as
+ * {@link Login} does.
  */
 public final class SignIn {
+  /** For how long a {@link #link} is good. */
+  public static final Duration LINK_LIFE = Duration.ofHours(1);
+
   private static final Logger log = LoggerFactory.getLogger(SignIn.class);
   private static final Duration TICKET_LIFE = Duration.ofMinutes(5);
   private static final int FREE_GUESSES = 5;
@@ -31,6 +36,9 @@ public final class SignIn {
   private static final LoginResult NO_PASSKEY =
       new LoginResult.Rejected(
           Optional.empty(), Optional.of(Message.of("passkey-unknown").toString()));
+  private static final LoginResult NO_LINK =
+      new LoginResult.Rejected(
+          Optional.empty(), Optional.of(Message.of("login-link-unknown").toString()));
 
   private final Login login;
   private final LocalUsers users;
@@ -40,6 +48,7 @@ public final class SignIn {
   private final InstantSource running;
   private final SecureRandom random;
   private final Map<Secret, Ticket> tickets = new HashMap<>();
+  private final Map<Secret, Ticket> links = new HashMap<>();
   private final Map<String, Guesses> guesses = new HashMap<>();
 
   private record Ticket(LoginResult.Accepted who, Instant until) {
@@ -90,32 +99,61 @@ public final class SignIn {
     return devices;
   }
 
-  /** Ends a login of that account which waits for its second factor. */
+  /** Ends a login of that account which waits for its second factor, and its link. */
   synchronized void cancel(String account) {
+    links.values().removeIf(link -> link.login().equals(account));
     tickets.values().removeIf(ticket -> ticket.login().equals(account));
   }
 
   /** Tries a password as {@link Login#attempt} does; who has a second factor is asked for it. */
   public LoginResult byPassword(String typed, Secret password, Optional<InetAddress> from) {
     LoginResult result = login.attempt(typed, password, from);
-    if (!(result instanceof LoginResult.Accepted who)) {
-      return result;
-    }
+    return result instanceof LoginResult.Accepted who ? afterFirstFactor(who) : result;
+  }
+
+  /**
+   * Returns a code that takes the place of a local user's password once, and ends their earlier
+   * one. It is kept in memory only.
+   *
+   * @throws AuthException if there is no such user, or they are locked
+   */
+  public synchronized Secret link(String name) {
+    LoginResult.Accepted who =
+        local(users.get(name).name())
+            .orElseThrow(
+                () -> new AuthException(Code.FORBIDDEN, Message.of("login-link-locked", name)));
+    return issue(links, who, LINK_LIFE);
+  }
+
+  /** Tries the code of a {@link #link}; who has a second factor is asked for it. */
+  public synchronized LoginResult byLink(Secret code, String from) {
+    Optional<LoginResult.Accepted> found =
+        Optional.ofNullable(links.remove(code))
+            .filter(link -> running.instant().isBefore(link.until()))
+            .flatMap(link -> local(link.login()));
+    found.ifPresent(
+        who -> audit.record(who.person(), from, "login.link", "", AuditEntry.Outcome.DONE, ""));
+    return found.map(this::afterFirstFactor).orElse(NO_LINK);
+  }
+
+  private LoginResult afterFirstFactor(LoginResult.Accepted who) {
     Set<Factors.Kind> kinds =
         rules.factors().of(who.person().login()).stream()
             .map(Factors.Factor::kind)
             .collect(Collectors.toSet());
-    return kinds.isEmpty() ? admitted(who) : new LoginResult.Challenged(ticket(who), kinds);
+    return kinds.isEmpty()
+        ? admitted(who)
+        : new LoginResult.Challenged(issue(tickets, who, TICKET_LIFE), kinds);
   }
 
-  private synchronized Secret ticket(LoginResult.Accepted who) {
+  private synchronized Secret issue(
+      Map<Secret, Ticket> open, LoginResult.Accepted who, Duration life) {
     Instant now = running.instant();
     // One for each person: so there are no more than people whose password is known.
-    tickets
-        .values()
+    open.values()
         .removeIf(old -> old.login().equals(who.person().login()) || !now.isBefore(old.until()));
     Secret id = Opaque.next("", random);
-    tickets.put(id, new Ticket(who, now.plus(TICKET_LIFE)));
+    open.put(id, new Ticket(who, now.plus(life)));
     return id;
   }
 

@@ -95,6 +95,37 @@ final class SignInTest {
   }
 
   @Test
+  void aLinkIsGoodOnceAndOnlyTheNewest() {
+    Secret older = signIn.link("joan");
+    Secret link = signIn.link("joan");
+
+    assertThat(signIn.byLink(older, "here")).isInstanceOf(LoginResult.Rejected.class);
+    assertThat(role(signIn.byLink(link, "here"))).isEqualTo(Role.ADMIN);
+    assertThat(signIn.byLink(link, "here")).isInstanceOf(LoginResult.Rejected.class);
+  }
+
+  @Test
+  void aLinkExpires() {
+    Secret link = signIn.link("joan");
+    clock.advance(Duration.ofHours(1));
+
+    assertThat(signIn.byLink(link, "here")).isInstanceOf(LoginResult.Rejected.class);
+  }
+
+  @Test
+  void aLinkDoesNotReplaceTheSecondFactor() {
+    LoginResult asked = signIn.byLink(signIn.link("maria"), "here");
+
+    assertThat(role(signIn.byCode(((LoginResult.Challenged) asked).ticket(), code(), "here")))
+        .isEqualTo(Role.ADMIN);
+  }
+
+  @Test
+  void theTicketAfterAPasswordIsNoLink() {
+    assertThat(signIn.byLink(ticket(), "here")).isInstanceOf(LoginResult.Rejected.class);
+  }
+
+  @Test
   void aCodeIsGoodOnceAlsoAcrossARestart() {
     assertThat(role(withCode(code().substring(0, 3) + " " + code().substring(3))))
         .isEqualTo(Role.ADMIN);

@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
     name = "user",
     description = "Manages accounts: local users, and people from the LDAP directory.",
     synopsisSubcommandLabel =
-        "list|add|invite|passwd|role|lock|unlock|remove|relink|reset-factors|require-factors")
+        "list|add|invite|link|passwd|role|lock|unlock|remove|relink|reset-factors|require-factors")
 final class UserCommand implements Runnable {
   private static final String PATH = "/v1/users";
   private static final String ACCOUNTS = "/v1/accounts";
@@ -135,6 +135,15 @@ final class UserCommand implements Runnable {
         Code: %s, good once, until %s. \
         They open this node's dashboard or any app behind its front door, press "I have an invitation", and type it."""
             .formatted(made.path("code").asText(), made.path("expires").asText()));
+  }
+
+  @Command(
+      name = "link",
+      description =
+          "Prints a link that signs a local user in to the dashboard once, within an hour.")
+  void link(@Parameters(paramLabel = "NAME", description = "The user's login.") String name) {
+    JsonNode made = cloudy.client().post("/v1/login-links", Json.object().put("login", name));
+    cloudy.print(made, made.path("url").asText());
   }
 
   @Command(name = "passwd", description = "Changes a user's password and logs them out.")

@@ -174,6 +174,44 @@ final class PeopleApiTest {
     return rig.tcp().send("POST", "/v1/welcome", body, JSON);
   }
 
+  private RawHttp.Answer makeLink(RawHttp caller) throws IOException {
+    return caller.post("/v1/login-links", "{\"login\":\"Maria\"}");
+  }
+
+  private RawHttp.Answer follow(RawHttp.Answer link) throws IOException {
+    String code = link.json().path("url").asText().replaceFirst("^http://.*/#/link/", "");
+    return rig.tcp().post("/v1/login/link", "{\"code\":\"%s\"}".formatted(code));
+  }
+
+  @Test
+  void aSignInLinkIsMadeOnlyOnTheSocketAndAudited() throws IOException {
+    assertThat(makeLink(rig.unix()).status()).isEqualTo(404);
+    add("maria");
+    assertThat(makeLink(admin).status()).isEqualTo(403);
+
+    RawHttp.Answer entered = follow(makeLink(rig.unix()));
+
+    assertThat(entered.json().path("login").asText()).isEqualTo("maria");
+    assertThat(status("Cookie: " + entered.header("Set-Cookie").replaceFirst(";.*", "")))
+        .isEqualTo(200);
+    assertThat(rig.unix().get("/v1/audit").json().findValuesAsText("action"))
+        .contains("user.link", "login.link");
+  }
+
+  @Test
+  void aSignInLinkEndsWithThePasswordOrALock() throws IOException {
+    add("maria");
+    RawHttp.Answer first = makeLink(rig.unix());
+    admin.send("PUT", "/v1/users/maria/password", "{\"password\":\"battery staple\"}", JSON);
+    assertThat(follow(first).body()).contains("login-link-unknown");
+
+    RawHttp.Answer second = makeLink(rig.unix());
+    admin.send("PUT", "/v1/users/maria/locked", "{\"locked\":true}", JSON);
+    assertThat(makeLink(rig.unix()).body()).contains("login-link-locked");
+    admin.send("PUT", "/v1/users/maria/locked", "{\"locked\":false}", JSON);
+    assertThat(follow(second).body()).contains("login-link-unknown");
+  }
+
   @Test
   void keepsTheLastAdmin() throws IOException {
     assertThat(admin.send("DELETE", "/v1/users/root", "").status()).isEqualTo(403);

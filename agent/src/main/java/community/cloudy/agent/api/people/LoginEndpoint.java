@@ -48,6 +48,8 @@ final class LoginEndpoint {
 
   record Login(String login, Secret password) {}
 
+  record LinkCode(@Doc("The last part of the link.") Secret code) {}
+
   record SecondFactor(
       @Doc("Of the problem second-factor; a local user's passkey needs none.")
           Optional<Secret> ticket,
@@ -105,6 +107,13 @@ final class LoginEndpoint {
             answer(
                 people.signIn().byPassword(asked.login(), asked.password(), caller.address()),
                 caller));
+  }
+
+  /** There is no throttle, for nobody can guess the code. */
+  CompletableFuture<Reply> link(Call call) {
+    Secret code = call.body().as(LinkCode.class).code();
+    Caller caller = call.caller();
+    return blocking.run(() -> answer(people.signIn().byLink(code, caller.from()), caller));
   }
 
   CompletableFuture<Reply> second(Call call) {

@@ -30,6 +30,7 @@ public final class PeopleRoutes {
         // The login writes its own line into the audit log.
         Route.open("login", "POST", "/v1/login", login::login),
         Route.open("showSecondFactor", "POST", "/v1/login/second-factor", login::second),
+        Route.open("loginByLink", "POST", "/v1/login/link", login::link),
         Route.open("passkeyChallenge", "POST", "/v1/login/challenge", login::challenge),
         Route.open("acceptInvitation", "POST", "/v1/welcome", login::welcome),
         Route.post("logout", GUEST, Route.LOGOUT, Deed.of("logout"), login::logout),
@@ -98,6 +99,12 @@ public final class PeopleRoutes {
             "setRole", ADMIN, "/v1/users/{name}/role", new Deed("user.role", "role"), users::role),
         Route.post(
             "relinkUser", ADMIN, "/v1/users/{name}/relink", Deed.of("user.relink"), users::relink),
+        Route.post(
+            "createLoginLink",
+            ADMIN,
+            "/v1/login-links",
+            new Deed("user.link", "login"),
+            new LoginLinksEndpoint(node)::create),
         Route.get("accounts", ADMIN, "/v1/accounts", users::accounts),
         Route.get("userInvitations", ADMIN, "/v1/user-invitations", invites::list),
         Route.post(

@@ -23,6 +23,7 @@ public final class PeopleWords {
         "Tells what a passkey is to sign.",
         LoginEndpoint.PasskeyChallenge.class);
     factors(api);
+    links(api);
     api.tells(
             "acceptInvitation",
             "Lets somebody in who was invited, with the login and the password that they choose.",
@@ -115,6 +116,19 @@ public final class PeopleWords {
         "relinkUser",
         "Gives an LDAP account to the new entry that has its name.",
         UsersEndpoint.AccountJson.class);
+  }
+
+  private static void links(Document api) {
+    api.tells(
+            "createLoginLink",
+            "Makes a link that signs a local user in once, within an hour.",
+            LoginLinksEndpoint.LoginLink.class)
+        .asks(LoginLinksEndpoint.LoginLinkCreate.class)
+        .more("Only on the unix socket. It ends that user's earlier link.");
+    api.tells(
+            "loginByLink", "Signs somebody in by a one-time link.", LoginEndpoint.PersonJson.class)
+        .asks(LoginEndpoint.LinkCode.class)
+        .more("Who has a second factor gets the problem second-factor, as after a password.");
   }
 
   private static void factors(Document api) {
