@@ -28,7 +28,10 @@ public record AddressCheck(Community community, GossipConfig config) {
   /** An address given by gossip.advertise may be another machine's: a router's that forwards. */
   private boolean isGone(InetAddress address) {
     try {
-      return config.advertise().isEmpty() && NetworkInterface.getByInetAddress(address) == null;
+      return config.advertise().isEmpty()
+          // All of 127.0.0.0/8 is this machine's, though the interface lists one address.
+          && !address.isLoopbackAddress()
+          && NetworkInterface.getByInetAddress(address) == null;
     } catch (SocketException e) {
       return false;
     }
