@@ -17,6 +17,10 @@ def listed(file: Path) -> dict[str, str]:
     return pairs
 
 
+def last_line(file: Path) -> str:
+    return file.read_text(errors="replace").strip().rpartition("\n")[2] if file.exists() else ""
+
+
 def may_retry(task: str, retries: dict[str, str]) -> bool:
     return task in retries and not task.endswith(("/units", "Simulation", "_test.py"))
 
@@ -46,7 +50,7 @@ class Verdict:
             else:
                 self.failed += 1
         if code == CANNOT:
-            self.skipped.append((task, "it cannot run here"))
+            self.skipped.append((task, last_line(reports / "output") or "it cannot run here"))
         elif code != 0 and self.failed == before and not retried:
             self.failed += 1
         elif code == 0 and not cases:

@@ -16,6 +16,7 @@ import community.cloudy.auth.Person;
 import community.cloudy.auth.Role;
 import community.cloudy.auth.Secret;
 import community.cloudy.auth.Tokens.Token;
+import community.cloudy.containers.Privileges;
 import community.cloudy.containers.process.Command;
 import community.cloudy.gossip.discovery.Discovery;
 import community.cloudy.gossip.discovery.DiscoveryException;
@@ -89,7 +90,7 @@ final class BadDaysIT {
 
   @BeforeEach
   void mount() throws IOException {
-    assumeTrue("root".equals(System.getProperty("user.name")), "needs root for a small disk");
+    Privileges.needNamespaces();
     state = Files.createDirectory(folder.resolve("state"));
     ballast = state.resolve("ballast");
     Command.Result mounted = shell("mount -t tmpfs -o size=8m tmpfs state");

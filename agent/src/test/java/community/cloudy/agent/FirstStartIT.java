@@ -2,8 +2,8 @@ package community.cloudy.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import community.cloudy.containers.Privileges;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -30,7 +30,7 @@ final class FirstStartIT {
 
   @BeforeEach
   void connect() throws Exception {
-    assumeTrue("root".equals(System.getProperty("user.name")), "needs root to make namespaces");
+    Privileges.needNamespaces();
     for (String box : List.of("a", "b")) {
       run("ip", "netns", "add", link + box);
       run("ip", "-n", link + box, "link", "set", "lo", "up");

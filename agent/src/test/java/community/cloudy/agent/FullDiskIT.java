@@ -11,6 +11,7 @@ import community.cloudy.auth.AuthException;
 import community.cloudy.auth.Person;
 import community.cloudy.auth.Role;
 import community.cloudy.auth.Secret;
+import community.cloudy.containers.Privileges;
 import community.cloudy.containers.process.Command;
 import community.cloudy.services.spi.Ports;
 import java.io.IOException;
@@ -35,7 +36,7 @@ final class FullDiskIT {
 
   @BeforeEach
   void mount() throws IOException {
-    assumeTrue("root".equals(System.getProperty("user.name")), "needs root for a small disk");
+    Privileges.needNamespaces();
     state = Files.createDirectory(folder.resolve("state"));
     Command.Result mounted = shell("mount", "-t", "tmpfs", "-o", "size=1m", "tmpfs", "state");
     assumeTrue(mounted.succeeded(), "needs tmpfs: " + mounted.errors());

@@ -3,6 +3,7 @@ package community.cloudy.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import community.cloudy.containers.Privileges;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -19,7 +20,7 @@ final class ImagesIT {
 
   @Test
   void anImageCrossesTheUplinkOnceAndComesUpElsewhereWhenThatIsCut() throws Exception {
-    assumeTrue("root".equals(System.getProperty("user.name")), "needs root to start dockerd");
+    Privileges.needNamespaces();
     for (String program : new String[] {"/usr/sbin/dockerd", "/usr/bin/docker-registry"}) {
       assumeTrue(Files.isExecutable(Path.of(program)), "needs " + program);
     }

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * used. {@code packaging/test-engines} makes both.
  */
 public final class Dockerd implements AutoCloseable {
-  /** The image that {@link #start} imports: static busybox, with all its names in {@code /bin}. */
+  /** The image that {@link #start} imports: busybox, with all its names in {@code /bin}. */
   public static final String BUSYBOX = "127.0.0.1:5000/cloudy/busybox:1";
 
   private static final Optional<Path> TREE =
@@ -63,7 +63,7 @@ public final class Dockerd implements AutoCloseable {
 
   /** Skips the test where no engine can be started. */
   public static void needed() {
-    assumeTrue("root".equals(System.getProperty("user.name")), "needs root to start dockerd");
+    Privileges.needNamespaces();
     for (Path program : List.of(REGISTRY, BUSYBOX_PROGRAM)) {
       assumeTrue(Files.isExecutable(program), "needs " + program);
     }
@@ -72,7 +72,7 @@ public final class Dockerd implements AutoCloseable {
       assumeTrue(Files.isExecutable(real), "needs " + real);
     }
     assumeTrue(
-        Files.isDirectory(Path.of("/sys/fs/cgroup/memory"))
+        Files.isWritable(Path.of("/sys/fs/cgroup/memory"))
             || Files.isWritable(Path.of("/sys/fs/cgroup/cgroup.subtree_control")),
         "needs control groups that it may write");
   }
@@ -225,6 +225,15 @@ public final class Dockerd implements AutoCloseable {
       Files.createDirectory(root.resolve(name));
     }
     Files.copy(BUSYBOX_PROGRAM, root.resolve("bin/busybox"));
+    // A machine that boots with Debian's dynamically linked busybox cannot install the static one.
+    String linked = Exec.run("sh", "-c", "ldd \"$0\" || true", BUSYBOX_PROGRAM.toString());
+    for (String word : linked.split("\\s+", -1)) {
+      if (word.startsWith("/")) {
+        Path library = Path.of(root + word);
+        Files.createDirectories(library.getParent());
+        Files.copy(Path.of(word), library);
+      }
+    }
     for (String name : Exec.run(BUSYBOX_PROGRAM.toString(), "--list").split("\n", -1)) {
       if (!name.equals("busybox")) {
         Files.createSymbolicLink(root.resolve("bin").resolve(name), Path.of("busybox"));

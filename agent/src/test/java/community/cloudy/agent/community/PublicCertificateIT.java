@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import community.cloudy.agent.RunningAgent;
 import community.cloudy.agent.cli.Cloudy;
 import community.cloudy.containers.Exec;
+import community.cloudy.containers.Privileges;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -54,7 +55,7 @@ final class PublicCertificateIT {
 
   @BeforeEach
   void prepare() throws Exception {
-    assumeTrue("root".equals(System.getProperty("user.name")), "needs root");
+    Privileges.needNamespaces();
     for (String program :
         List.of("bin/caddy", "bin/lego", "bin/pebble", "sbin/named", "sbin/dnsmasq")) {
       assumeTrue(Files.isExecutable(Path.of("/usr", program)), "needs " + program);
