@@ -17,6 +17,7 @@ nav:
   - Documents: docs/index.md
   - First day: docs/first-day.md
   - Tutorial: docs/tutorial.md
+  - Example community: docs/example.md
   - How-tos:
       - Hardware: docs/hardware.md
       - Installing: docs/install.md

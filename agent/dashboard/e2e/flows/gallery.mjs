@@ -1,8 +1,8 @@
-// Takes the pictures of the README: CLOUDY_FLOWS=gallery CLOUDY_SHOTS=FOLDER, with an engine.
+// Takes the README's later pictures: CLOUDY_FLOWS=gallery CLOUDY_SHOTS=FOLDER, with an engine.
 import { mkdirSync } from 'node:fs';
 import { describe, it } from 'node:test';
 import { button, card, goTo, row } from '../browser.mjs';
-import { run, until } from '../community.mjs';
+import { run } from '../community.mjs';
 import { turnOn } from '../forms.mjs';
 import { closed, IMAGE, open, SHOTS, stage, workOver } from '../stage.mjs';
 import { words } from '../words.mjs';
@@ -31,7 +31,7 @@ async function take(page, name) {
 }
 
 describe('the gallery', { skip: IMAGE && SHOTS ? false : 'needs an engine and a folder' }, () => {
-  it('has services, a stack, a chart, apps and a phone', async () => {
+  it('has a stack, a chart, apps and a phone', async () => {
     const { attic } = stage;
     mkdirSync(SHOTS, { recursive: true });
     for (const [node, name, type, description] of OFFERS) {
@@ -48,13 +48,6 @@ describe('the gallery', { skip: IMAGE && SHOTS ? false : 'needs an engine and a 
     await goTo(page, 'stacks/of/garden');
     await page.getByLabel(t.containers.log, { exact: true }).getByText('page/3').waitFor();
     await take(page, 'stack');
-    await goTo(page, 'services');
-    await page.locator('.tile', { hasText: 'Notes of the assembly' }).waitFor();
-    await until('all are looked at', async () =>
-      (await attic.get('/v1/services')).services.every((one) => one.health.state === 'ok'),
-    );
-    await page.waitForFunction(() => !document.querySelector('.tile .state:not(.ok)'));
-    await take(page, 'services');
     await goTo(page, 'modules/graphs');
     while (Date.now() - begun < MINUTES_MEASURED * 60_000) {
       // Something to measure, more and less of it.

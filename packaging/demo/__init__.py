@@ -1,0 +1,1 @@
+"""The example community that ./run starts: three nodes on loopback, with the real programs."""
