@@ -15,6 +15,8 @@
 
   <properties>
     <pages>${project.build.directory}/pages</pages>
+    <!-- "none" builds only what the unit tests need. -->
+    <deb.phase>package</deb.phase>
   </properties>
 
   <dependencies>
@@ -64,7 +66,7 @@
         <executions>
           <execution>
             <id>sbom</id>
-            <phase>prepare-package</phase>
+            <phase>${deb.phase}</phase>
             <goals>
               <goal>makeBom</goal>
             </goals>
@@ -87,7 +89,7 @@
         <executions>
           <execution>
             <id>pages</id>
-            <phase>prepare-package</phase>
+            <phase>${deb.phase}</phase>
             <goals>
               <goal>java</goal>
             </goals>
@@ -101,7 +103,7 @@
           </execution>
           <execution>
             <id>notices</id>
-            <phase>prepare-package</phase>
+            <phase>${deb.phase}</phase>
             <goals>
               <goal>java</goal>
             </goals>
@@ -116,7 +118,7 @@
           </execution>
           <execution>
             <id>deb</id>
-            <phase>package</phase>
+            <phase>${deb.phase}</phase>
             <goals>
               <goal>exec</goal>
             </goals>
