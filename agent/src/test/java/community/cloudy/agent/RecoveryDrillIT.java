@@ -28,12 +28,13 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A box with an ordinary, a bound, a moved and an adopted app is deleted with its engine, and comes
- * back by its recovery sheet: from a neighbour, from a USB disk, and from the disk of its backups.
+ * A box with an ordinary, a bound, a moved and an adopted app, and one with data in its own folder,
+ * is deleted with its engine, and comes back by its recovery sheet: from a neighbour, from a USB
+ * disk, and from the disk of its backups.
  */
 @Timeout(1200)
 final class RecoveryDrillIT {
-  private static final List<String> APPS = List.of("plain", "bound", "moved", "shop");
+  private static final List<String> APPS = List.of("plain", "bound", "moved", "shop", "local");
   private static final String COMPOSE =
       """
       services:
@@ -141,6 +142,8 @@ final class RecoveryDrillIT {
     run(
         attic,
         "stack create bound -f " + compose(box("upload"), photos) + " --allow bind:" + photos);
+    run(attic, "stack create local -f " + compose(box("upload"), "./db"));
+    in("local", "ln -s /var/run/db.sock db.sock");
     run(attic, "stack create moved -f " + compose(box("upload"), "data"));
     run(attic, "stack move moved --to " + folder.resolve("big"));
     Exec.run(

@@ -16,8 +16,7 @@ public record Fetched(Path folder) implements AutoCloseable {
 
   /** Makes one beside the folder of the state, or takes that of one that was interrupted. */
   public static Fetched beside(Path state) throws IOException {
-    Path whole = state.toAbsolutePath().normalize();
-    Path folder = whole.resolveSibling(whole.getFileName() + ".fetched");
+    Path folder = new ReplacedFolder(state).beside(ReplacedFolder.FETCHED);
     if (!Files.exists(folder.resolve(UNFINISHED))) {
       SafeFile.deleteTree(folder);
     }

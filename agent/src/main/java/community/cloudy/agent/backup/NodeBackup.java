@@ -2,6 +2,7 @@ package community.cloudy.agent.backup;
 
 import community.cloudy.agent.config.AgentConfig;
 import community.cloudy.agent.plugins.Plugins;
+import community.cloudy.base.Message;
 import community.cloudy.services.spi.ServiceModule;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,12 +11,12 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.FileVisitResult;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFileAttributes;
@@ -30,26 +31,61 @@ import java.util.function.Consumer;
 import java.util.zip.GZIPOutputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Writes a node's backup, a gzipped tar: {@code config/} is the folder of the configuration, {@code
- * state/} that of the state. The agent may run meanwhile: it replaces its files whole.
+ * state/} that of the state, without the data of stacks. The agent may run meanwhile: it replaces
+ * its files whole.
  */
 public final class NodeBackup {
-  private static final String LOCK = "agent.lock";
+  static final String LOCK = "agent.lock";
+
+  private static final Logger log = LoggerFactory.getLogger(NodeBackup.class);
   private static final String BACKUPS = "backups";
   private static final int BUFFER = 64 * 1024;
 
+  /** Folders that are saved also through a link. Any other link may lead to a whole disk. */
+  private static final Set<String> FOLLOWED =
+      Set.of("config/conf.d", "state/auth", "state/identity", "state/services", "state/stacks");
+
   private final TarArchiveOutputStream tar;
+  private final StackFolders stacks;
   private final Set<Path> leftOut;
   private final Optional<Consumer<Path>> unread;
+  private final Consumer<Message> notes;
+  private final EntryCheck check = new EntryCheck();
+  private final Set<Path> versioned = new HashSet<>();
+  private final Set<Path> withData = new HashSet<>();
   private long files;
 
+  /** A folder that may be on a disk of its own, and which folder it was when the walk began. */
+  private record Tree(Path folder, Object key) {
+    /** Files that vanish were removed by the running agent, unless their disk was lost. */
+    void requireSame() throws IOException {
+      if (!Files.exists(folder) || !key.equals(Files.getAttribute(folder, "fileKey"))) {
+        throw new IOException(Message.of("node-backup-disk-lost", folder).toString());
+      }
+    }
+  }
+
   private NodeBackup(
-      TarArchiveOutputStream tar, Set<Path> leftOut, Optional<Consumer<Path>> unread) {
-    this.tar = tar;
-    this.leftOut = leftOut;
+      OutputStream out,
+      Saved saved,
+      Set<Path> leftOut,
+      Optional<Consumer<Path>> unread,
+      Consumer<Message> notes) {
+    tar = new TarArchiveOutputStream(out, StandardCharsets.UTF_8.name());
+    tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
+    tar.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_POSIX);
+    stacks = new StackFolders(saved.state());
+    this.leftOut = new HashSet<>(leftOut);
+    this.leftOut.add(saved.state().resolve(LOCK));
+    // Uploads and imports that are on their way.
+    this.leftOut.add(stacks.root().resolve(".state/.work"));
     this.unread = unread;
+    this.notes = notes;
   }
 
   /**
@@ -57,23 +93,26 @@ public final class NodeBackup {
    *
    * @param config what the configuration says
    * @param saved what it is of
+   * @param notes is told of each link whose target is not in it
    * @return how many files are in it
-   * @throws IOException if anything cannot be read or written; then there is no such file
+   * @throws IOException if anything cannot be read or written, or a restore would refuse it; then
+   *     there is no such file
    */
-  public static long write(AgentConfig config, Saved saved, Path to) throws IOException {
+  public static long write(AgentConfig config, Saved saved, Path to, Consumer<Message> notes)
+      throws IOException {
     Files.createFile(
         to, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
     try {
       Set<Path> leftOut = leftOut(config.modules().plugins(), saved);
-      leftOut.add(saved.state().resolve(LOCK));
-      leftOut.add(to.toAbsolutePath().normalize());
+      leftOut.add(to.toRealPath());
       long files;
       try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(to), BUFFER)) {
-        files = write(saved, leftOut, out, Optional.empty());
+        files = new NodeBackup(out, saved, leftOut, Optional.empty(), notes).write(saved);
       }
       try (FileChannel file = FileChannel.open(to, StandardOpenOption.WRITE)) {
         file.force(true);
       }
+      Unpacked.verify(to);
       return files;
     } catch (IOException | RuntimeException e) {
       Files.deleteIfExists(to);
@@ -89,9 +128,10 @@ public final class NodeBackup {
   static List<Path> writePlain(AgentConfig config, Saved saved, OutputStream out)
       throws IOException {
     Set<Path> leftOut = leftOut(config.modules().plugins(), saved);
-    leftOut.add(saved.state().resolve(LOCK));
     List<Path> unread = new ArrayList<>();
-    long unused = write(saved, leftOut, out, Optional.of(unread::add));
+    long unused =
+        new NodeBackup(out, saved, leftOut, Optional.of(unread::add), it -> log.warn("{}", it))
+            .write(saved);
     return unread;
   }
 
@@ -104,25 +144,22 @@ public final class NodeBackup {
     return new Saved(node, clock.instant(), version, configFile.toAbsolutePath(), state);
   }
 
-  private static long write(
-      Saved saved, Set<Path> leftOut, OutputStream out, Optional<Consumer<Path>> unread)
-      throws IOException {
-    TarArchiveOutputStream tar = new TarArchiveOutputStream(out, StandardCharsets.UTF_8.name());
-    tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
-    tar.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_POSIX);
-    NodeBackup backup = new NodeBackup(tar, leftOut, unread);
-    backup.head(saved);
-    backup.tree(saved.config().resolveSibling("").normalize(), Saved.CONFIG);
-    backup.tree(saved.state(), Saved.STATE);
+  private long write(Saved saved) throws IOException {
+    head(saved);
+    tree(saved.config().resolveSibling("").normalize(), Path.of(Saved.CONFIG));
+    tree(saved.state(), Path.of(Saved.STATE));
+    check.end();
     tar.finish();
     tar.flush();
-    return backup.files;
+    return files;
   }
 
   /** Returns the paths that no backup holds. */
   static Set<Path> leftOut(Plugins plugins, Saved saved) {
     Set<Path> paths = new HashSet<>();
     paths.add(saved.state().resolve(BACKUPS));
+    // The data of stacks that were removed.
+    paths.add(new StackFolders(saved.state()).root().resolve(".removed"));
     for (ServiceModule<?, ?> module : plugins.modules().values()) {
       Path folder = saved.state().resolve("services").resolve(module.descriptor().id());
       // What runs here, and its logs.
@@ -142,87 +179,121 @@ public final class NodeBackup {
     tar.closeArchiveEntry();
   }
 
-  private void tree(Path folder, String as) throws IOException {
-    Object root = Files.getAttribute(folder, "fileKey");
-    Files.walkFileTree(
-        folder,
-        new SimpleFileVisitor<>() {
-          @Override
-          public FileVisitResult preVisitDirectory(Path path, BasicFileAttributes attributes)
-              throws IOException {
-            if (leftOut.contains(path)) {
-              return FileVisitResult.SKIP_SUBTREE;
-            }
-            add(path, as + "/" + folder.relativize(path));
-            return FileVisitResult.CONTINUE;
-          }
-
-          @Override
-          public FileVisitResult visitFile(Path path, BasicFileAttributes attributes)
-              throws IOException {
-            if (!leftOut.contains(path) && !attributes.isOther()) {
-              try {
-                add(path, as + "/" + folder.relativize(path));
-              } catch (AccessDeniedException | NoSuchFileException e) {
-                return visitFileFailed(path, e);
-              }
-            }
-            return FileVisitResult.CONTINUE;
-          }
-
-          @Override
-          public FileVisitResult visitFileFailed(Path path, IOException e) throws IOException {
-            // The running agent removes files. If the folder is another, its disk was lost.
-            if (e instanceof NoSuchFileException
-                && root.equals(Files.getAttribute(folder, "fileKey"))) {
-              return FileVisitResult.CONTINUE;
-            }
-            if (unread.isEmpty() || !(e instanceof AccessDeniedException)) {
-              throw e;
-            }
-            unread.get().accept(path);
-            return FileVisitResult.CONTINUE;
-          }
-        });
+  private void tree(Path folder, Path name) throws IOException {
+    Tree tree = new Tree(folder, Files.getAttribute(folder, "fileKey"));
+    folder(tree, folder, name, entry(folder, name + "/"));
+    tree.requireSame();
   }
 
-  private void add(Path path, String name) throws IOException {
-    PosixFileAttributes attributes;
+  private void folder(Tree tree, Path folder, Path name, TarArchiveEntry entry) throws IOException {
+    if (stacks.isFolder(folder)) {
+      versioned.addAll(stacks.versioned(folder));
+    }
+    Path real = folder.toRealPath();
+    try (DirectoryStream<Path> paths = Files.newDirectoryStream(folder)) {
+      putEmpty(entry);
+      for (Path path : paths) {
+        boolean isLeftOut =
+            leftOut.contains(path)
+                || leftOut.contains(real.resolve(path.getFileName()))
+                || (name.getNameCount() == 1 && ReplacedFolder.isForeign(path));
+        if (!isLeftOut && (versioned.contains(path) || stacks.folderOf(path).isEmpty())) {
+          visit(tree, path, name.resolve(path.getFileName()));
+        } else if (!isLeftOut) {
+          withData.add(stacks.folderOf(path).orElseThrow());
+        }
+      }
+    } catch (DirectoryIteratorException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+    if (withData.remove(folder) && name.startsWith(Saved.STATE)) {
+      TarArchiveEntry mark = new TarArchiveEntry(name + "/" + StackFolders.HAD_DATA);
+      mark.setUserName(entry.getUserName());
+      mark.setGroupName(entry.getGroupName());
+      mark.setModTime(0);
+      putEmpty(mark);
+    }
+  }
+
+  private void visit(Tree tree, Path path, Path name) throws IOException {
     try {
-      attributes = Files.readAttributes(path, PosixFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+      BasicFileAttributes kind =
+          Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+      if (kind.isDirectory()) {
+        folder(tree, path, name, entry(path, name + "/"));
+      } else if (kind.isSymbolicLink()) {
+        link(path, name);
+      } else if (kind.isRegularFile()) {
+        file(path, entry(path, name.toString()), LinkOption.NOFOLLOW_LINKS);
+      }
     } catch (NoSuchFileException e) {
-      // The agent renamed it while we looked: what it is now has been or will be met.
-      return;
+      tree.requireSame();
+    } catch (AccessDeniedException e) {
+      unread.orElseThrow(() -> e).accept(path);
     }
-    if (attributes.isDirectory()) {
-      put(new TarArchiveEntry(name.endsWith("/") ? name : name + "/"), attributes);
-    } else if (attributes.isSymbolicLink()) {
-      TarArchiveEntry link = new TarArchiveEntry(name, TarArchiveEntry.LF_SYMLINK);
-      link.setLinkName(Files.readSymbolicLink(path).toString());
-      put(link, attributes);
+  }
+
+  private void link(Path path, Path name) throws IOException {
+    Path target = Files.readSymbolicLink(path);
+    TarArchiveEntry link = new TarArchiveEntry(name.toString(), TarArchiveEntry.LF_SYMLINK);
+    link.setLinkName(target.toString());
+    describe(link, path, LinkOption.NOFOLLOW_LINKS);
+    boolean leadsOut = EntryCheck.leadsOut(name, target);
+    // Root must not read files for the agent's user, who could make a link to any.
+    boolean isTrusted =
+        link.getLongUserId() == 0 || link.getUserName().equals(System.getProperty("user.name"));
+    if (leadsOut && isTrusted && FOLLOWED.contains(name.toString()) && Files.isDirectory(path)) {
+      tree(path, name);
+    } else if (leadsOut && isTrusted && isSetting(path, name)) {
+      file(path, entry(path, name.toString()));
     } else {
-      file(path, new TarArchiveEntry(name), attributes);
+      putEmpty(link);
+      if (leadsOut) {
+        notes.accept(Message.of("node-backup-link-not-saved", path, target));
+      }
     }
-    tar.closeArchiveEntry();
+  }
+
+  private boolean isSetting(Path path, Path name) {
+    return name.startsWith(Saved.CONFIG)
+        && !path.startsWith(stacks.root())
+        && Files.isRegularFile(path);
+  }
+
+  private static TarArchiveEntry entry(Path path, String name) throws IOException {
+    return describe(new TarArchiveEntry(name), path);
+  }
+
+  private static TarArchiveEntry describe(TarArchiveEntry entry, Path path, LinkOption... options)
+      throws IOException {
+    PosixFileAttributes attributes = Files.readAttributes(path, PosixFileAttributes.class, options);
+    entry.setUserName(attributes.owner().getName());
+    entry.setGroupName(attributes.group().getName());
+    entry.setUserId(Integer.toUnsignedLong((int) Files.getAttribute(path, "unix:uid", options)));
+    entry.setGroupId(Integer.toUnsignedLong((int) Files.getAttribute(path, "unix:gid", options)));
+    entry.setModTime(attributes.lastModifiedTime());
+    entry.setMode(Mode.of(attributes.permissions()));
+    return entry;
+  }
+
+  private void put(TarArchiveEntry entry) throws IOException {
+    Path unused = check.accept(entry);
+    tar.putArchiveEntry(entry);
     files++;
   }
 
-  private void put(TarArchiveEntry entry, PosixFileAttributes attributes) throws IOException {
-    entry.setUserName(attributes.owner().getName());
-    entry.setGroupName(attributes.group().getName());
-    entry.setModTime(attributes.lastModifiedTime());
-    entry.setMode(Mode.of(attributes.permissions()));
-    tar.putArchiveEntry(entry);
+  private void putEmpty(TarArchiveEntry entry) throws IOException {
+    put(entry);
+    tar.closeArchiveEntry();
   }
 
   /** Adds what the file holds now; it may grow meanwhile, or be replaced. */
-  private void file(Path path, TarArchiveEntry entry, PosixFileAttributes attributes)
-      throws IOException {
-    try (FileChannel content = FileChannel.open(path, StandardOpenOption.READ);
+  private void file(Path path, TarArchiveEntry entry, LinkOption... options) throws IOException {
+    try (FileChannel content = FileChannel.open(path, options);
         InputStream in = Channels.newInputStream(content)) {
       long left = content.size();
       entry.setSize(left);
-      put(entry, attributes);
+      put(entry);
       byte[] buffer = new byte[BUFFER];
       while (left > 0) {
         int read = in.read(buffer, 0, (int) Math.min(buffer.length, left));
@@ -232,6 +303,7 @@ public final class NodeBackup {
         tar.write(buffer, 0, read);
         left -= read;
       }
+      tar.closeArchiveEntry();
     }
   }
 }

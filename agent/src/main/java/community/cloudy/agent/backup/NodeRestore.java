@@ -3,7 +3,9 @@ package community.cloudy.agent.backup;
 import community.cloudy.agent.identity.StateException;
 import community.cloudy.agent.identity.StateFolder;
 import community.cloudy.agent.plugins.Plugins;
+import community.cloudy.base.Message;
 import community.cloudy.base.SafeFile;
+import community.cloudy.containers.FileTrouble;
 import community.cloudy.containers.backup.Schedules;
 import community.cloudy.containers.stacks.StackStorage;
 import java.io.IOException;
@@ -13,23 +15,26 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /**
  * Makes this box the node of a backup. All of it is read, checked and written beside first; what
  * was here is then moved aside, never deleted.
  */
 public final class NodeRestore {
-  private static final String ASIDE = ".before-restore";
-  private static final int MOST_ASIDE = 1000;
+  private static final int MOST_NAMED = 20;
 
   private final Path file;
   private final Path config;
   private final Path state;
+  private final ReplacedFolder configFolder;
+  private final ReplacedFolder stateFolder;
   private final List<Path> aside = new ArrayList<>();
+  private final List<Message> notes = new ArrayList<>();
+  private final List<String> awaiting = new ArrayList<>();
+  private Unpacked unpacked;
 
   /**
    * Prepares.
@@ -42,6 +47,9 @@ public final class NodeRestore {
     this.file = file;
     this.config = config.toAbsolutePath().normalize();
     this.state = state.toAbsolutePath().normalize();
+    configFolder = new ReplacedFolder(this.config.resolveSibling(""));
+    stateFolder = new ReplacedFolder(this.state);
+    unpacked = new Unpacked(configFolder.staged(), stateFolder.staged());
   }
 
   /**
@@ -73,8 +81,9 @@ public final class NodeRestore {
     Saved saved = Unpacked.head(file);
     checkPlaces(saved);
     discard();
-    Path parent = Files.createDirectories(state.resolveSibling(""));
-    new Unpacked(newConfig(), newState()).unpack(file, Files.getFileStore(parent).getUsableSpace());
+    Path parent = Files.createDirectories(newState().resolveSibling(""));
+    unpacked = new Unpacked(newConfig(), newState());
+    unpacked.unpack(file, Files.getFileStore(parent).getUsableSpace());
     StackStorage.dropOperations(newState().resolve("stacks"));
     Path schedules = newState().resolve(Schedules.FILE);
     if (Files.exists(schedules)) {
@@ -85,12 +94,12 @@ public final class NodeRestore {
 
   /** Returns where the folder of the configuration lies that was read. */
   public Path newConfig() {
-    return beside(config.resolveSibling(""), ".restored");
+    return configFolder.staged();
   }
 
   /** Returns where the state lies that was read. */
   public Path newState() {
-    return beside(state, ".restored");
+    return stateFolder.staged();
   }
 
   /** Forgets what was read. */
@@ -113,17 +122,36 @@ public final class NodeRestore {
   }
 
   private void exchange(StateFolder held, Saved saved) throws IOException {
-    replace(held.path(), newState());
     try {
-      replace(config.resolveSibling(""), newConfig());
-    } catch (IOException e) {
-      Files.move(state, newState(), StandardCopyOption.ATOMIC_MOVE);
-      if (!aside.isEmpty()) {
-        Files.move(aside.remove(0), state, StandardCopyOption.ATOMIC_MOVE);
+      stateFolder.replace().ifPresent(aside::add);
+      // Of a linked configuration folder, earlier releases saved only the link.
+      if (!unpacked.skipped().containsKey(Path.of(Saved.CONFIG))) {
+        configFolder.replace().ifPresent(aside::add);
       }
+    } catch (IOException e) {
+      configFolder.undo();
+      stateFolder.undo();
+      aside.clear();
       throw e;
     }
-    keep(NodeBackup.leftOut(Plugins.load(Optional.empty()), saved));
+    // If the power went in the middle of an earlier restore, the data are in what it moved aside.
+    List<Path> older = stateFolder.older();
+    StackFolders stacks = new StackFolders(held.path());
+    for (Path path : NodeBackup.leftOut(Plugins.load(Optional.empty()), saved)) {
+      older.forEach(before -> keep(before.resolve(state.relativize(path)), path));
+    }
+    for (String stack : stacks.names()) {
+      keepData(stacks, stack, older);
+    }
+    noteSkipped();
+    unpacked
+        .unknownOwners()
+        .forEach((who, name) -> notes.add(Message.of("node-backup-owner-unknown", who, at(name))));
+  }
+
+  /** Returns what the owner must know of a restore that succeeded. */
+  public List<Message> notes() {
+    return List.copyOf(notes);
   }
 
   /** Returns where the folders are now that were here. */
@@ -143,64 +171,77 @@ public final class NodeRestore {
     }
   }
 
-  private static Path beside(Path folder, String suffix) {
-    return folder.resolveSibling(folder.getFileName() + suffix);
-  }
-
-  /** Returns what restores have moved aside, the newest last; what the first found stays, too. */
-  private static List<Path> older(Path folder) {
-    return IntStream.rangeClosed(1, MOST_ASIDE)
-        .mapToObj(number -> beside(folder, number == 1 ? ASIDE : ASIDE + "-" + number))
-        .filter(Files::exists)
-        .toList();
-  }
-
-  private static Path next(Path folder) {
-    List<Path> older = older(folder);
-    if (older.isEmpty()) {
-      return beside(folder, ASIDE);
+  /** What no backup holds stays where it is: it may be large, and be the only one. */
+  private void keep(Path old, Path path) {
+    if (Files.exists(old, LinkOption.NOFOLLOW_LINKS)
+        && Files.isDirectory(path.resolveSibling(""))
+        && !Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
+      moveBack(old, path, () -> Files.move(old, path, StandardCopyOption.ATOMIC_MOVE));
     }
-    String last = older.get(older.size() - 1).toString();
-    String number = last.substring(last.lastIndexOf(ASIDE) + ASIDE.length()).replace("-", "");
-    return beside(folder, ASIDE + "-" + (number.isEmpty() ? 2 : Integer.parseInt(number) + 1));
   }
 
-  private void replace(Path folder, Path with) throws IOException {
-    Path old = next(folder);
-    boolean isThere = Files.exists(folder);
-    if (isThere) {
-      Files.move(folder, old, StandardCopyOption.ATOMIC_MOVE);
-    }
+  /** The box is the node by now, so what cannot be moved, such as a mount point, is only named. */
+  private void moveBack(Path old, Path path, SafeFile.Step move) {
     try {
-      Files.move(with, folder, StandardCopyOption.ATOMIC_MOVE);
+      move.run();
     } catch (IOException e) {
-      if (isThere) {
-        Files.move(old, folder, StandardCopyOption.ATOMIC_MOVE);
-      }
-      throw e;
+      notes.add(Message.of("node-backup-not-moved-back", old, path, FileTrouble.clauseMessage(e)));
     }
-    if (isThere) {
-      aside.add(old);
-    }
-    SafeFile.sync(folder.resolveSibling("."));
   }
 
-  /**
-   * What no backup holds stays where it is: it may be large, and be the only one. If the power went
-   * in the middle of an earlier restore, it is still among what that one moved aside.
-   */
-  private void keep(Iterable<Path> leftOut) throws IOException {
-    List<Path> newestFirst = new ArrayList<>(older(state));
-    Collections.reverse(newestFirst);
-    for (Path path : leftOut) {
-      for (Path before : newestFirst) {
-        Path old = before.resolve(state.relativize(path));
-        if (Files.exists(old, LinkOption.NOFOLLOW_LINKS)
-            && Files.isDirectory(path.resolveSibling(""))
-            && !Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
-          Files.move(old, path, StandardCopyOption.ATOMIC_MOVE);
-        }
+  /** A stack that started without its data would fill its folder as a new installation. */
+  private void keepData(StackFolders stacks, String stack, List<Path> older) throws IOException {
+    for (Path one : older) {
+      StackFolders before = new StackFolders(one);
+      if (before.hasData(stack)) {
+        moveBack(
+            before.root().resolve(stack),
+            stacks.root().resolve(stack),
+            () -> stacks.takeBack(stack, before));
+        break;
       }
     }
+    if (unpacked.withData().contains(stack) && !stacks.hasData(stack)) {
+      StackStorage.awaitData(stacks.root(), stack);
+      awaiting.add(stack);
+    }
+  }
+
+  /** Returns the stacks that do not start until their own backup is restored. */
+  public List<String> awaiting() {
+    return List.copyOf(awaiting);
+  }
+
+  /** A link that this box had in the same place is kept; the others are named. */
+  private void noteSkipped() {
+    List<Path> olderConfig = configFolder.older();
+    List<Path> olderState = stateFolder.older();
+    List<Message> missing = new ArrayList<>();
+    for (Map.Entry<Path, String> skipped : unpacked.skipped().entrySet()) {
+      Path name = skipped.getKey();
+      Path path = at(name);
+      (name.startsWith(Saved.CONFIG) ? olderConfig : olderState)
+          .stream()
+              .limit(1)
+              .map(before -> before.resolve(name.getName(0).relativize(name)))
+              .filter(Files::isSymbolicLink)
+              .forEach(link -> keep(link, path));
+      if (skipped.getValue().isEmpty()) {
+        missing.add(Message.of("node-backup-name-skipped", path));
+      } else if (!Files.isSymbolicLink(path)) {
+        missing.add(Message.of("node-backup-link-skipped", path, skipped.getValue()));
+      }
+    }
+    missing.stream().limit(MOST_NAMED).forEach(notes::add);
+    int more = missing.size() + unpacked.moreSkipped() - MOST_NAMED;
+    if (more > 0) {
+      notes.add(Message.of("node-backup-more-notes", more));
+    }
+  }
+
+  /** Returns where an entry of the backup belongs. */
+  private Path at(Path name) {
+    return (name.startsWith(Saved.CONFIG) ? config.resolveSibling("") : state)
+        .resolve(name.getName(0).relativize(name));
   }
 }

@@ -16,6 +16,10 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.UserPrincipalLookupService;
 import java.nio.file.attribute.UserPrincipalNotFoundException;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.zip.GZIPInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
@@ -25,11 +29,18 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
  * have been anywhere since: no entry leads out of them, by name or by link.
  */
 final class Unpacked {
-  private static final int MAX_ENTRIES = 1_000_000;
   private static final int BUFFER = 64 * 1024;
+  private static final int MOST_KEPT = 1000;
+
+  /** What Java reads for a byte of a name that is not UTF-8. */
+  private static final char UNREADABLE = 0xfffd;
 
   private final Path config;
   private final Path state;
+  private final Map<Path, String> skipped = new LinkedHashMap<>();
+  private final Map<String, Path> unknownOwners = new LinkedHashMap<>();
+  private final Set<String> withData = new TreeSet<>();
+  private int skips;
 
   /** Will unpack into these; neither may exist. */
   Unpacked(Path config, Path state) {
@@ -37,11 +48,39 @@ final class Unpacked {
     this.state = state;
   }
 
+  /**
+   * Returns the first entries that were not unpacked, by name: with its target for a link that
+   * leads out, and an empty text for an unreadable name.
+   */
+  Map<Path, String> skipped() {
+    return skipped;
+  }
+
+  /** Returns how many more were skipped. */
+  int moreSkipped() {
+    return skips - skipped.size();
+  }
+
+  /** Returns the first users and groups that nothing stands for here, each with an entry. */
+  Map<String, Path> unknownOwners() {
+    return unknownOwners;
+  }
+
+  /** Returns the stacks whose folders had data that the backup does not hold. */
+  Set<String> withData() {
+    return withData;
+  }
+
   /** Reads only what a backup is of. */
   static Saved head(Path file) throws IOException {
-    try (TarArchiveInputStream tar = open(file)) {
-      return head(tar);
+    try (InputStream in = open(file)) {
+      return head(tar(in));
     }
+  }
+
+  /** Reads and checks all of it as {@link #unpack} does, and writes nothing. */
+  static void verify(Path file) throws IOException {
+    read(file, Long.MAX_VALUE, (name, entry, content) -> {});
   }
 
   /**
@@ -51,36 +90,49 @@ final class Unpacked {
    * @throws IOException if it is cut short, damaged or holds what no backup does
    */
   void unpack(Path file, long room) throws IOException {
-    try (TarArchiveInputStream tar = open(file)) {
-      head(tar);
-      long left = room;
-      int entries = 0;
-      for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
-        left -= entry.getSize();
-        entries++;
-        if (left < 0 || entries > MAX_ENTRIES) {
-          throw new IOException("there is no room for all that is in it");
-        }
-        put(tar, entry);
-      }
-      // What follows the end of the tar: with it the sum at gzip's end is checked.
-      tar.transferTo(OutputStream.nullOutputStream());
-    } catch (IllegalArgumentException e) {
-      throw new IOException("it is damaged: " + e.getMessage(), e);
-    }
+    read(file, room, this::put);
     if (!Files.isDirectory(config) || !Files.isDirectory(state)) {
       throw new IOException("it is not whole");
     }
   }
 
-  private static TarArchiveInputStream open(Path file) throws IOException {
+  private interface Sink {
+    void put(Path name, TarArchiveEntry entry, InputStream content) throws IOException;
+  }
+
+  private static void read(Path file, long room, Sink sink) throws IOException {
+    try (InputStream in = open(file)) {
+      TarArchiveInputStream tar = tar(in);
+      head(tar);
+      EntryCheck check = new EntryCheck();
+      long left = room;
+      for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
+        left -= entry.getSize();
+        if (left < 0) {
+          throw new IOException("there is no room for all that is in it");
+        }
+        sink.put(check.accept(entry), entry, tar);
+      }
+      // What follows the end of the tar: with it the sum at gzip's end is checked.
+      in.transferTo(OutputStream.nullOutputStream());
+      check.end();
+    } catch (IllegalArgumentException e) {
+      throw new IOException("it is damaged: " + e.getMessage(), e);
+    }
+  }
+
+  private static InputStream open(Path file) throws IOException {
     InputStream in = new BufferedInputStream(Files.newInputStream(file), BUFFER);
     try {
-      return new TarArchiveInputStream(new GZIPInputStream(in), StandardCharsets.UTF_8.name());
+      return new GZIPInputStream(in);
     } catch (IOException e) {
       in.close();
       throw e;
     }
+  }
+
+  private static TarArchiveInputStream tar(InputStream in) {
+    return new TarArchiveInputStream(in, StandardCharsets.UTF_8.name());
   }
 
   private static Saved head(TarArchiveInputStream tar) throws IOException {
@@ -91,60 +143,45 @@ final class Unpacked {
     return Saved.read(tar.readNBytes(Saved.MAX));
   }
 
-  private void put(TarArchiveInputStream tar, TarArchiveEntry entry) throws IOException {
-    Path path = place(entry.getName());
-    if (entry.isDirectory()) {
-      SafeFile.createFolder(path);
-    } else if (entry.isSymbolicLink()) {
-      Files.createSymbolicLink(path, inner(path, entry.getLinkName()));
-    } else if (isPlain(entry)) {
-      write(tar, path);
+  private void put(Path name, TarArchiveEntry entry, InputStream content) throws IOException {
+    Path root = name.startsWith(Saved.CONFIG) ? config : state;
+    Path path = root.resolve(name.getName(0).relativize(name));
+    String stack = EntryCheck.stackOf(name);
+    if (!path.equals(root) && !isFree(root, path)) {
+      // Such names may have become equal, or too long.
+      if (entry.getName().indexOf(UNREADABLE) < 0) {
+        throw EntryCheck.outOfPlace(entry);
+      }
+      skip(name, "");
+    } else if (!stack.isEmpty() && name.endsWith(Path.of(stack, StackFolders.HAD_DATA))) {
+      withData.add(stack);
+    } else if (entry.isSymbolicLink() && EntryCheck.leadsOut(name, Path.of(entry.getLinkName()))) {
+      SafeFile.createFolder(root);
+      skip(name, entry.getLinkName());
     } else {
-      throw new IOException("it holds " + entry.getName() + ", which is no file or folder");
+      if (entry.isDirectory()) {
+        SafeFile.createFolder(path);
+      } else if (entry.isSymbolicLink()) {
+        Files.createSymbolicLink(path, Path.of(entry.getLinkName()));
+      } else {
+        write(content, path);
+      }
+      own(path, name, entry);
     }
-    own(path, entry);
   }
 
-  private static boolean isPlain(TarArchiveEntry entry) {
-    // Its isFile takes everything for a file that is no folder.
-    return entry.isFile()
-        && !entry.isLink()
-        && !entry.isSparse()
-        && !entry.isFIFO()
-        && !entry.isCharacterDevice()
-        && !entry.isBlockDevice();
-  }
-
-  /** Returns where an entry goes: below one of the folders, in a real folder that is there. */
-  private Path place(String name) throws IOException {
-    String plain = name.endsWith("/") ? name.substring(0, name.length() - 1) : name;
-    Path root = plain.split("/", 2)[0].equals(Saved.CONFIG) ? config : state;
-    String top = root.equals(config) ? Saved.CONFIG : Saved.STATE;
-    if (plain.equals(top)) {
-      return root;
-    }
-    Path path = root.resolve(plain.substring(Math.min(plain.length(), top.length() + 1)));
+  /** Tells whether nothing is at {@code path} yet, in a real folder that is there. */
+  private static boolean isFree(Path root, Path path) throws IOException {
     Path parent = path.resolveSibling("");
-    boolean inside =
-        plain.startsWith(top + "/")
-            && path.equals(path.normalize())
-            && path.startsWith(root)
-            && !path.equals(root)
-            && Files.isDirectory(parent)
-            && parent.toRealPath().equals(root.toRealPath().resolve(root.relativize(parent)));
-    if (!inside || Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
-      throw new IOException("its entry " + name + " is out of place");
-    }
-    return path;
+    return Files.isDirectory(parent)
+        && parent.toRealPath().equals(root.toRealPath().resolve(root.relativize(parent)))
+        && Files.notExists(path, LinkOption.NOFOLLOW_LINKS);
   }
 
-  private Path inner(Path link, String target) throws IOException {
-    Path root = link.startsWith(config) ? config : state;
-    Path path = Path.of(target);
-    if (path.isAbsolute() || !link.resolveSibling(path).normalize().startsWith(root)) {
-      throw new IOException("its link " + link.getFileName() + " leads out");
+  private void skip(Path name, String target) {
+    if (skips++ < MOST_KEPT) {
+      skipped.put(name, target);
     }
-    return path;
   }
 
   private static void write(InputStream in, Path path) throws IOException {
@@ -161,24 +198,45 @@ final class Unpacked {
     }
   }
 
-  /** Gives it to who had it where there is such a user, and to nobody where we may not. */
-  private static void own(Path path, TarArchiveEntry entry) throws IOException {
+  /** Gives it to who had it, if we may: only root must succeed. */
+  private void own(Path path, Path name, TarArchiveEntry entry) throws IOException {
     PosixFileAttributeView view =
         Files.getFileAttributeView(path, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
     UserPrincipalLookupService users = path.getFileSystem().getUserPrincipalLookupService();
     try {
-      view.setGroup(users.lookupPrincipalByGroupName(entry.getGroupName()));
-      view.setOwner(users.lookupPrincipalByName(entry.getUserName()));
-    } catch (UserPrincipalNotFoundException | FileSystemException e) {
+      try {
+        view.setGroup(users.lookupPrincipalByGroupName(entry.getGroupName()));
+      } catch (UserPrincipalNotFoundException e) {
+        ownByNumber(path, name, "unix:gid", entry.getGroupName(), entry.getLongGroupId());
+      }
+      try {
+        view.setOwner(users.lookupPrincipalByName(entry.getUserName()));
+      } catch (UserPrincipalNotFoundException e) {
+        ownByNumber(path, name, "unix:uid", entry.getUserName(), entry.getLongUserId());
+      }
+    } catch (FileSystemException e) {
       if (System.getProperty("user.name").equals("root")) {
-        throw new IOException(
-            "there is no user %s or group %s here"
-                .formatted(entry.getUserName(), entry.getGroupName()),
-            e);
+        throw e;
       }
     }
     if (!entry.isSymbolicLink()) {
       view.setPermissions(Mode.permissions(entry.getMode()));
     }
+  }
+
+  /**
+   * Containers know owners by number, so a stack's files keep theirs. Elsewhere the number may be
+   * another person's here, who must not get the node's keys. Earlier releases wrote 0 for all.
+   */
+  private void ownByNumber(Path path, Path name, String attribute, String owner, long number)
+      throws IOException {
+    Object id = (int) number;
+    if (number == 0 || EntryCheck.stackOf(name).isEmpty()) {
+      id = Files.getAttribute(name.getNameCount() == 1 ? path : path.resolveSibling(""), attribute);
+      if (unknownOwners.size() < MOST_KEPT) {
+        unknownOwners.putIfAbsent(owner, name);
+      }
+    }
+    Files.setAttribute(path, attribute, id, LinkOption.NOFOLLOW_LINKS);
   }
 }

@@ -394,7 +394,9 @@ final class BackupCommand implements Runnable {
     try {
       AgentConfig read = config.files().load();
       Saved saved = NodeBackup.of(read, config.files().main(), cloudy.version(), Clock.systemUTC());
-      long files = NodeBackup.write(read, saved, file);
+      long files =
+          NodeBackup.write(
+              read, saved, file, note -> cloudy.err().println(Printable.of(note.toString())));
       cloudy.print(
           Json.object().put("node", saved.node()).put("files", files).put("file", file.toString()),
           "Saved %s in %s (%d files). It holds keys and passwords: keep it where only you can read."

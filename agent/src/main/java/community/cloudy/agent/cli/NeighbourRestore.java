@@ -8,6 +8,7 @@ import community.cloudy.agent.backup.Saved;
 import community.cloudy.agent.config.AgentConfig;
 import community.cloudy.agent.config.ConfigFiles;
 import community.cloudy.agent.plugins.Plugins;
+import community.cloudy.base.Message;
 import community.cloudy.base.Printable;
 import community.cloudy.containers.stacks.StackStorage;
 import community.cloudy.services.spi.cli.CliException;
@@ -233,6 +234,10 @@ final class NeighbourRestore {
     }
     Files.deleteIfExists(work.resolve(NeighbourFetch.NODE));
     outcome.add("the node " + saved.node(), plan.made().toString(), "is back", seconds(begin));
+    restore.notes().forEach(note -> said(note.toString()));
+    restore.awaiting().stream()
+        .filter(name -> plan.stacks().stream().noneMatch(part -> part.name().equals(name)))
+        .forEach(name -> said(Message.of("node-backup-data-awaited", name, name).toString()));
     restore.aside().forEach(path -> said("What was here is in " + path + "."));
     return placed[0];
   }

@@ -5,6 +5,7 @@ import community.cloudy.agent.backup.NodeRestore;
 import community.cloudy.agent.backup.Saved;
 import community.cloudy.agent.config.AgentConfig;
 import community.cloudy.agent.config.ConfigFiles;
+import community.cloudy.base.Message;
 import community.cloudy.base.Printable;
 import community.cloudy.containers.FileTrouble;
 import community.cloudy.services.spi.cli.CliException;
@@ -134,6 +135,10 @@ final class RestoreCommand implements Runnable {
     }
   }
 
+  private void tell(Message note) {
+    cloudy.err().println(Printable.of(note.toString()));
+  }
+
   private void restore(Path file) {
     try {
       NodeRestore restore = new NodeRestore(file, config, data);
@@ -148,6 +153,8 @@ final class RestoreCommand implements Runnable {
       } finally {
         restore.discard();
       }
+      restore.notes().forEach(this::tell);
+      restore.awaiting().forEach(it -> tell(Message.of("node-backup-data-awaited", it, it)));
       settle(restore);
       ObjectNode answer = Json.object().put("node", saved.node());
       answer.put("made", saved.made().toString());

@@ -11,10 +11,11 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +38,7 @@ final class NodeBackupTest {
   private Path config;
   private Path state;
   private Path file;
+  private final List<String> notes = new ArrayList<>();
 
   @BeforeEach
   void aNode() throws IOException {
@@ -50,11 +52,12 @@ final class NodeBackupTest {
         config.resolveSibling("gossip.key"), PosixFilePermissions.fromString("rw-------"));
     put(state.resolve("identity/node.name"), "attic\n");
     put(state.resolve("identity/node.key"), "private");
+    put(state.resolve("identity/node.pub"), "public");
     Files.setPosixFilePermissions(state, PosixFilePermissions.fromString("rwx--x--x"));
     put(state.resolve("services/bind/versions/000002/named.conf"), "zone");
     Files.createSymbolicLink(state.resolve("services/bind/current"), Path.of("versions", "000002"));
     put(state.resolve("services/syncthing/home/cert.pem"), "certificate");
-    put(state.resolve("stacks/a name that is longer than a hundred bytes ".repeat(4)), "long");
+    put(state.resolve("services/a name that is longer than a hundred bytes ".repeat(4)), "long");
   }
 
   @Test
@@ -154,12 +157,15 @@ final class NodeBackupTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"/etc/passwd", "../../x", "a/../../../x"})
-  void aLinkThatLeadsOutIsRefused(String target) throws IOException {
+  void aLinkThatLeadsOutIsSkippedAndNamed(String target) throws IOException {
     TarArchiveEntry link = new TarArchiveEntry("state/lead", TarConstants.LF_SYMLINK);
     link.setLinkName(target);
     forge(link);
 
-    assertThatThrownBy(this::restore).hasMessageContaining("leads out");
+    restore();
+
+    assertThat(Files.exists(state.resolve("lead"), LinkOption.NOFOLLOW_LINKS)).isFalse();
+    assertThat(notes).singleElement().asString().contains(state.resolve("lead") + " ", target);
   }
 
   @ParameterizedTest
@@ -231,13 +237,53 @@ final class NodeBackupTest {
 
   @Test
   void aStateFolderThatVanishesWhileItIsWrittenFailsIt() {
-    assertThatThrownBy(() -> savedWhileRemoving(state)).isInstanceOf(NoSuchFileException.class);
+    assertThatThrownBy(() -> savedWhileRemoving(state)).hasMessageContaining("Check its disk");
+  }
+
+  @Test
+  void aStateFolderThatIsReplacedDuringItsLastFileFailsIt() throws IOException {
+    SafeFile.deleteTree(state);
+    put(state.resolve("only"), "marker");
+
+    assertThatThrownBy(
+            () ->
+                savedWhile(
+                    () -> {
+                      Files.move(state, folder.resolve("lost"));
+                      Files.createDirectory(state);
+                    }))
+        .hasMessageContaining("Check its disk");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"node.key", "node.pub"})
+  void withoutTheNodesKeyNothingIsSaved(String key) throws IOException {
+    Files.delete(state.resolve("identity").resolve(key));
+
+    assertThatThrownBy(this::save).hasMessageContaining("identity/" + key);
+    assertThat(file).doesNotExist();
+    assertThatThrownBy(() -> savedWhile(() -> {})).hasMessageContaining("identity/" + key);
+  }
+
+  @Test
+  void withoutTheNodesKeyNothingIsRestored() throws IOException {
+    Files.delete(state.resolve("identity/node.key"));
+    OldBackup.write(file, config, state, entry -> {});
+    put(state.resolve("identity/node.key"), "this box's");
+
+    assertThatThrownBy(this::restore).hasMessageContaining("identity/node.key");
+    assertThat(state.resolve("identity/node.key")).hasContent("this box's");
   }
 
   /** Removes a folder between the first and the second file of {@code old}. */
   private String savedWhileRemoving(Path removed) throws IOException {
     put(state.resolve("old/one"), "marker");
     put(state.resolve("old/two"), "marker");
+    return savedWhile(() -> SafeFile.deleteTree(removed));
+  }
+
+  /** Does something whenever a file that says "marker" has been written. */
+  private String savedWhile(SafeFile.Step step) throws IOException {
     StringBuilder written = new StringBuilder();
     OutputStream out =
         new OutputStream() {
@@ -245,7 +291,7 @@ final class NodeBackupTest {
           public void write(int one) throws IOException {
             written.append((char) one);
             if (written.indexOf("marker", written.length() - "marker".length()) >= 0) {
-              SafeFile.deleteTree(removed);
+              step.run();
             }
           }
         };
@@ -257,11 +303,14 @@ final class NodeBackupTest {
   private void save() throws IOException {
     var read = new ConfigFiles(Optional.of(config), List.of()).load();
     Saved saved = NodeBackup.of(read, config, "0.1.0", Clock.systemUTC());
-    NodeBackup.write(read, saved, file);
+    NodeBackup.write(read, saved, file, note -> {});
   }
 
   private Saved restore() throws IOException {
-    return new NodeRestore(file, config, state).restore();
+    NodeRestore restore = new NodeRestore(file, config, state);
+    Saved saved = restore.restore();
+    restore.notes().forEach(note -> notes.add(note.toString()));
+    return saved;
   }
 
   private void moveAway() throws IOException {
@@ -281,6 +330,9 @@ final class NodeBackupTest {
       put(tar, new TarArchiveEntry("config/"), new byte[0]);
       put(tar, new TarArchiveEntry("config/cloudy.yaml"), new byte[0]);
       put(tar, new TarArchiveEntry("state/"), new byte[0]);
+      put(tar, new TarArchiveEntry("state/identity/"), new byte[0]);
+      put(tar, new TarArchiveEntry("state/identity/node.key"), new byte[1]);
+      put(tar, new TarArchiveEntry("state/identity/node.pub"), new byte[1]);
       put(tar, new TarArchiveEntry("state/inner/"), new byte[0]);
       TarArchiveEntry link = new TarArchiveEntry("state/link", TarConstants.LF_SYMLINK);
       link.setLinkName("inner");
