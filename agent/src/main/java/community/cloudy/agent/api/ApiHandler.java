@@ -15,7 +15,6 @@ import community.cloudy.agent.api.stream.Download;
 import community.cloudy.agent.api.stream.EventStream;
 import community.cloudy.agent.api.stream.StreamWriter;
 import community.cloudy.base.Message;
-import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,17 +23,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
-import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 import org.eclipse.jetty.util.Fields;
-import org.eclipse.jetty.util.Promise;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,6 +50,7 @@ final class ApiHandler extends Handler.Abstract {
   private final Preconditions preconditions;
   private final Repeats repeats;
   private final Outgoing outgoing = new Outgoing(Runtime.getRuntime().maxMemory() / 4);
+  private final Incoming incoming = new Incoming(Runtime.getRuntime().maxMemory() / 8 * 3);
   private final Heap heap;
 
   /** Unpacking for many would keep the processor from what is short. */
@@ -122,8 +119,7 @@ final class ApiHandler extends Handler.Abstract {
       throw new ApiException(ProblemCode.BUSY, Message.of("node-short-of-memory"));
     }
     if (found.route().changes()) {
-      return body(request, found.route().most())
-          .thenCompose(content -> change(request, caller, found, query, content));
+      return change(request, caller, found, query);
     }
     boolean gzip = request.getHeaders().contains(HttpHeader.ACCEPT_ENCODING, "gzip");
     return answer(found, call(request, caller, found.path(), query, new Body(new byte[0])))
@@ -138,6 +134,30 @@ final class ApiHandler extends Handler.Abstract {
         ? Dashboard.find(path, request.getHeaders().contains(HttpHeader.ACCEPT_ENCODING, "gzip"))
             .or(() -> isBrowser && !routes.has(path) ? Dashboard.redirect(path) : Optional.empty())
         : Optional.empty();
+  }
+
+  /** Reads the body if there is room for it, which it keeps until its job has ended. */
+  private CompletableFuture<Answer> change(
+      Request request, Caller caller, Routes.Found found, Query query) {
+    int most = found.route().most();
+    Optional<Runnable> release = incoming.admit(caller, RequestBody.length(request, most));
+    if (release.isEmpty()) {
+      ApiException busy = new ApiException(ProblemCode.BUSY, Message.of("too-many-large-requests"));
+      return RequestBody.skip(request).thenCompose(done -> CompletableFuture.failedFuture(busy));
+    }
+    return RequestBody.read(request, most)
+        .thenCompose(content -> change(request, caller, found, query, content))
+        .whenComplete(
+            (answer, failure) -> {
+              var unused =
+                  end(Optional.ofNullable(answer))
+                      .orElse(CompletableFuture.completedFuture(Optional.empty()))
+                      .whenComplete((problem, broken) -> release.get().run());
+            });
+  }
+
+  private static Optional<CompletableFuture<Optional<Problem>>> end(Optional<Answer> answer) {
+    return answer.flatMap(sent -> sent instanceof Reply reply ? reply.end() : Optional.empty());
   }
 
   private CompletableFuture<Answer> change(
@@ -165,8 +185,7 @@ final class ApiHandler extends Handler.Abstract {
   /** Notes how a change went; of one that goes on after the answer, when it has come to its end. */
   private void note(
       Routes.Found found, Call call, Optional<Answer> answer, @Nullable Throwable failure) {
-    Optional<CompletableFuture<Optional<Problem>>> end =
-        answer.flatMap(sent -> sent instanceof Reply reply ? reply.end() : Optional.empty());
+    Optional<CompletableFuture<Optional<Problem>>> end = end(answer);
     if (end.isPresent()) {
       var unused =
           end.get()
@@ -200,43 +219,6 @@ final class ApiHandler extends Handler.Abstract {
         !request.getMethod().equals("HEAD") && EventStream.isWanted(headers),
         Optional.ofNullable(headers.get("Last-Event-ID")),
         Optional.ofNullable(headers.get(HttpHeader.ACCEPT_LANGUAGE)));
-  }
-
-  private static CompletableFuture<byte[]> body(Request request, int most) {
-    HttpFields headers = request.getHeaders();
-    if (request.getLength() > most) {
-      throw tooLarge(most);
-    }
-    boolean carriesNothing =
-        request.getLength() == 0
-            || !(headers.contains(HttpHeader.CONTENT_LENGTH)
-                || headers.contains(HttpHeader.TRANSFER_ENCODING));
-    String type = headers.get(HttpHeader.CONTENT_TYPE);
-    boolean json = type != null && type.matches("(?i)application/json\\s*(;.*)?");
-    if (!carriesNothing && !json) {
-      throw new ApiException(ProblemCode.NOT_JSON, Message.of("request-not-json"));
-    }
-    CompletableFuture<byte[]> body = new CompletableFuture<>();
-    Content.Source.asByteArrayAsync(request, most, Promise.Invocable.toPromise(body));
-    return body.exceptionally(
-        failure -> {
-          throw isCut(request, failure) ? cut() : tooLarge(most);
-        });
-  }
-
-  /** What has told its length has been judged by it before. */
-  private static boolean isCut(Request request, Throwable failure) {
-    return request.getLength() >= 0
-        || failure instanceof IOException
-        || failure instanceof TimeoutException;
-  }
-
-  private static ApiException cut() {
-    return new ApiException(ProblemCode.BAD_REQUEST, Message.of("request-broke-off"));
-  }
-
-  private static ApiException tooLarge(int most) {
-    return new ApiException(ProblemCode.TOO_LARGE, Message.of("request-too-large", most));
   }
 
   private static Map<String, List<String>> parameters(Request request) {

@@ -15,8 +15,11 @@ import java.util.function.Function;
 record NodeCalls(PeerClient client) {
   private static final int MOST = 64 * 1024;
 
+  /** Low, because each of the peer port's many threads may hold as many. */
+  private static final int MOST_VALUES = 2000;
+
   static JsonNode read(String text) {
-    return Json.read(text.getBytes(StandardCharsets.UTF_8));
+    return Json.read(text.getBytes(StandardCharsets.UTF_8), MOST_VALUES);
   }
 
   static void answer(Exchange exchange, JsonNode json) throws IOException {

@@ -1,5 +1,6 @@
 package community.cloudy.agent.api;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import community.cloudy.agent.api.call.ApiException;
@@ -12,6 +13,7 @@ import community.cloudy.containers.policy.Refusal;
 import community.cloudy.containers.stacks.StackException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -53,6 +55,26 @@ final class StacksApiTest {
     String wrong = "{\"exception\": \"everything\"}";
     assertThat(rig.tcp(Role.ADMIN).send("POST", "/v1/stacks/a/exceptions", wrong, json).status())
         .isEqualTo(400);
+  }
+
+  @Test
+  void aBodyOfTooManyValuesIsRefusedWithItsCode() throws Exception {
+    String body = "{\"allow\": [" + "{},".repeat(20_000) + "{}]}";
+
+    RawHttp.Answer answer = rig.tcp(Role.ADMIN).post("/v1/stacks", body);
+
+    assertThat(answer.status()).isEqualTo(400);
+    assertThat(answer.body()).contains("more than 20000 JSON values", "json-too-many-values");
+  }
+
+  @Test
+  void aRefusalListsOnlyTheFirstOfThousandsOfFaults() throws Exception {
+    String body =
+        IntStream.range(0, 5000).mapToObj("\"k%d\":1"::formatted).collect(joining(",", "{", "}"));
+
+    for (String path : List.of("/v1/stacks", "/v1/stacks/a/down")) {
+      assertThat(rig.tcp(Role.ADMIN).post(path, body).json().path("errors")).hasSize(100);
+    }
   }
 
   @Test

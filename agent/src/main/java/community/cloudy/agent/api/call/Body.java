@@ -15,6 +15,12 @@ import java.util.stream.StreamSupport;
 
 /** The JSON object that a request carries. */
 public final class Body {
+  /** How many JSON values one may have. */
+  public static final int MAX_VALUES = 20_000;
+
+  /** How many faults a refusal lists: each takes far more memory than what it is about. */
+  static final int MAX_FAULTS = 100;
+
   private static final int MAX_PEEKED = 16;
 
   private final ObjectNode object;
@@ -26,7 +32,7 @@ public final class Body {
 
   private static ObjectNode parsed(byte[] bytes) {
     try {
-      if (Json.read(bytes) instanceof ObjectNode object) {
+      if (Json.read(bytes, MAX_VALUES) instanceof ObjectNode object) {
         return object;
       }
     } catch (IllegalArgumentException e) {
@@ -85,7 +91,7 @@ public final class Body {
         .fieldNames()
         .forEachRemaining(
             name -> {
-              if (!names.contains(name)) {
+              if (!names.contains(name) && faults.size() < MAX_FAULTS) {
                 Message detail = Spelling.unknownKey(name, new TreeSet<>(names));
                 faults.add(Problem.Fault.pointer("#/" + name, detail));
               }

@@ -56,6 +56,7 @@ public final class Reading {
 
   private final boolean isQuery;
   private final List<Problem.Fault> faults = new ArrayList<>();
+  private int refusals;
 
   private Reading(boolean isQuery) {
     this.isQuery = isQuery;
@@ -82,7 +83,7 @@ public final class Reading {
     if (!given.isObject()) {
       return refuse(at, Message.of("object-form"));
     }
-    int before = faults.size();
+    int before = refusals;
     Set<String> known = new TreeSet<>();
     Optional<Object> made = fields(type, at, given, known);
     given
@@ -93,7 +94,7 @@ public final class Reading {
                 refuse(at + "/" + escaped(name), Spelling.unknownKey(name, known));
               }
             });
-    return faults.size() == before ? made : Optional.empty();
+    return refusals == before ? made : Optional.empty();
   }
 
   private Optional<Object> fields(Class<?> type, String at, JsonNode given, Set<String> known) {
@@ -262,7 +263,9 @@ public final class Reading {
   }
 
   private Optional<Object> refuse(String at, Message detail) {
-    faults.add(isQuery ? Problem.Fault.parameter(at, detail) : Problem.Fault.pointer(at, detail));
+    if (refusals++ < Body.MAX_FAULTS) {
+      faults.add(isQuery ? Problem.Fault.parameter(at, detail) : Problem.Fault.pointer(at, detail));
+    }
     return Optional.empty();
   }
 

@@ -1,6 +1,7 @@
 package community.cloudy.services.spi.json;
 
 import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonFactoryBuilder;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
@@ -11,6 +12,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import community.cloudy.base.InvalidValueException;
+import community.cloudy.base.Message;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -24,19 +27,24 @@ import java.util.stream.Collectors;
  */
 public final class Json {
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
+  private static final int LONGEST_NAME = 2048;
   private static final JsonFactory FACTORY =
-      JsonFactory.builder()
-          .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-          .disable(StreamWriteFeature.AUTO_CLOSE_TARGET)
-          .streamReadConstraints(
-              StreamReadConstraints.builder()
-                  .maxNestingDepth(32)
-                  .maxStringLength(1 << 20)
-                  .maxNumberLength(32)
-                  .build())
-          .build();
+      factory(StreamReadConstraints.DEFAULT_MAX_NAME_LEN).build();
 
   private Json() {}
+
+  private static JsonFactoryBuilder factory(int longestName) {
+    return new JsonFactoryBuilder()
+        .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+        .disable(StreamWriteFeature.AUTO_CLOSE_TARGET)
+        .streamReadConstraints(
+            StreamReadConstraints.builder()
+                .maxNestingDepth(32)
+                .maxStringLength(1 << 20)
+                .maxNameLength(longestName)
+                .maxNumberLength(32)
+                .build());
+  }
 
   /** Returns an empty object. */
   public static ObjectNode object() {
@@ -55,12 +63,29 @@ public final class Json {
    *     says what is wrong and where
    */
   public static JsonNode read(byte[] bytes) {
-    try (JsonParser parser = FACTORY.createParser(bytes)) {
+    return read(FACTORY, bytes, Integer.MAX_VALUE);
+  }
+
+  /**
+   * Reads what somebody else has sent. A tree takes up to forty times the bytes of its text, so the
+   * length alone does not bound it.
+   *
+   * @param mostValues how many it may have at all levels; a field's name has 2,048 bytes at most
+   * @throws IllegalArgumentException as the other does, or if there are more
+   */
+  public static JsonNode read(byte[] bytes, int mostValues) {
+    // A shared factory would remember thousands of the senders' field names.
+    JsonFactory own = factory(LONGEST_NAME).disable(JsonFactory.Feature.INTERN_FIELD_NAMES).build();
+    return read(own, bytes, mostValues);
+  }
+
+  private static JsonNode read(JsonFactory factory, byte[] bytes, int mostValues) {
+    try (JsonParser parser = factory.createParser(bytes)) {
       JsonToken first = parser.nextToken();
       if (first == null) {
         throw new IllegalArgumentException("there is no JSON value");
       }
-      JsonNode value = value(parser, first);
+      JsonNode value = new Tree(parser, mostValues).value(first);
       if (parser.nextToken() != null) {
         throw new IllegalArgumentException("something follows the JSON value");
       }
@@ -75,38 +100,49 @@ public final class Json {
     }
   }
 
-  private static JsonNode value(JsonParser parser, JsonToken token) throws IOException {
-    return switch (token) {
-      case START_OBJECT -> fields(parser);
-      case START_ARRAY -> items(parser);
-      case VALUE_STRING -> NODES.textNode(parser.getText());
-      case VALUE_NUMBER_INT -> NODES.numberNode(parser.getBigIntegerValue());
-      case VALUE_NUMBER_FLOAT -> NODES.numberNode(parser.getDoubleValue());
-      case VALUE_TRUE -> NODES.booleanNode(true);
-      case VALUE_FALSE -> NODES.booleanNode(false);
-      default -> NODES.nullNode();
-    };
-  }
+  /** Builds one tree, and counts its values. */
+  private static final class Tree {
+    private final JsonParser parser;
+    private final int most;
+    private int values;
 
-  private static JsonNode fields(JsonParser parser) throws IOException {
-    ObjectNode object = object();
-    for (JsonToken token = parser.nextToken();
-        token != JsonToken.END_OBJECT;
-        token = parser.nextToken()) {
-      String name = parser.currentName();
-      object.set(name, value(parser, parser.nextToken()));
+    Tree(JsonParser parser, int most) {
+      this.parser = parser;
+      this.most = most;
     }
-    return object;
-  }
 
-  private static JsonNode items(JsonParser parser) throws IOException {
-    ArrayNode array = array();
-    for (JsonToken token = parser.nextToken();
-        token != JsonToken.END_ARRAY;
-        token = parser.nextToken()) {
-      array.add(value(parser, token));
+    JsonNode value(JsonToken token) throws IOException {
+      if (++values > most) {
+        throw new InvalidValueException(Message.of("json-too-many-values", most));
+      }
+      return switch (token) {
+        case START_OBJECT -> fields();
+        case START_ARRAY -> items();
+        case VALUE_STRING -> NODES.textNode(parser.getText());
+        case VALUE_NUMBER_INT -> NODES.numberNode(parser.getBigIntegerValue());
+        case VALUE_NUMBER_FLOAT -> NODES.numberNode(parser.getDoubleValue());
+        case VALUE_TRUE -> NODES.booleanNode(true);
+        case VALUE_FALSE -> NODES.booleanNode(false);
+        default -> NODES.nullNode();
+      };
     }
-    return array;
+
+    private JsonNode fields() throws IOException {
+      ObjectNode object = object();
+      while (parser.nextToken() != JsonToken.END_OBJECT) {
+        String name = parser.currentName();
+        object.set(name, value(parser.nextToken()));
+      }
+      return object;
+    }
+
+    private JsonNode items() throws IOException {
+      ArrayNode array = array();
+      while (parser.nextToken() != JsonToken.END_ARRAY) {
+        array.add(value(parser.currentToken()));
+      }
+      return array;
+    }
   }
 
   /** Returns {@code node} as compact UTF-8 JSON. */
