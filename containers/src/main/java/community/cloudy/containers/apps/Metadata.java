@@ -26,6 +26,7 @@ import java.util.function.Function;
  * same to editors; a test holds the two together.
  */
 final class Metadata {
+  private static final int MAX_VALUES = 20_000;
   private static final Pattern VERSION = Pattern.compile("[0-9A-Za-z][0-9A-Za-z.+~-]{0,39}");
   private static final Pattern LICENCE = Pattern.compile("[A-Za-z0-9][A-Za-z0-9.+ ()-]{0,59}");
   private static final Pattern HOMEPAGE = Pattern.compile("https?://[A-Za-z0-9._~/%-]{1,190}");
@@ -54,7 +55,7 @@ final class Metadata {
   }
 
   private static Yaml read(String text, Problems problems) {
-    Optional<Yaml> root = YamlReader.read(AppFolder.METADATA, text, problems);
+    Optional<Yaml> root = YamlReader.read(AppFolder.METADATA, text, MAX_VALUES, problems);
     if (root.isEmpty() && problems.found().isEmpty()) {
       problems.add(Origin.whole(AppFolder.METADATA), "nothing is written.");
     }

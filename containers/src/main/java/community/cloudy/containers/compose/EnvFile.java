@@ -2,9 +2,14 @@ package community.cloudy.containers.compose;
 
 import community.cloudy.base.InvalidValueException;
 import community.cloudy.base.Message;
+import community.cloudy.containers.policy.PolicyException;
+import community.cloudy.containers.policy.Refusal;
+import community.cloudy.containers.policy.YamlReader;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -24,15 +29,20 @@ public final class EnvFile {
 
   private EnvFile() {}
 
-  /** Returns the variables that {@code text} sets, in its order. */
+  /**
+   * Returns the variables that {@code text} sets, in its order.
+   *
+   * @throws PolicyException if references make them too long: each line could double the last
+   */
   public static Map<String, String> read(String text) {
     Map<String, String> values = new LinkedHashMap<>();
     Matcher entry = ENTRY.matcher(text);
+    AtomicLong inserted = new AtomicLong();
     while (entry.find()) {
       boolean escapes = entry.group(3) != null;
       values.put(
           entry.group(1),
-          entry.group(2) != null ? entry.group(2) : filled(open(entry), escapes, values));
+          entry.group(2) != null ? entry.group(2) : filled(open(entry), escapes, values, inserted));
     }
     return values;
   }
@@ -68,10 +78,20 @@ public final class EnvFile {
                     .strip());
   }
 
-  private static String filled(String text, boolean escapes, Map<String, String> above) {
+  private static String filled(
+      String text, boolean escapes, Map<String, String> above, AtomicLong inserted) {
     return REFERENCE
         .matcher(text)
-        .replaceAll(found -> Matcher.quoteReplacement(value(found, escapes, above)));
+        .replaceAll(
+            found -> {
+              String value = value(found, escapes, above);
+              if (inserted.addAndGet(value.length()) > YamlReader.MAX_LENGTH) {
+                Message reason = Message.of("variables-too-long");
+                throw new PolicyException(
+                    List.of(new Refusal("", ".env", 0, reason, Message.of("fix-shorten"))));
+              }
+              return Matcher.quoteReplacement(value);
+            });
   }
 
   private static String value(

@@ -2,6 +2,7 @@ package community.cloudy.containers.compose;
 
 import community.cloudy.base.InvalidValueException;
 import community.cloudy.base.Message;
+import community.cloudy.containers.policy.YamlReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -102,6 +103,9 @@ public final class Template {
         out.append(values.dollar());
       } else {
         at = reference(text, at, depth, out);
+      }
+      if (out.length() > YamlReader.MAX_LENGTH) {
+        throw new InvalidValueException(Message.of("variables-too-long"));
       }
     }
     return out.append(text, at, text.length()).toString();

@@ -1,5 +1,6 @@
 package community.cloudy.containers.compose;
 
+import community.cloudy.base.InvalidValueException;
 import community.cloudy.base.Message;
 import community.cloudy.containers.policy.Refusal;
 import community.cloudy.containers.policy.Yaml;
@@ -41,7 +42,7 @@ public final class Variables {
   private final Map<String, Variable> seen = new LinkedHashMap<>();
   private final Map<String, String> added = new LinkedHashMap<>();
   private final List<Refusal> refusals = new ArrayList<>();
-  private int length;
+  private long length;
 
   /**
    * Creates those of a stack.
@@ -145,7 +146,7 @@ public final class Variables {
       String text = new Template(new Place(file, scalar.line(), path)).fill(scalar.text());
       length += text.length();
       if (length > YamlReader.MAX_LENGTH) {
-        throw new IllegalArgumentException("is too long once the variables are put in");
+        throw new InvalidValueException(Message.of("variables-too-long"));
       }
       return new Yaml.Scalar(scalar.line(), text, false);
     } catch (IllegalArgumentException e) {

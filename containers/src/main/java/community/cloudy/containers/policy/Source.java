@@ -24,6 +24,7 @@ public final class Source {
   public static final Source NONE = new Source("", Map.of(), Set.of(), Set.of(), Set.of());
 
   private static final int MAX_FILES = 16;
+  private static final int MAX_VALUES = 30_000;
   private static final int MAX_EXTENDS = 16;
   private static final Pattern PLAIN_PATH =
       Pattern.compile("(\\./)?[A-Za-z0-9_.@+-][A-Za-z0-9_.@+/ -]*");
@@ -205,6 +206,7 @@ public final class Source {
     private final Set<String> plainFiles = new LinkedHashSet<>();
     private final Set<String> folders = new LinkedHashSet<>();
     private final List<Refusal> refusals = new ArrayList<>();
+    private int values;
 
     Scan(
         Function<String, Optional<String>> reader,
@@ -233,7 +235,7 @@ public final class Source {
         refuse(asked, line, Message.of("policy-file-missing", file), Message.of("fix-add-it"));
         return;
       }
-      Yaml.Fields root = prepare.apply(file, YamlReader.read(file, text.get()));
+      Yaml.Fields root = prepare.apply(file, counted(file, YamlReader.read(file, text.get())));
       Map<String, Yaml.Field> own = new LinkedHashMap<>(root.fields());
       Yaml.Field include = own.remove("include");
       trees.put(file, new Yaml.Fields(root.line(), own));
@@ -245,6 +247,26 @@ public final class Source {
             file, root.line(), Message.of("policy-no-services"), Message.of("fix-list-services"));
       }
       walk(file, root);
+    }
+
+    /** All trees are held together, so the bound of each file is not enough. */
+    private Yaml.Fields counted(String file, Yaml.Fields tree) {
+      values += size(tree);
+      if (values > MAX_VALUES) {
+        Message reason = Message.of("yaml-files-too-many-values", MAX_VALUES);
+        throw new PolicyException(
+            List.of(new Refusal("", file, 0, reason, Message.of("fix-shorten"))));
+      }
+      return tree;
+    }
+
+    private static int size(Yaml value) {
+      if (value instanceof Yaml.Items items) {
+        return 1 + items.items().stream().mapToInt(Scan::size).sum();
+      }
+      return value instanceof Yaml.Fields fields
+          ? 1 + fields.fields().values().stream().mapToInt(it -> 1 + size(it.value())).sum()
+          : 1;
     }
 
     private void includes(String file, Yaml.Field include) {

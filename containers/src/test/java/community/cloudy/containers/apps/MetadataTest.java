@@ -147,4 +147,10 @@ final class MetadataTest {
   void refusesIdsThatAreNoPlainNames(String id) {
     assertThatThrownBy(() -> new AppId(id)).isInstanceOf(IllegalArgumentException.class);
   }
+
+  @Test
+  void refusesTooManyValues() {
+    assertThatThrownBy(() -> read("x: [" + "1,".repeat(20_000) + "]\n" + SampleApp.METADATA))
+        .hasMessageContaining("more than 20000 values");
+  }
 }

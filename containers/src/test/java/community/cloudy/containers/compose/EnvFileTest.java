@@ -55,4 +55,10 @@ final class EnvFileTest {
     assertThat(EnvFile.templates("A=${B}/x # two\nexport C='$5'\nD=\"$A\"\n"))
         .containsExactlyInAnyOrderEntriesOf(Map.of("A", "${B}/x", "C", "$$5", "D", "$A"));
   }
+
+  @Test
+  void refusesLinesThatEachDoubleTheLast() {
+    assertThatThrownBy(() -> EnvFile.read("A=x\n" + "A=$A$A\n".repeat(22)))
+        .hasMessageContaining("too long");
+  }
 }

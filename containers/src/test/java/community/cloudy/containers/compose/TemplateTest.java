@@ -74,4 +74,9 @@ final class TemplateTest {
 
     assertThatThrownBy(() -> fill(deep)).hasMessageContaining("levels deep");
   }
+
+  @Test
+  void fillsOnlySoMuchIn() {
+    assertThatThrownBy(() -> fill("$A".repeat(200_000))).hasMessageContaining("too long");
+  }
 }

@@ -3,6 +3,8 @@ package community.cloudy.containers.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.Optional;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -65,5 +67,28 @@ final class YamlReaderTest {
 
     assertThat(YamlWriter.write((Yaml.Fields) Policy.mapTexts(read, t -> t.replace("$$", "$"))))
         .isEqualTo(text);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"%s", "{? %s : 1}"})
+  void refusesAliasesThatRepeatALongTextTooOften(String form) {
+    String text = "a: &a " + form.formatted("x".repeat(10_000)) + "\nb: [%s]\n";
+
+    assertThat(YamlReader.read("f", text.formatted("*a,".repeat(50))).fields()).hasSize(2);
+    assertThatThrownBy(() -> YamlReader.read("f", text.formatted("*a,".repeat(500))))
+        .hasMessageContaining("unfolds");
+  }
+
+  @Test
+  void boundsTheValuesOfAllFilesOfAStackTogether() {
+    String file = "services: {}\nx-list: [" + "1,".repeat(12_000) + "]\n";
+    Function<String, Source> including =
+        others ->
+            Source.read(
+                "main",
+                name -> Optional.of(name.equals("main") ? file + "include: " + others : file));
+
+    assertThat(including.apply("[one]")).isNotNull();
+    assertThatThrownBy(() -> including.apply("[one, two]")).hasMessageContaining("30000 values");
   }
 }

@@ -60,6 +60,9 @@ public final class YamlTree {
    */
   public record Fault(Kind kind, Origin origin, String what, Origin first) {}
 
+  /** How many characters all aliases together may stand for. */
+  private static final int MAX_UNFOLDED = 1 << 20;
+
   /** Hears of faults. Only after one of a key can reading go on; after any other it must throw. */
   private final Consumer<Fault> faults;
 
@@ -68,6 +71,7 @@ public final class YamlTree {
   private final Bounds bounds;
   private final Map<String, Yaml> anchors = new HashMap<>();
   private int values;
+  private long unfolded;
 
   private YamlTree(String source, Iterator<Event> events, Bounds bounds, Consumer<Fault> faults) {
     this.source = source;
@@ -166,13 +170,24 @@ public final class YamlTree {
     return value;
   }
 
-  /** A few lines could stand for millions of values. */
+  /** A few lines could stand for millions of values, or for one long text thousands of times. */
   private void count(Yaml value, int depth, Event alias) {
-    refuseIf(++values > bounds.values() || depth > bounds.depth(), Kind.UNFOLDS, alias, "");
+    unfolded += value instanceof Yaml.Scalar scalar ? scalar.text().length() : 0;
+    refuseIf(
+        ++values > bounds.values() || depth > bounds.depth() || unfolded > MAX_UNFOLDED,
+        Kind.UNFOLDS,
+        alias,
+        "");
     if (value instanceof Yaml.Items items) {
       items.items().forEach(item -> count(item, depth + 1, alias));
     } else if (value instanceof Yaml.Fields fields) {
-      fields.fields().values().forEach(field -> count(field.value(), depth + 1, alias));
+      fields
+          .fields()
+          .forEach(
+              (key, field) -> {
+                unfolded += key.length();
+                count(field.value(), depth + 1, alias);
+              });
     }
   }
 

@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 
 /** Tells of Compose projects and changes them; what takes long is a job. */
 final class StacksEndpoint {
@@ -46,6 +47,9 @@ final class StacksEndpoint {
 
   private final EngineCalls engine;
   private final Jobs jobs;
+
+  /** Even a short Compose file may unfold to some megabytes while it is checked. */
+  private final Semaphore validating = new Semaphore(2, true);
 
   @Doc(name = "Stacks")
   record StackList(List<StackJson> stacks) {}
@@ -230,7 +234,15 @@ final class StacksEndpoint {
   CompletableFuture<Reply> validate(Call call) {
     String name = call.at("name");
     Wanted wanted = call.body().as(StackPut.class).body().whole(call.caller(), Optional.empty());
-    return engine.answer(host -> PlanJson.of(host.stacks().plan(name, wanted)));
+    return engine.answer(
+        host -> {
+          validating.acquireUninterruptibly();
+          try {
+            return PlanJson.of(host.stacks().plan(name, wanted));
+          } finally {
+            validating.release();
+          }
+        });
   }
 
   CompletableFuture<Reply> up(Call call) {
