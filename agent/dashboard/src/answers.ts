@@ -255,7 +255,7 @@ export interface Backup {
   made: string;
   size: number;
   form: 'archive' | 'repository';
-  /** Why it was made: `asked`, `scheduled`, `before update`, `before removal` or `before restore`. Not there if the backup cannot be read. */
+  /** Why it was made: `asked`, `scheduled`, `before update`, `before removal`, `before restore`, `failed update` or `failed restore`. Not there if the backup cannot be read. */
   reason?: string;
   /** Bytes of all that it holds, unpacked. Not there if the backup cannot be read. */
   unpacked_size?: number;

@@ -79,7 +79,7 @@ export function Jobs() {
     const job = event.data as unknown as Job;
     note(job);
     // What the node began by itself is retried, and is in the list of issues while it fails.
-    if (job.state === 'failed' && job.by !== 'automatic') tellOfFailure(job);
+    if (job.problem && job.by !== 'automatic') tellOfFailure(job);
   });
   return (
     <details class="jobs" onToggle={(event) => setOpen(event.currentTarget.open)}>

@@ -20,6 +20,8 @@ export const nights = texts(
       'before update': 'before an update',
       'before removal': 'before it was deleted',
       'before restore': 'before a restore',
+      'failed update': 'left by a failed update',
+      'failed restore': 'left by a failed restore',
     } as Record<string, string>,
     restoreLoses: (stack: string, when: string) =>
       `All data of ${stack} will be as it was in this backup: ${when}. What is there now is backed up first, so you can get it back.`,
@@ -61,6 +63,8 @@ export const nights = texts(
       'before update': 'abans d’una actualització',
       'before removal': 'abans de suprimir-la',
       'before restore': 'abans d’una restauració',
+      'failed update': 'd’una actualització fallida',
+      'failed restore': 'd’una restauració fallida',
     },
     restoreLoses: (stack, when) =>
       `Totes les dades de ${stack} tornaran a ser com en aquesta còpia: ${when}. Abans es fa una còpia del que hi ha ara, i ho podreu recuperar.`,
@@ -101,6 +105,8 @@ export const nights = texts(
       'before update': 'antes de una actualización',
       'before removal': 'antes de eliminarla',
       'before restore': 'antes de una restauración',
+      'failed update': 'de una actualización fallida',
+      'failed restore': 'de una restauración fallida',
     },
     restoreLoses: (stack, when) =>
       `Todos los datos de ${stack} volverán a ser como en esta copia: ${when}. Antes se hace una copia de lo que hay ahora, y podrá recuperarlo.`,

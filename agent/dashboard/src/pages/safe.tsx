@@ -148,8 +148,9 @@ export function Calendar({ backups, only }: { backups: Backup[]; only?: string }
 /** The newest backup of each app, to go back to or to take a file from. */
 function Newest({ backups }: { backups: Backup[] }) {
   const t = nights();
-  // What a restore replaced is had back on the page of the app.
-  const own = backups.filter((one) => one.reason !== 'before restore');
+  // What a restore or a rollback replaced is had back on the page of the app.
+  const replaced = ['before restore', 'failed update', 'failed restore'];
+  const own = backups.filter((one) => !replaced.includes(one.reason ?? ''));
   const newest = [...new Map(own.reverse().map((one) => [one.stack, one])).values()].sort((a, b) =>
     a.stack.localeCompare(b.stack),
   );

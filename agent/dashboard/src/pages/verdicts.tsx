@@ -45,6 +45,8 @@ export function backupPress({ code, seen }: Check, again: Again): ComponentChild
           <Button onClick={accept}>{t.intended}</Button>
         </div>
       );
+    case 'backup-rolled-back':
+      return <Way to={['apps', 'backups', stack, seen.backup!]} word={common().details} />;
     case 'backup-rot':
     case 'backups-unread':
       return <Button onClick={() => begin('POST', '/v1/backup-check', {})}>{t.readAll}</Button>;

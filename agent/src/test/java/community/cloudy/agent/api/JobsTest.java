@@ -13,7 +13,10 @@ import community.cloudy.agent.api.jobs.Jobs;
 import community.cloudy.agent.events.EventType;
 import community.cloudy.auth.Person;
 import community.cloudy.auth.Role;
+import community.cloudy.base.Message;
+import community.cloudy.base.RefusedException;
 import community.cloudy.containers.Progress;
+import community.cloudy.containers.stacks.StackException;
 import community.cloudy.services.spi.json.Doc;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -163,6 +166,26 @@ final class JobsTest {
             });
 
     assertThat(awaited(path, "failed").toString()).contains("urn:cloudy:problem:failed");
+  }
+
+  @Test
+  void aCancelledJobNamesTheBackupOfWhatItsRollbackReplaced() throws Exception {
+    String path =
+        begin(
+            progress -> {
+              try {
+                return until(new CountDownLatch(1)).run(progress);
+              } catch (InterruptedException e) {
+                Message left = Message.of("stack-set-aside", Message.of("called-off"), "wiki_1");
+                throw new StackException(RefusedException.Code.FAILED, left, e);
+              }
+            });
+    awaited(path, "running");
+
+    rig.unix().send("DELETE", path, "");
+
+    assertThat(awaited(path, "cancelled").path("problem").path("detail").asText())
+        .endsWith("is in the backup wiki_1.");
   }
 
   @Test

@@ -181,7 +181,12 @@ final class AppUpdateIT {
     assertThat(done("backup", "ls").lines().filter(line -> line.startsWith("notes_"))).hasSize(1);
 
     publish("near", "notes", "1.2", mail, "[CMD, \"false\"]");
-    assertThat(refused("app", "update", "notes")).contains("Version 2 is back");
+    String answer = refused("app", "update", "notes");
+    assertThat(answer).contains("Version 2 is back");
+    String left = answer.replaceFirst("(?s).*is in the backup (\\w+).*", "$1");
+    assertThat(doctor()).contains("is only in " + left);
+    done("backup", "rm", left);
+    assertThat(doctor()).doesNotContain("is only in notes_");
     assertThat(said("notes")).contains("1.1 of Anna's", secret);
     assertThat(app("notes").path("version").asText()).isEqualTo("1.1");
     assertThat(app("notes").path("newest").asText()).isEqualTo("1.2");
@@ -191,6 +196,12 @@ final class AppUpdateIT {
     done("catalogue", "rm", "near");
     assertThat(app("notes").has("newest")).isFalse();
     assertThat(refused("app", "update", "notes")).contains("in a catalogue near");
+  }
+
+  private String doctor() {
+    Shell asking = new Shell(rig.socket());
+    int unused = asking.run("doctor");
+    return asking.out();
   }
 
   @Test

@@ -35,6 +35,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -87,12 +88,23 @@ public final class Backups {
     coverage = new Coverage(engine, stacks, folder);
     integrity = new Integrity(folder, repository, shelf);
     disk = new BackupDisk(folder, stacks.work().resolveSibling("backups.disk"));
-    stacks.undoBy(new UpdateUndo(this));
+    stacks.undoBy(new UpdateUndo(this, stacks));
   }
 
   /** Returns all backups, the newest first. Reads little more than their names. */
   public List<SavedStack> list() {
     return shelf.list();
+  }
+
+  /**
+   * Returns those that hold what a rollback has replaced, the newest first. No retention deletes
+   * them.
+   */
+  public List<SavedStack> rolledBack() {
+    List<SavedStack> all = list();
+    Map<String, SavedFiles.About> about = new TreeMap<>(files.about(all));
+    about.values().removeIf(it -> !Manifest.ROLLED_BACK.contains(it.reason()));
+    return all.stream().filter(it -> about.containsKey(it.id())).toList();
   }
 
   /**
@@ -351,7 +363,7 @@ public final class Backups {
             progress);
   }
 
-  private SavedStack write(Content what, Quiesce how, Progress progress) {
+  SavedStack write(Content what, Quiesce how, Progress progress) {
     String name = what.stack();
     Quiescing silence = new Quiescing(stacks, name, how, progress, () -> name);
     disk.check(Message.of("action-save", name));
@@ -544,7 +556,8 @@ public final class Backups {
   }
 
   /** Saves what is about to be replaced or removed, and leaves the stack stopped. */
-  SavedStack saveDiscarded(String stack, String reason, List<Place> shared, Progress progress) {
+  private SavedStack saveDiscarded(
+      String stack, String reason, List<Place> shared, Progress progress) {
     StackFiles files = stacks.files(stack);
     List<Place> places =
         Stream.concat(places(stack, App.among(files.content())).stream(), shared.stream())

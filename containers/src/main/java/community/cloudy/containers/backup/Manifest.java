@@ -56,6 +56,9 @@ public record Manifest(
   static final int MAX = 256 * 1024;
   static final String BEFORE_RESTORE = "before restore";
   static final String BEFORE_REMOVAL = "before removal";
+  static final String FAILED_UPDATE = "failed update";
+  static final String FAILED_RESTORE = "failed restore";
+  static final Set<String> ROLLED_BACK = Set.of(FAILED_UPDATE, FAILED_RESTORE);
   static final String FILES = "files/";
   static final String DATA = "data/";
   static final String IMAGES = "images/";
@@ -300,7 +303,9 @@ public record Manifest(
 
   /** Tells whether it holds what somebody replaced or removed, and not what is wanted. */
   public boolean isDiscarded() {
-    return reason.equals(BEFORE_RESTORE) || reason.equals(BEFORE_REMOVAL);
+    return reason.equals(BEFORE_RESTORE)
+        || reason.equals(BEFORE_REMOVAL)
+        || ROLLED_BACK.contains(reason);
   }
 
   byte[] write() {

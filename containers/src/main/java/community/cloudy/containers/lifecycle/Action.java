@@ -26,10 +26,8 @@ public enum Action {
   START,
   /** Runs the app's {@code backup.after} command. */
   RUN_HOOK,
-  /** Backs up what the failed version left. */
+  /** Backs up what a failed update or restore left. */
   SET_ASIDE,
-  /** Records that what a failed restore left is not needed. */
-  DISCARD,
   /** Restores the data from before the update. */
   PUT_BACK,
   /** Moves the data back that an exchange replaced. */

@@ -49,8 +49,9 @@ public final class Reconciler {
 
   private static Action undo(StackRecord record, Observed seen) {
     Operation operation = record.operation();
+    // The ports are open from the start, so people may have worked with a version that failed.
     if (record.exchanging() && operation.kind() == Kind.RESTORE && operation.has(Flag.STARTED)) {
-      return onData(seen.requested() ? Action.DISCARD : Action.SET_ASIDE, seen);
+      return onData(Action.SET_ASIDE, seen);
     }
     if (record.exchanging()) {
       return onData(Action.UNDO_EXCHANGE, seen);
@@ -58,9 +59,7 @@ public final class Reconciler {
     if (operation.kind() == Kind.UPDATE
         && operation.has(Flag.STARTED)
         && seen.hasData().getAsBoolean()) {
-      // While the agent was away, people may have worked with the new version.
-      boolean mayLoseWork =
-          !seen.requested() && !operation.backup().isEmpty() && !operation.has(Flag.SET_ASIDE);
+      boolean mayLoseWork = !operation.backup().isEmpty() && !operation.has(Flag.SET_ASIDE);
       return onData(mayLoseWork ? Action.SET_ASIDE : Action.PUT_BACK, seen);
     }
     // The folder of a plain new stack may have the only copy of the secrets for kept data.

@@ -23,7 +23,7 @@ public final class Transitions {
               .owing(Action.RESUME, false);
       case UNPAUSE, RESUME, RECREATE -> record.owing(action, false);
       case RUN_HOOK -> record.withHook(Optional.empty());
-      case SET_ASIDE, DISCARD ->
+      case SET_ASIDE ->
           record.with(
               operation
                   .with(Flag.SET_ASIDE, true)

@@ -102,18 +102,25 @@ final class EngineActions implements StackActions {
       case RESUME -> runtime.resume(context.starting(), progress);
       case RECREATE -> runtime.bringUp(record.applied(), false, context.starting(), progress);
       case RUN_HOOK -> runtime.run(Objects.requireNonNull(record.undo().hook()));
-      case SET_ASIDE -> store.backups().orElseThrow().setAside(name, progress);
       case UNDO_EXCHANGE -> exchange(record).undo();
       case CONFIRM_EXCHANGE -> exchange(record).confirm();
       case REVERT -> revert(record);
       case SWITCH_VOLUMES -> switchVolumes(record.operation());
       case DELETE -> delete(record.operation(), progress);
       case FORGET -> forget();
-      case DISCARD -> log.info("restored data discarded name={}", name);
-      case NONE, WAIT, PREPARE, ABORT ->
+      case NONE, WAIT, PREPARE, ABORT, SET_ASIDE ->
           throw new IllegalArgumentException(action + " is the loop's own");
     }
     return true;
+  }
+
+  @Override
+  public String setAside(StackRecord record, Progress progress) {
+    UpdateBackups backups = store.backups().orElseThrow();
+    return record.operation().kind() == Operation.Kind.UPDATE
+        ? backups.saveFailedUpdate(name, progress)
+        : backups.saveFailedRestore(
+            name, Objects.requireNonNull(record.undo().exchange()).places(), progress);
   }
 
   private boolean start(Context context) {

@@ -42,6 +42,12 @@ final class ReconcileLoop {
   private boolean waits;
   private Optional<Message> outcome = Optional.empty();
 
+  /** The id of the backup that this run made of a failed version's data. */
+  private Optional<String> setAside = Optional.empty();
+
+  /** Why that version failed. */
+  private Message undone = Message.EMPTY;
+
   /** Runs for a caller whose preparation is {@code request}, or for nobody. */
   ReconcileLoop(
       StackController stack, Optional<Saving> request, boolean startDue, Progress progress) {
@@ -107,6 +113,8 @@ final class ReconcileLoop {
           it ->
               Transitions.done(
                   it.with(it.operation().withBackup(saving.backup().orElse(""))), action));
+    } else if (action == Action.SET_ASIDE) {
+      setAside(record);
     } else if (stack
         .actions()
         .perform(
@@ -115,6 +123,22 @@ final class ReconcileLoop {
     } else if (action == Action.PUT_BACK) {
       keepFailedVersion(record);
     }
+  }
+
+  /** The failure names the backup from now on, so that the stack's problem does. */
+  private void setAside(StackRecord record) {
+    try {
+      setAside = Optional.of(stack.actions().setAside(record, progress));
+    } catch (RuntimeException e) {
+      throw new StackException(Code.FAILED, Message.of("stack-not-set-aside", e), e);
+    }
+    undone = Message.uncoded(record.operation().failure());
+    String failure = withBackup(undone).toString();
+    stack.update(it -> Transitions.done(it.with(it.operation().failed(failure)), Action.SET_ASIDE));
+  }
+
+  private Message withBackup(Message failure) {
+    return setAside.map(id -> Message.of("stack-set-aside", failure, id)).orElse(failure);
   }
 
   /** Pulling images may have taken an hour, so holds are looked at once more. */
@@ -188,16 +212,32 @@ final class ReconcileLoop {
     if (outcome.isPresent()) {
       throw new StackException(Code.FAILED, outcome.get(), first);
     }
+    RuntimeException unsaved = failures.get(Action.SET_ASIDE);
+    if (unsaved != null) {
+      throw new StackException(Code.FAILED, Message.of("stack-undo-failed", first, unsaved), first)
+          .unwell(started);
+    }
     if (failures.containsKey(Action.APPLY)
         && begun.previous() != 0
         && unresolved().isEmpty()
         && !waits) {
-      throw new StackException(
-              Code.FAILED,
-              Message.of("stack-rolled-back", first, begun.previous(), begun.operation().version()),
-              first)
-          .unwell(started);
+      Message back =
+          Message.of("stack-rolled-back", first, begun.previous(), begun.operation().version());
+      throw new StackException(Code.FAILED, withBackup(back), first).unwell(started);
     }
-    throw first;
+    throw setAside.isEmpty()
+        ? first
+        : new StackException(Code.FAILED, withBackup(Message.from(first)), first);
+  }
+
+  /** Throws what a job without a caller ends with: data that were set aside, or a retry's cause. */
+  void report() {
+    Optional<RuntimeException> failure = unresolved();
+    if (setAside.isPresent()) {
+      throw new StackException(Code.FAILED, withBackup(failure.map(Message::from).orElse(undone)));
+    }
+    if (failure.isPresent()) {
+      throw failure.get();
+    }
   }
 }

@@ -36,6 +36,9 @@ interface StackActions {
   /** Performs an action; returns false if START found the stack up, or PUT_BACK has no backup. */
   boolean perform(Action action, Context context);
 
+  /** Backs up the data that undoing the operation would replace, and returns the backup's id. */
+  String setAside(StackRecord record, Progress progress);
+
   /** Tells people of a failed action, and never throws. */
   void failed(Action action, Operation operation, String reason);
 

@@ -141,13 +141,9 @@ final class StackController {
     return new StackException(Code.CONFLICT, hold.reason());
   }
 
-  /** Moves the stack towards its desired state, and throws what will be retried. */
+  /** Moves the stack towards its desired state, and throws what was undone or will be retried. */
   void reconcile(Progress progress) {
-    Optional<RuntimeException> failure =
-        loop(Optional.empty(), wakeup.take(), progress).unresolved();
-    if (failure.isPresent()) {
-      throw failure.get();
-    }
+    loop(Optional.empty(), wakeup.take(), progress).report();
   }
 
   private ReconcileLoop loop(Optional<Saving> request, boolean startDue, Progress progress) {

@@ -34,6 +34,11 @@ public final class StackException extends RefusedException {
     return this;
   }
 
+  /** Tells whether a failure names the backup of what a rollback has replaced. */
+  public static boolean namesBackup(Throwable failure) {
+    return Message.from(failure).has("stack-set-aside");
+  }
+
   /** Tells whether a version was started, did not become well, and was taken back. */
   public boolean isUnwell() {
     return isUnwell;

@@ -3,6 +3,7 @@ package community.cloudy.containers.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import community.cloudy.containers.Dockerd;
@@ -14,6 +15,7 @@ import community.cloudy.containers.engine.EngineConfig;
 import community.cloudy.containers.stacks.JobRunner;
 import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.StackKeeper;
+import community.cloudy.containers.stacks.StackStorage;
 import community.cloudy.containers.stacks.Stacks;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -22,7 +24,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -91,6 +95,11 @@ final class RecoveryIT {
     return dockerd.docker("exec", dockerd.container("app", "app"), "sh", "-c", script);
   }
 
+  private static void inVolumes(String script) throws Exception {
+    dockerd.docker(
+        "run", "--rm", "-v", "app_a:/a", "-v", "app_b:/b", Dockerd.BUSYBOX, "sh", "-c", script);
+  }
+
   private static String files() throws Exception {
     return inApp("find /a /b -mindepth 1 | sort | xargs");
   }
@@ -151,12 +160,88 @@ final class RecoveryIT {
     assertThat(stacks.get("app").applied()).isEqualTo(1);
     assertThat(files()).isEqualTo("/a/first /b/first");
     assertThat(inspect(".HostConfig.RestartPolicy.Name")).isEqualTo("always");
-    assertThatCode(
+    assertThat(stacks.get("app").problem()).contains(setAside("migrated"));
+  }
+
+  /** Returns the id of the newest backup that a rollback made, which must have {@code file}. */
+  private String setAside(String file) throws IOException {
+    assertThat(backups.rolledBack()).isNotEmpty();
+    String id = backups.rolledBack().get(0).id();
+    assertThat(backups.manifest(id).isDiscarded()).isTrue();
+    backups.writeFile(id, file, OutputStream.nullOutputStream());
+    return id;
+  }
+
+  /**
+   * Returns what runs {@code script} in the app once it has started, and then does {@code next}.
+   */
+  private static Progress visitor(String script, Runnable next) {
+    AtomicBoolean came = new AtomicBoolean();
+    return (step, done, total) -> {
+      if (step.equals("wait until it is well") && !came.getAndSet(true)) {
+        assertThatCode(() -> inApp(script)).doesNotThrowAnyException();
+        next.run();
+      }
+    };
+  }
+
+  private void update(String script, Progress progress) {
+    StackFiles next = KilledAgent.app(script, "");
+    stacks.update("app", next, Optional.empty(), "ana", backups.saving("app", progress), progress);
+  }
+
+  @Test
+  void whatWasWrittenDuringACancelledUpdateIsInTheBackupThatTheAnswerNames() throws Exception {
+    create(KilledAgent.app("true", ""));
+    startAgent();
+
+    Throwable answer =
+        catchThrowable(
             () ->
-                backups.writeFile(
-                    backups.list().get(0).id(), "migrated", OutputStream.nullOutputStream()))
-        .as("what the new version left is kept")
-        .doesNotThrowAnyException();
+                update(
+                    "touch /a/migrated",
+                    visitor("touch /b/letter", Thread.currentThread()::interrupt)));
+    boolean unused = Thread.interrupted();
+
+    assertThat(answer).hasMessageContainingAll("Version 1 is back", setAside("letter"));
+    assertThat(files()).isEqualTo("/a/first /b/first");
+  }
+
+  @Test
+  void whatWasWrittenDuringAFailedRestoreOnANewBoxIsInTheBackupThatTheAnswerNames()
+      throws Exception {
+    create(KilledAgent.app("true", ""));
+    stacks.down("app", Progress.NONE);
+    inVolumes("touch /a/migrated");
+    String unfit = backups.create("app", "asked", Progress.NONE).id();
+    inVolumes("rm /a/migrated");
+    StackStorage.awaitData(folder.resolve("stacks"), "app");
+    startAgent();
+
+    Throwable answer =
+        catchThrowable(
+            () ->
+                backups.restore(
+                    unfit, Optional.empty(), true, "ana", visitor("touch /b/letter", () -> {})));
+
+    assertThat(answer).hasMessageContaining(setAside("letter"));
+    stacks.up("app", Progress.NONE);
+    assertThat(files()).isEqualTo("/a/first /b/first");
+  }
+
+  @Test
+  void dataThatCannotBeBackedUpAreNotRolledBack() throws Exception {
+    create(KilledAgent.app("true", ""));
+    startAgent();
+    Progress visitor = visitor("touch /b/letter; mknod /b/device c 1 8", () -> {});
+
+    assertThatThrownBy(() -> update("touch /a/migrated", visitor))
+        .hasMessageContainingAll("stays stopped", "is a device");
+    inVolumes("rm /b/device");
+
+    await().atMost(SOON).ignoreExceptions().until(() -> files().equals("/a/first /b/first"));
+    assertThat(stacks.get("app").applied()).isEqualTo(1);
+    String unused = setAside("letter");
   }
 
   @ParameterizedTest

@@ -90,6 +90,18 @@ final class LifecycleSimulationTest {
     }
   }
 
+  @ParameterizedTest
+  @EnumSource(names = {"BAD_UPDATE", "BAD_RESTORE"})
+  void theAnswerAndTheProblemNameTheBackupOfWhatARollbackReplaced(Request request) {
+    SimulatedBox box = new SimulatedBox(Map.of());
+
+    attempt(box, () -> ask(box, request, 2));
+
+    assertThat(box.setAside).hasSize(1);
+    assertThat(List.of(box.answer, box.controller.record().problem()))
+        .allMatch(it -> it.endsWith("is in the backup " + box.setAside.get(0) + "."));
+  }
+
   @Test
   void anInterruptedCreationIsKeptUnlessItCameFromABackup() {
     for (Operation.Kind kind : List.of(Operation.Kind.UPDATE, Operation.Kind.RESTORE)) {
@@ -142,6 +154,7 @@ final class LifecycleSimulationTest {
   }
 
   private static void attempt(SimulatedBox box, Runnable work) {
+    box.answer = "";
     try {
       box.controller.turn(
           Turn.CHANGE,
@@ -151,6 +164,7 @@ final class LifecycleSimulationTest {
           });
     } catch (StackException e) {
       box.trace.add("refused");
+      box.answer = e.getMessage();
     } catch (SimulatedBox.Killed e) {
       box.startAgent();
     }

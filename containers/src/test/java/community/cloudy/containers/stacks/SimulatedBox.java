@@ -42,11 +42,13 @@ final class SimulatedBox implements StackActions {
   final List<String> trace = new ArrayList<>();
   final Map<Integer, Fault> faults;
   final Map<String, Data> backups = new TreeMap<>();
+  final List<String> setAside = new ArrayList<>();
   final Set<Integer> unhealthy = new HashSet<>();
   final Set<Integer> acknowledged = new HashSet<>();
   StackController controller;
   Data data = new Data(1, Set.of());
   Data replaced;
+  String answer = "";
   int points;
   int containers = 1;
   long nanos;
@@ -159,6 +161,8 @@ final class SimulatedBox implements StackActions {
     assertThat(before).as("a start under a hold").isEmpty();
     dockerRestarts = true;
     run();
+    // The ports are open while the health check is awaited.
+    write();
     point("started");
     if (unhealthy.contains(version)) {
       throw failure();
@@ -187,7 +191,6 @@ final class SimulatedBox implements StackActions {
       }
       case UNPAUSE -> paused = false;
       case RUN_HOOK -> backupMode = false;
-      case SET_ASIDE -> copy();
       case PUT_BACK -> exchange(backups.get(record.operation().backup()));
       case UNDO_EXCHANGE -> {
         move(replaced == null ? data : replaced);
@@ -196,11 +199,18 @@ final class SimulatedBox implements StackActions {
       case CONFIRM_EXCHANGE -> replaced = null;
       case SWITCH_VOLUMES -> move(data);
       case DELETE, FORGET -> delete();
-      case REVERT, DISCARD -> {}
-      case NONE, WAIT, PREPARE, ABORT -> throw new AssertionError(action);
+      case REVERT -> {}
+      case NONE, WAIT, PREPARE, ABORT, SET_ASIDE -> throw new AssertionError(action);
     }
     point(action + " done");
     return true;
+  }
+
+  @Override
+  public String setAside(StackRecord record, Progress progress) {
+    String id = copy();
+    setAside.add(id);
+    return id;
   }
 
   private void delete() {

@@ -25,7 +25,7 @@ import java.util.Optional;
  * @param begun when it was asked for
  * @param ended when it came to an end
  * @param result what it brought, once it is done
- * @param problem why it failed
+ * @param problem why it failed; of a cancelled one, which backup has what its rollback replaced
  */
 public record Job(
     String id,
@@ -103,6 +103,11 @@ public record Job(
 
   public Job cancelled(Instant now) {
     return over(State.CANCELLED, Optional.empty(), Optional.empty(), now);
+  }
+
+  /** Returns it cancelled, with what the caller must know of its undoing. */
+  public Job cancelled(Problem left, Instant now) {
+    return over(State.CANCELLED, Optional.empty(), Optional.of(left.json()), now);
   }
 
   public Job failed(Problem why, Instant now) {

@@ -176,7 +176,7 @@ public final class Jobs implements JobRunner, AutoCloseable {
       return result;
     } catch (RuntimeException | Error e) {
       if (wasCancelled(entry)) {
-        move(entry, entry.job.cancelled(clock.instant()));
+        move(entry, cancelled(entry.job, e, clock.instant()));
         throw new StackException(RefusedException.Code.CONFLICT, Message.of("called-off"), e);
       }
       move(entry, entry.job.failed(ApiException.problemOf(e), clock.instant()));
@@ -214,12 +214,18 @@ public final class Jobs implements JobRunner, AutoCloseable {
       boolean calledOff = wasCancelled(entry);
       Problem why = calledOff ? CALLED_OFF : problem(entry.job, e);
       problem = Optional.of(why);
-      end = now -> calledOff ? entry.job.cancelled(now) : entry.job.failed(why, now);
+      end = now -> calledOff ? cancelled(entry.job, e, now) : entry.job.failed(why, now);
     } finally {
       release(entry);
     }
     move(entry, end.apply(clock.instant()));
     return problem;
+  }
+
+  private static Job cancelled(Job job, Throwable end, Instant now) {
+    return StackException.namesBackup(end)
+        ? job.cancelled(ApiException.problemOf(end), now)
+        : job.cancelled(now);
   }
 
   /** Hears how far a job is. */

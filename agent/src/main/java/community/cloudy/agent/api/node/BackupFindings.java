@@ -29,6 +29,8 @@ final class BackupFindings {
   /** For so long people are told of what has happened and is over. */
   private static final Duration TOLD = Duration.ofDays(7);
 
+  private static final int MOST_NAMED = 5;
+
   private BackupFindings() {}
 
   /** Returns what is found on a node, and hands the verdicts behind that to {@code judged}. */
@@ -67,7 +69,26 @@ final class BackupFindings {
       found.add(new Finding("backup", Diagnosis.BACKUPS_NEEDLESS, Map.of()));
     }
     apps.ifPresent(it -> found.addAll(events(it, node.clock().instant().minus(TOLD))));
+    apps.ifPresent(it -> found.addAll(rolledBack(it.backups().rolledBack())));
     return List.copyOf(found);
+  }
+
+  /** Returns one for each stack. The backups are its only record, so no crash can lose it. */
+  static List<Finding> rolledBack(List<SavedStack> newestFirst) {
+    Map<String, List<String>> ids = new TreeMap<>();
+    newestFirst.forEach(
+        it -> ids.computeIfAbsent(it.stack(), key -> new ArrayList<>()).add(it.id()));
+    List<Finding> found = new ArrayList<>();
+    ids.forEach(
+        (stack, all) -> {
+          String named = all.stream().limit(MOST_NAMED).collect(Collectors.joining(", "));
+          found.add(
+              new Finding(
+                  "backup " + stack,
+                  Diagnosis.BACKUP_ROLLED_BACK,
+                  Map.of("stack", stack, "backup", all.get(0), "backups", named)));
+        });
+    return found;
   }
 
   private static List<Finding> events(AppsHost apps, Instant since) {

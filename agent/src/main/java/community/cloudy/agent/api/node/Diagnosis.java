@@ -179,6 +179,10 @@ enum Diagnosis {
       State.FAILING,
       "most files in {places} vanished or changed; the backup {backup} from before is kept",
       "To get them back: cloudy backup restore {backup} --replace. If it is intended: cloudy backup create {stack}"),
+  BACKUP_ROLLED_BACK(
+      State.WARNING,
+      "an update or restore was rolled back; what was written while it ran is only in {backups}",
+      "Take what you need from it: cloudy backup export {backup} FILE. To end this warning, delete it: cloudy backup rm {backup}"),
   BACKUP_DAMAGED(
       State.FAILING,
       "its newest backup is damaged",

@@ -43,8 +43,8 @@ final class BackupsEndpoint {
   record ListedBackup(
       @Flat SavedStack saved,
       @Doc(
-              "Why it was made: `asked`, `scheduled`, `before update`, `before removal` or `before"
-                  + " restore`. Not there if the backup cannot be read.")
+              "Why it was made: `asked`, `scheduled`, `before update`, `before removal`, `before"
+                  + " restore`, `failed update` or `failed restore`. Not there if the backup cannot be read.")
           Optional<String> reason,
       @Doc("Bytes of all that it holds, unpacked. Not there if the backup cannot be read.")
           Optional<Long> unpackedSize) {

@@ -54,7 +54,16 @@ public final class TenantRules {
 
   /** These lead to backups that no retention removes. */
   static final Set<String> BACKS_UP =
-      Set.of("createBackup", "restoreBackup", "installApp", "createStack", "importStack");
+      Set.of(
+          "createBackup",
+          "restoreBackup",
+          "installApp",
+          "createStack",
+          "importStack",
+          "putStack",
+          "rollbackStack",
+          "updateApp",
+          "changeAppSettings");
 
   /** The changes that a suspended tenant needs in order to leave with their data. */
   static final Set<String> LEAVING =
