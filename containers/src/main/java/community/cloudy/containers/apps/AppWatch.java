@@ -36,6 +36,9 @@ public final class AppWatch {
   private final Map<String, Watched> watched = new HashMap<>();
   private final Map<String, Message> outdated = new ConcurrentHashMap<>();
 
+  /** The hash of the values that a stack last failed with, by name. */
+  private final Map<String, String> failed = new ConcurrentHashMap<>();
+
   private static final class Watched {
     String plain = "";
     String pending = "";
@@ -57,6 +60,7 @@ public final class AppWatch {
 
   /** Looks at all stacks; to be called about every ten seconds. Blocks. */
   public void look() {
+    stacks.hooks().refreshBy(this::beforeStart);
     List<Stack> active =
         stacks.names().isEmpty()
             ? List.of()
@@ -112,21 +116,54 @@ public final class AppWatch {
   /** Returns whether a change is under way. What passes within a look restarts nothing. */
   private boolean refresh(Stack stack, StackFiles files, Watched state) {
     Map<String, byte[]> supplied = stacks.hooks().supplied(stack.name(), files);
-    String pending = new StackFiles(new TreeMap<>(supplied)).hash() + stack.changed();
+    String pending = hash(supplied) + stack.changed();
     state.pendingLooks = pending.equals(state.pending) ? state.pendingLooks + 1 : 1;
     state.pending = pending;
     if (supplied.isEmpty()) {
       outdated.remove(stack.name());
       return false;
     }
-    boolean losesProxy =
-        running.door().get().equals(FrontDoor.NONE)
-            && Installation.env(files.content()).contains("CLOUDY_URL='https:");
-    int overdue = state.pendingLooks - (losesProxy ? PROXY_GONE : CONFIRMED);
+    int overdue = state.pendingLooks - (losesProxy(files) ? PROXY_GONE : CONFIRMED);
     if (overdue >= 0 && overdue % RETRY_EVERY == 0) {
       apply(stack.name(), files, state);
     }
     return overdue <= 0;
+  }
+
+  private boolean losesProxy(StackFiles files) {
+    return running.door().get().equals(FrontDoor.NONE)
+        && Installation.env(files.content()).contains("CLOUDY_URL='https:");
+  }
+
+  private static String hash(Map<String, byte[]> supplied) {
+    return new StackFiles(new TreeMap<>(supplied)).hash();
+  }
+
+  /** Runs in the stack's turn, on any thread. A retried start must not make a version each time. */
+  private void beforeStart(String name) {
+    StackFiles files = stacks.appliedFiles(name);
+    Map<String, byte[]> supplied = stacks.hooks().supplied(name, files);
+    if (!supplied.isEmpty()
+        && !hash(supplied).equals(failed.get(name))
+        && !losesProxy(files)
+        && !stacks.get(name).changed()) {
+      update(name, files);
+    }
+  }
+
+  private void update(String name, StackFiles files) {
+    failed.put(name, hash(stacks.hooks().supplied(name, files)));
+    String unused =
+        stacks.asJob(
+            "stack.apply",
+            name,
+            Progress.NONE,
+            job -> {
+              stacks.update(
+                  name, files, Optional.of(files.hash()), "node", CheckedSaving.SAME_DATA, job);
+              return name;
+            });
+    failed.remove(name);
   }
 
   private void apply(String name, StackFiles files, Watched state) {
@@ -137,21 +174,7 @@ public final class AppWatch {
               () -> {
                 Stack now = stacks.get(name);
                 if (!now.changed() && isActive(now)) {
-                  String unused =
-                      stacks.asJob(
-                          "stack.apply",
-                          name,
-                          Progress.NONE,
-                          job -> {
-                            stacks.update(
-                                name,
-                                files,
-                                Optional.of(files.hash()),
-                                "node",
-                                CheckedSaving.SAME_DATA,
-                                job);
-                            return name;
-                          });
+                  update(name, files);
                 }
                 return !now.changed();
               });

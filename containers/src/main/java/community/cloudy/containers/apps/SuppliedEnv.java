@@ -12,14 +12,8 @@ import java.util.stream.Collectors;
 /** The part of a stack's {@code .env} that the node writes. A variable set outside of it wins. */
 final class SuppliedEnv {
   private static final String BEGIN = StackHooks.SUPPLIED;
-  private static final String END = "# End of Cloudy's values.";
-  private static final Pattern BLOCK =
-      Pattern.compile(
-          "(?m)^"
-              + Pattern.quote(BEGIN)
-              + "\\h*\\R(?:CLOUDY_.*\\R?){0,200}|^"
-              + Pattern.quote(END)
-              + "\\h*\\R?");
+  private static final String END = StackHooks.SUPPLIED_END;
+  private static final Pattern BLOCK = StackHooks.SUPPLIED_PART;
 
   private SuppliedEnv() {}
 

@@ -1,8 +1,12 @@
 package community.cloudy.containers.stacks;
 
+import community.cloudy.containers.compose.EnvFile;
+import community.cloudy.containers.policy.PolicyException;
 import community.cloudy.containers.policy.Yaml;
+import community.cloudy.containers.policy.YamlReader;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Addresses of published ports that nobody wrote: the policy had put the node's address there. They
@@ -18,6 +23,7 @@ import java.util.regex.Pattern;
 final class DerivedAddresses {
   private static final Pattern PORT =
       Pattern.compile("(\\[[0-9a-fA-F:.]+\\]|[0-9]+(?:\\.[0-9]+){3}):(.*)");
+  private static final Pattern VARIABLE = Pattern.compile("\\$\\{?(\\w+)");
 
   private DerivedAddresses() {}
 
@@ -68,17 +74,47 @@ final class DerivedAddresses {
     Pattern alone =
         Pattern.compile(
             "(?<![0-9.])" + Pattern.quote(address) + "(?=\\]?:[^:/\\s]*:|[\"'\\s\\]},]|$)");
-    // A variable may be an address with one port, which the Compose file leads to another.
-    Pattern variable =
-        Pattern.compile("(?m)=\\s*[\"']?\\[?" + Pattern.quote(address) + "\\]?:[0-9-]+[\"']?\\s*$");
     boolean written =
-        files.content().entrySet().stream()
-            .anyMatch(
-                file -> {
-                  String content = new String(file.getValue(), StandardCharsets.UTF_8);
-                  return alone.matcher(content).find()
-                      || (file.getKey().equals(StackFiles.ENV) && variable.matcher(content).find());
-                });
+        composeTexts(files).anyMatch(content -> alone.matcher(content).find())
+            || isInPortVariable(address, files);
     return written ? port : Yaml.quoted(parts.group(2));
+  }
+
+  private static Stream<String> composeTexts(StackFiles files) {
+    return files.content().entrySet().stream()
+        .filter(file -> !file.getKey().equals(StackFiles.ENV))
+        .map(file -> new String(file.getValue(), StandardCharsets.UTF_8));
+  }
+
+  /** The node puts its address into other variables too: those it supplies, and a store's host. */
+  private static boolean isInPortVariable(String address, StackFiles files) {
+    Pattern named = Pattern.compile("(?<![0-9.])" + Pattern.quote(address) + "(?![0-9.])");
+    String own = StackHooks.SUPPLIED_PART.matcher(files.env()).replaceAll("");
+    Map<String, String> naming = new HashMap<>(EnvFile.read(own));
+    naming.values().removeIf(value -> !named.matcher(value).find());
+    return !naming.isEmpty()
+        && composeTexts(files)
+            .flatMap(DerivedAddresses::portTexts)
+            .flatMap(text -> VARIABLE.matcher(text).results())
+            .anyMatch(it -> naming.containsKey(it.group(1)));
+  }
+
+  private static Stream<String> portTexts(String file) {
+    try {
+      return portTexts(YamlReader.read("", file), false);
+    } catch (PolicyException e) {
+      // It is no Compose file.
+      return Stream.empty();
+    }
+  }
+
+  private static Stream<String> portTexts(Yaml value, boolean inPorts) {
+    if (value instanceof Yaml.Fields fields) {
+      return fields.fields().entrySet().stream()
+          .flatMap(it -> portTexts(it.getValue().value(), inPorts || it.getKey().equals("ports")));
+    }
+    return value instanceof Yaml.Items items
+        ? items.items().stream().flatMap(item -> portTexts(item, inPorts))
+        : Yaml.text(value).filter(any -> inPorts).stream();
   }
 }

@@ -4,9 +4,11 @@ import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException.Code;
 import community.cloudy.containers.data.Exchanges;
 import community.cloudy.containers.engine.Engine;
+import community.cloudy.containers.lifecycle.StackRecord;
 import community.cloudy.containers.stacks.StackQueue.Turn;
 import community.cloudy.containers.tenants.TenantSandbox;
 import community.cloudy.gossip.serf.DaemonThreads;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +27,7 @@ import org.slf4j.LoggerFactory;
 /** The controllers of all stacks, and the work that nobody has asked them for. Thread-safe. */
 final class StackControllers {
   static final int AT_ONCE = 4;
+  private static final Duration VALUES_PATIENCE = Duration.ofMinutes(1);
   private static final Logger log = LoggerFactory.getLogger(StackControllers.class);
 
   private final StackStore store;
@@ -173,7 +176,36 @@ final class StackControllers {
                 }));
   }
 
+  /**
+   * Has the node's current values applied to a stack that is about to start. If that fails, it
+   * starts with those that it has.
+   */
+  void refresh(StackController stack) {
+    String name = stack.name();
+    logging(
+        name,
+        () -> {
+          if (takesValues(name, stack.record()) && !runtime(name).isUp()) {
+            stack.queue().shift(Turn.RECONCILE, Turn.STARTING);
+            // After a boot the values are known only once the modules run. A stack waits for that
+            // only if its own are certainly out of date.
+            store.hooks().refresh(name, runtime(name).hasMoved() ? VALUES_PATIENCE : Duration.ZERO);
+          }
+        });
+  }
+
+  private boolean takesValues(String name, StackRecord record) {
+    return record.applied() != 0
+        && !record.unfinished()
+        && !store.journal(name).trial()
+        && store.versions(name).files(record.applied()).env().contains(StackHooks.SUPPLIED)
+        && holds.of(name, record).isEmpty();
+  }
+
   private void reconcile(StackController stack) {
+    if (stack.wakeup().isStartDue() && stack.record().up()) {
+      refresh(stack);
+    }
     JobRunner runner = stack.record().unfinished() ? jobs : JobRunner.NONE;
     boolean unused =
         runner.run(

@@ -118,6 +118,11 @@ public record StackFiles(SortedMap<String, byte[]> content) {
     return "StackFiles" + content.keySet();
   }
 
+  /** Returns the text of the file of variables; empty if there is none. */
+  String env() {
+    return new String(content.getOrDefault(ENV, new byte[0]), StandardCharsets.UTF_8);
+  }
+
   /** Tells whether the stack waits for its first admin, and so publishes only on loopback. */
   boolean isUnclaimed() {
     return content.getOrDefault(UNCLAIMED, new byte[0]).length > 0;

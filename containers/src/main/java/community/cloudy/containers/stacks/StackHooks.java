@@ -1,14 +1,18 @@
 package community.cloudy.containers.stacks;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -20,6 +24,18 @@ public final class StackHooks {
   public static final String SUPPLIED =
       "# Cloudy rewrites these values. To override one, set it above this line.";
 
+  /** The line after the node's variables. */
+  public static final String SUPPLIED_END = "# End of Cloudy's values.";
+
+  /** Finds the node's part of a {@code .env}. */
+  public static final Pattern SUPPLIED_PART =
+      Pattern.compile(
+          "(?m)^"
+              + Pattern.quote(SUPPLIED)
+              + "\\h*\\R(?:CLOUDY_.*\\R?){0,200}|^"
+              + Pattern.quote(SUPPLIED_END)
+              + "\\h*\\R?");
+
   /** The variable with the issuer of a stack's single sign-on. */
   public static final String ISSUER = "CLOUDY_OIDC_ISSUER";
 
@@ -28,6 +44,8 @@ public final class StackHooks {
   private final Map<String, String> siteProblems = new ConcurrentHashMap<>();
   private volatile Function<Target, Map<String, byte[]>> supplier = target -> Map.of();
   private volatile BiConsumer<String, StackFiles> resumedCheck = (name, files) -> {};
+  private final CountDownLatch valuesKnown = new CountDownLatch(1);
+  private volatile Consumer<String> refresher = name -> {};
 
   /**
    * A stack whose files are about to be resolved.
@@ -63,6 +81,26 @@ public final class StackHooks {
   public Map<String, byte[]> supplied(String name, StackFiles files) {
     return supplied(
         name, store.journal(name), file -> Optional.ofNullable(files.content().get(file)));
+  }
+
+  /**
+   * Sets what applies the node's current values to a stack that is about to start. To be called
+   * once they are known.
+   */
+  public void refreshBy(Consumer<String> refresh) {
+    refresher = refresh;
+    valuesKnown.countDown();
+  }
+
+  /** Has a stack's values applied, unless they are still unknown after {@code patience}. */
+  void refresh(String name, Duration patience) {
+    try {
+      if (valuesKnown.await(patience.toMillis(), TimeUnit.MILLISECONDS)) {
+        refresher.accept(name);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   /** Sets what replaces {@link Saving#verify} for an update that is finished after a crash. */

@@ -143,6 +143,19 @@ record StackRuntime(String name, StackStore store, AppliedStacks applied, Engine
     }
   }
 
+  /** Tells whether the applied version runs as it should. */
+  boolean isUp() {
+    Journal journal = store.journal(name);
+    return applied.isUp(name, journal, allowed(journal, journal.applied(), Progress.NONE));
+  }
+
+  /** Tells whether its ports are to be on other addresses than at its last start. */
+  boolean hasMoved() {
+    Journal journal = store.journal(name);
+    return !DerivedAddresses.of(allowed(journal, journal.applied(), Progress.NONE))
+        .equals(DerivedAddresses.of(applied.run(name, journal)));
+  }
+
   /** Brings the applied version up unless it is; tells whether it had to. */
   boolean start(Runnable starting, Progress progress) {
     Journal journal = store.journal(name);

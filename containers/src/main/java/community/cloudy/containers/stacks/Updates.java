@@ -271,6 +271,7 @@ final class Updates {
   void up(String name, Progress progress) {
     Journal journal = store.journal(name);
     if (journal.applied() != 0) {
+      controllers.refresh(controllers.of(name));
       controllers.of(name).up(progress);
       return;
     }

@@ -41,6 +41,10 @@ final class Wakeup {
     return backoff.isZero() ? woken : nanos.getAsLong() - failedAt >= backoff.toNanos();
   }
 
+  synchronized boolean isStartDue() {
+    return startDue;
+  }
+
   /** Begins a run, and returns whether it is to start the stack. */
   synchronized boolean take() {
     boolean start = startDue;

@@ -8,13 +8,18 @@ import community.cloudy.containers.Progress;
 import community.cloudy.containers.apps.App;
 import community.cloudy.containers.apps.AppFolder;
 import community.cloudy.containers.apps.AppId;
+import community.cloudy.containers.apps.AppWatch;
 import community.cloudy.containers.apps.Form;
+import community.cloudy.containers.apps.FrontDoor;
 import community.cloudy.containers.apps.Installation;
+import community.cloudy.containers.apps.NodeValues;
 import community.cloudy.containers.apps.NodeValuesTest;
+import community.cloudy.containers.apps.RunningApps;
 import community.cloudy.containers.apps.ShippedApps;
 import community.cloudy.containers.engine.Container;
 import community.cloudy.containers.stacks.ServiceState;
 import community.cloudy.containers.stacks.StackFiles;
+import community.cloudy.containers.stacks.Stacks;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -24,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -36,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 final class AppLifecycleIT {
   private static final List<String> IMAGES =
-      Stream.of("nextcloud", "mosquitto")
+      Stream.of("nextcloud", "mosquitto", "dokuwiki")
           .flatMap(id -> ShippedApps.all().get(new AppId(id)).images().values().stream())
           .toList();
 
@@ -121,6 +127,43 @@ final class AppLifecycleIT {
       assertThat(second.content(id + "_" + volume)).isEqualTo(before.get(volume));
     }
     assertThat(announced(second, id)).isEqualTo(announcedOf(folder, id));
+  }
+
+  /** Returns the stacks of an agent that starts on a box with that address. */
+  private static Stacks agentAt(String address) throws Exception {
+    first.dockerd().inside("ip", "addr", "add", address + "/32", "dev", "lo");
+    Stacks stacks = SavingNode.stacks(temp.resolve("3"), first.dockerd(), first.engine(), address);
+    NodeValues.Facts facts =
+        new NodeValues.Facts(
+            FrontDoor.NONE, address, List.of(address), List.of(), Optional.empty(), "UTC");
+    stacks.hooks().supplyBy(new NodeValues(stack -> facts));
+    return stacks;
+  }
+
+  @Test
+  void startsWithTheNodesNewValuesAfterABootAtAnotherAddress() throws Exception {
+    Dockerd dockerd = first.dockerd();
+    // The stand-in has no PHP.
+    StackFiles files =
+        files(ShippedApps.all().get(new AppId("dokuwiki")), Map.of())
+            .with("start.sh", "#!/bin/sh\ntouch /tmp/health.php\nexec httpd -f -p 8080 -h /tmp\n");
+    agentAt("10.9.8.7").create("wiki", files, "anna", Progress.NONE);
+    dockerd.docker("kill", dockerd.container("wiki", "app"));
+    dockerd.inside("ip", "addr", "del", "10.9.8.7/32", "dev", "lo");
+
+    Stacks stacks = agentAt("10.9.8.9");
+    CompletableFuture<Void> boot = CompletableFuture.runAsync(stacks::restore);
+    new AppWatch(stacks, new RunningApps(first.engine(), () -> FrontDoor.NONE, () -> "10.9.8.9"))
+        .look();
+    boot.join();
+
+    assertThat(stacks.get("wiki").problem()).isEmpty();
+    String container = dockerd.container("wiki", "app");
+    assertThat(dockerd.docker("port", container)).contains("10.9.8.9:");
+    assertThat(dockerd.docker("exec", container, "env"))
+        .contains("10.9.8.9")
+        .doesNotContain("10.9.8.7");
+    stacks.remove("wiki", false, Progress.NONE);
   }
 
   private static void assertAllIsWell(SavingNode node, String id) {

@@ -96,7 +96,11 @@ record SavingNode(Dockerd dockerd, Engine engine, Stacks stacks, Backups backups
   }
 
   private static Stacks stacks(Path folder, Dockerd dockerd, Engine engine) {
-    Policy policy = new Policy(Settings.of(Settings.LIMITS, "127.0.0.1", dockerd.socket()));
+    return stacks(folder, dockerd, engine, "127.0.0.1");
+  }
+
+  static Stacks stacks(Path folder, Dockerd dockerd, Engine engine, String address) {
+    Policy policy = new Policy(Settings.of(Settings.LIMITS, address, dockerd.socket()));
     return new Stacks(
         folder.resolve("stacks"),
         engine,

@@ -35,4 +35,17 @@ final class DerivedAddressesTest {
     assertThat(left("ports: ['${HTTP_PORT}:80']", "HTTP_PORT='8080'\n")).isEqualTo(plain);
     assertThat(left("image: 127.0.0.1:5000/web", "HTTP_PORT='8080'\n")).isEqualTo(plain);
   }
+
+  @Test
+  void anAddressInAVariableCountsOnlyIfAPersonGaveItToAPort() {
+    String plain = "8080:80/tcp";
+    String supplied = StackHooks.SUPPLIED + "\nCLOUDY_HOST='127.0.0.1'\n";
+    assertThat(left("ports: ['8080:80']", supplied)).isEqualTo(plain);
+    assertThat(left("ports: ['${CLOUDY_HOST}:8080:80']", supplied)).isEqualTo(plain);
+    assertThat(left("{ports: ['8080:80'], hostname: $HOST}", "HOST=127.0.0.1")).isEqualTo(plain);
+
+    String kept = "127.0.0.1:" + plain;
+    assertThat(left("ports: [{host_ip: $AT}]", "HOME=127.0.0.1\nAT=${HOME}")).isEqualTo(kept);
+    assertThat(left("ports: ['$AT:80']", "AT=127.0.0.1:8080 # private")).isEqualTo(kept);
+  }
 }
