@@ -136,7 +136,10 @@ final class AppliedStacks {
   StackFiles current(String name, Journal journal, Set<String> more) {
     StackFolder folder = store.folder(name, journal);
     Set<String> names = new LinkedHashSet<>(List.of(journal.file(), StackFiles.ENV));
-    store.versions(name).names(newest(name, journal)).ifPresent(names::addAll);
+    store
+        .versions(name)
+        .names(newest(name, journal))
+        .ifPresentOrElse(names::addAll, () -> names.addAll(journal.sources()));
     names.addAll(more);
     TreeMap<String, byte[]> content = new TreeMap<>();
     names.forEach(file -> folder.read(file).ifPresent(bytes -> content.put(file, bytes)));

@@ -107,7 +107,17 @@ public final class Compose {
    * @param warnings hears what Compose warns of, such as a variable that is not set
    */
   String config(Project project, Consumer<String> warnings) {
-    Command.Result result = call(Message.of("action-read"), project, QUICK, MAX_MODEL, "config");
+    return config(project, List.of(), warnings);
+  }
+
+  /** Returns the same with {@code overrides} merged into the project's file, in their order. */
+  String config(Project project, List<Path> overrides, Consumer<String> warnings) {
+    List<String> arguments = new ArrayList<>();
+    overrides.forEach(file -> arguments.addAll(List.of("-f", file.toString())));
+    arguments.add("config");
+    Command.Result result =
+        call(
+            Message.of("action-read"), project, QUICK, MAX_MODEL, arguments.toArray(String[]::new));
     if (!result.whole()) {
       throw failed(
           Message.of("action-read"),

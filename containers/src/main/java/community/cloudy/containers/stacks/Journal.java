@@ -3,6 +3,7 @@ package community.cloudy.containers.stacks;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import community.cloudy.containers.lifecycle.StackRecord;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -19,6 +20,7 @@ import java.util.Set;
  * @param swarm whether the Swarm runs it that this node manages
  * @param trial whether it is a copy that only proves a backup, cut off from all else
  * @param shown whether the node itself reaches the trial, to show it to people
+ * @param sources the files that an adopted stack was made of, for as long as it has no version
  */
 record Journal(
     @JsonUnwrapped StackRecord state,
@@ -29,13 +31,15 @@ record Journal(
     Map<String, String> ports,
     boolean swarm,
     boolean trial,
-    boolean shown) {
+    boolean shown,
+    List<String> sources) {
   static final Journal NEW = of(false, "", StackFiles.COMPOSE);
 
   Journal {
     folder = folder == null ? "" : folder;
     ended = ended == null ? Set.of() : Set.copyOf(ended);
     ports = ports == null ? Map.of() : Map.copyOf(ports);
+    sources = sources == null ? List.of() : List.copyOf(sources);
     if (file == null) {
       throw new IllegalArgumentException("a stack's journal has a file");
     }
@@ -44,7 +48,16 @@ record Journal(
 
   static Journal of(boolean up, String folder, String file) {
     return new Journal(
-        StackRecord.NEW.withUp(up), folder, file, Set.of(), false, Map.of(), false, false, false);
+        StackRecord.NEW.withUp(up),
+        folder,
+        file,
+        Set.of(),
+        false,
+        Map.of(),
+        false,
+        false,
+        false,
+        List.of());
   }
 
   Optional<Path> adopted() {
@@ -64,25 +77,29 @@ record Journal(
   }
 
   Journal with(StackRecord next) {
-    return new Journal(next, folder, file, ended, copy, ports, swarm, trial, shown);
+    return new Journal(next, folder, file, ended, copy, ports, swarm, trial, shown, sources);
   }
 
   Journal ended(Set<String> services) {
-    return new Journal(state, folder, file, services, copy, ports, swarm, trial, shown);
+    return new Journal(state, folder, file, services, copy, ports, swarm, trial, shown, sources);
+  }
+
+  Journal madeOf(List<String> files) {
+    return new Journal(state, folder, file, ended, copy, ports, swarm, trial, shown, files);
   }
 
   /** Returns this of a copy whose ports were moved so. */
   Journal copied(Map<String, String> moved) {
-    return new Journal(state, folder, file, ended, true, moved, swarm, trial, shown);
+    return new Journal(state, folder, file, ended, true, moved, swarm, trial, shown, sources);
   }
 
   /** Returns this of a stack that the Swarm runs, if {@code shared}. */
   Journal inSwarm(boolean shared) {
-    return new Journal(state, folder, file, ended, copy, ports, shared, trial, shown);
+    return new Journal(state, folder, file, ended, copy, ports, shared, trial, shown, sources);
   }
 
   /** Returns this of a trial, which publishes nothing. */
   Journal tried(boolean reached) {
-    return new Journal(state, folder, file, ended, true, Map.of(), false, true, reached);
+    return new Journal(state, folder, file, ended, true, Map.of(), false, true, reached, sources);
   }
 }

@@ -3,6 +3,7 @@ package community.cloudy.containers.stacks;
 import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.containers.engine.Container;
 import community.cloudy.containers.engine.Engine;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,11 +11,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** What the engine has of Compose projects, told by the labels Compose sets. */
 final class Projects {
   private static final String FOLDER = "com.docker.compose.project.working_dir";
   private static final String FILES = "com.docker.compose.project.config_files";
+  private static final String VARIABLES = "com.docker.compose.project.environment_file";
 
   private final Engine engine;
 
@@ -62,19 +65,41 @@ final class Projects {
     return label(containers, FOLDER).filter(path -> path.startsWith("/")).map(Path::of);
   }
 
-  /** Returns the Compose file that a project's labels name, within its folder. */
-  static Optional<String> file(List<Container> containers) {
-    Optional<Path> folder = folder(containers);
-    return label(containers, FILES)
-        .filter(files -> !files.contains(","))
-        .flatMap(
-            file -> {
-              Path path = Path.of(file);
-              boolean inside = folder.isPresent() && path.startsWith(folder.get());
-              return inside
-                  ? Optional.of(folder.get().relativize(path).toString())
-                  : path.isAbsolute() ? Optional.empty() : Optional.of(file);
-            });
+  /** Returns the Compose files that a container was made from, in order. */
+  static List<Path> files(Container container) {
+    List<Path> files = paths(container, FILES);
+    Path folder = folder(List.of(container)).orElse(Path.of("/"));
+    // Compose 1 records them as they were typed, perhaps in another folder than the first one's.
+    boolean typedElsewhere =
+        !files.isEmpty() && !files.get(0).isAbsolute() && !isWithin(folder, files.get(0));
+    Path typedFrom = typedElsewhere ? files.get(0).resolveSibling("") : Path.of("");
+    return files.stream()
+        .map(it -> it.startsWith(typedFrom) ? typedFrom.relativize(it) : it)
+        .map(it -> within(folder, it))
+        .toList();
+  }
+
+  /** Returns the files of variables that a container was made with, if its labels name any. */
+  static List<Path> variableFiles(Container container) {
+    Path folder = folder(List.of(container)).orElse(Path.of("/"));
+    return paths(container, VARIABLES).stream().map(it -> within(folder, it)).toList();
+  }
+
+  private static boolean isWithin(Path folder, Path file) {
+    return !within(folder, file).isAbsolute() && Files.exists(folder.resolve(file));
+  }
+
+  /** Returns a path relative to the folder; an absolute one if it is outside. */
+  private static Path within(Path folder, Path file) {
+    Path whole = folder.resolve(file).normalize();
+    return whole.startsWith(folder) ? folder.relativize(whole) : whole;
+  }
+
+  private static List<Path> paths(Container container, String label) {
+    return Stream.of(container.labels().getOrDefault(label, "").replace("\0", "").split(",", -1))
+        .filter(it -> !it.isEmpty())
+        .map(Path::of)
+        .toList();
   }
 
   private static Optional<String> label(List<Container> containers, String name) {

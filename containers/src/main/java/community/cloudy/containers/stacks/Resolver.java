@@ -93,14 +93,15 @@ final class Resolver {
     stage(staging, prepared.files(), prepared.source());
     boolean variables = prepared.files().content().containsKey(StackFiles.ENV);
     Path env = variables ? staging.path().resolve(StackFiles.ENV) : empty;
-    Path main = staging.path().resolve(written.main());
-    Compose.Project project = new Compose.Project(scope.stack(), main, staging.path(), env);
+    List<Path> layers = prepared.source().layers().stream().map(staging.path()::resolve).toList();
+    Compose.Project project =
+        new Compose.Project(scope.stack(), layers.get(0), staging.path(), env);
     List<String> notes = new ArrayList<>(prepared.notes());
     List<Refusal> refusals = new ArrayList<>(prepared.variables().refusals());
     Optional<Yaml.Fields> run = Optional.empty();
     try {
-      Yaml.Fields model =
-          adapt.apply(YamlReader.read("the resolved model", compose.config(project, notes::add)));
+      String config = compose.config(project, layers.subList(1, layers.size()), notes::add);
+      Yaml.Fields model = adapt.apply(YamlReader.read("the resolved model", config));
       Path folder = scope.folder().orElseThrow();
       Yaml moved = Policy.mapTexts(model, text -> moved(text, staging.path(), folder));
       Policy.Judgement judged = policy.judge((Yaml.Fields) moved, prepared.source(), scope);

@@ -1,5 +1,7 @@
 package community.cloudy.containers.stacks;
 
+import community.cloudy.base.Message;
+import community.cloudy.base.RefusedException.Code;
 import community.cloudy.containers.Mounted;
 import community.cloudy.containers.data.HostData;
 import community.cloudy.containers.data.HostWrites;
@@ -13,6 +15,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipal;
+import java.util.Arrays;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
@@ -116,16 +120,42 @@ public final class StackStorage {
   public void writeAdopted(String name, StackFiles files) throws IOException {
     Optional<Path> folder = store.exists(name) ? store.journal(name).adopted() : Optional.empty();
     if (folder.isPresent() && !files.content().isEmpty()) {
-      StackFolder staging = store.staging(name);
-      try {
-        // As open as an adopted folder may be, so that the files get the modes for such a one.
-        Files.setPosixFilePermissions(staging.path(), PosixFilePermissions.fromString("rwx--x--x"));
-        staging.write(files);
-        HostWrites.copy(
-            engine, staging.path().toAbsolutePath(), files.content().keySet(), folder.get());
-      } finally {
-        staging.delete();
+      writeAsRoot(name, folder.get(), files);
+    }
+  }
+
+  /** Adds files to the folder of a project that is being adopted, and replaces none. */
+  void add(String name, Path folder, StackFiles files) {
+    StackFolder theirs = new StackFolder(folder);
+    for (Map.Entry<String, byte[]> file : files.content().entrySet()) {
+      if (theirs
+          .read(file.getKey())
+          .filter(it -> !Arrays.equals(it, file.getValue()))
+          .isPresent()) {
+        throw new StackException(
+            Code.EXISTS, Message.of("adopt-file-exists", name, folder.resolve(file.getKey())));
       }
+    }
+    if (files.content().isEmpty() || Files.isWritable(folder)) {
+      theirs.write(files);
+      return;
+    }
+    try {
+      writeAsRoot(name, folder, files);
+    } catch (IOException e) {
+      throw StackStore.failed(Message.of("action-write"), folder, e);
+    }
+  }
+
+  private void writeAsRoot(String name, Path folder, StackFiles files) throws IOException {
+    StackFolder staging = store.staging(name);
+    try {
+      // As open as an adopted folder may be, so that the files get the modes for such a one.
+      Files.setPosixFilePermissions(staging.path(), PosixFilePermissions.fromString("rwx--x--x"));
+      staging.write(files);
+      HostWrites.copy(engine, staging.path().toAbsolutePath(), files.content().keySet(), folder);
+    } finally {
+      staging.delete();
     }
   }
 }

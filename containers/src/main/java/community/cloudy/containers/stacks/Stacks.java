@@ -846,7 +846,10 @@ public final class Stacks {
           if (containers.isEmpty()) {
             throw unknown(name);
           }
-          updates.adopt(name, Adoption.of(name, containers, store.root()));
+          Adoption adoption = Adoption.of(name, containers, store.root());
+          Journal journal = updates.adoptable(name, adoption, containers);
+          storage.add(name, adoption.folder(), adoption.added());
+          store.write(name, journal);
           log.info("stack adopted name={} by={}", name, by);
         });
   }

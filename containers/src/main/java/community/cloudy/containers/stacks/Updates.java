@@ -4,6 +4,7 @@ import community.cloudy.base.Message;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.data.StackData;
+import community.cloudy.containers.engine.Container;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.lifecycle.Operation;
 import community.cloudy.containers.lifecycle.Operation.Flag;
@@ -321,10 +322,19 @@ final class Updates {
         progress);
   }
 
-  void adopt(String name, Adoption adoption) {
+  /** Returns the journal of a project whose files give what runs now; nothing is changed. */
+  Journal adoptable(String name, Adoption adoption, List<Container> containers) {
     Journal journal = adoption.journal();
-    Resolver.Resolved resolved = resolve(name, journal, new StackFiles(new TreeMap<>()));
-    resolved.text();
-    store.write(name, journal);
+    Resolver.Resolved resolved = resolve(name, journal, adoption.added());
+    ModelComparison model = new ModelComparison(name, Deployment.model(resolved.text()));
+    List<Message> differences =
+        containers.stream()
+            .flatMap(it -> model.differences(engine.containers().inspect(it.id())).stream())
+            .distinct()
+            .toList();
+    if (!differences.isEmpty()) {
+      throw Adoption.unfaithful(name, Message.join("; ", differences));
+    }
+    return journal.madeOf(List.copyOf(resolved.files().content().keySet()));
   }
 }

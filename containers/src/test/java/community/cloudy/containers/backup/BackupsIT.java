@@ -352,6 +352,78 @@ final class BackupsIT {
     node.stacks().remove("theirs", false, Progress.NONE);
   }
 
+  private static Path project(String name) throws IOException {
+    Path folder = Files.createDirectories(temp.resolve(name));
+    Files.writeString(
+        folder.resolve("docker-compose.yml"),
+        """
+        services:
+          app:
+            image: stand-in:1
+            environment: {WORD: "${WORD:-default}", PRICE: 5$$, KEPT: base}
+            volumes: ["${DATA:-plain}:/data"]
+          tool: {image: "stand-in:1", profiles: [tools]}
+        volumes: {plain: {}}
+        """);
+    return folder;
+  }
+
+  private static String inService(String stack, String service, String script) throws Exception {
+    return node.dockerd()
+        .docker("exec", node.dockerd().container(stack, service), "sh", "-c", script);
+  }
+
+  @Test
+  void aProjectWithAnOverrideFileIsAdoptedAndBackedUpWhole() throws Exception {
+    Path folder = project("layers");
+    Files.writeString(folder.resolve("site.env"), "SITE=garden\n");
+    Path override =
+        Files.writeString(
+            folder.resolve("docker-compose.override.yml"),
+            """
+            services:
+              app: {environment: {WORD: chosen}, env_file: site.env, volumes: ["real:/data"]}
+              second: {image: "stand-in:1", volumes: ["./pages/:/pages/"]}
+            volumes: {real: {}}
+            """);
+    node.compose(folder, "up", "-d");
+    inService("layers", "app", "echo letter >/data/note");
+
+    node.stacks().adopt("layers", "anna");
+    SavedStack saved = node.backups().create("layers", "asked", Progress.NONE);
+    node.stacks().apply("layers", "anna", Progress.NONE);
+    restore(saved, false);
+
+    for (String stack : List.of("layers", "other")) {
+      assertThat(inService(stack, "app", "echo $WORD $KEPT $SITE $(cat /data/note)"))
+          .isEqualTo("chosen base garden letter");
+      assertThat(inService(stack, "second", "echo runs")).isEqualTo("runs");
+    }
+    assertThat(node.stacks().appliedFiles("layers").content())
+        .containsKey("docker-compose.override.yml");
+    Files.writeString(override, "services:\n  app:\n    privileged: true\n");
+    assertThatThrownBy(() -> node.stacks().apply("layers", "anna", Progress.NONE))
+        .hasMessageContainingAll("privileged", "docker-compose.override.yml");
+    node.stacks().remove("other", false, Progress.NONE);
+    node.stacks().remove("layers", false, Progress.NONE);
+  }
+
+  @Test
+  void aProjectThatWouldNotRunAsBeforeIsNotAdopted() throws Exception {
+    Path folder = project("unlike");
+    Files.writeString(folder.resolve(".env"), "WORD=hidden\nDATA=./real\n");
+    node.compose(folder, "--profile", "tools", "up", "-d");
+    // The same as if the shell had set them.
+    Files.delete(folder.resolve(".env"));
+
+    assertThatThrownBy(() -> node.stacks().adopt("unlike", "anna"))
+        .hasMessageContainingAll("value of WORD", "data at /data", "start the service tool")
+        .hasMessageNotContainingAny("hidden", "PRICE");
+
+    assertThat(node.stacks().keeps("unlike")).isFalse();
+    node.compose(folder, "--profile", "tools", "down", "-v");
+  }
+
   @Test
   void whatACrashLeftIsRemovedByTheNext() throws Exception {
     String left = node.dockerd().docker("create", "--label", Carrier.LABEL + "=true", "stand-in:1");
