@@ -118,7 +118,11 @@ public final class ApiServer implements AutoCloseable {
   private void beatLater() {
     Runnable beat =
         () -> {
-          beat();
+          try {
+            beat();
+          } catch (RuntimeException e) {
+            log.warn("Could not check the API's connections and certificates", e);
+          }
           beatLater();
         };
     server.getScheduler().schedule(beat, HEARTBEAT_SECONDS, TimeUnit.SECONDS);

@@ -1,13 +1,19 @@
 package community.cloudy.agent.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import community.cloudy.services.spi.web.SlowClients;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import org.eclipse.jetty.io.AbstractConnection;
+import org.eclipse.jetty.io.ByteArrayEndPoint;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -85,6 +91,85 @@ final class SlowClientsTest {
 
       assertThat(answer).startsWith("HTTP/1.1 401");
     }
+  }
+
+  @Test
+  void mayTakeTheirTimeForContentThatTheyWereAskedFor() throws IOException {
+    String body = "{\"login\":\"maria\",\"password\":\"wrong\"}";
+    String blanks = " ".repeat(2000);
+    try (Socket socket = connect()) {
+      send(
+          socket,
+          "POST /v1/login HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\nExpect: 100-continue\r\n"
+              + "Content-Type: application/json\r\nContent-Length: %d\r\n\r\n"
+                  .formatted(4 * blanks.length() + body.length()));
+      awaitContinue(socket);
+      for (int i = 0; i < 4; i++) {
+        send(socket, blanks);
+        rig.server().beat();
+        assertThat(rig.server().bytesIn()).as("it is still connected").isPositive();
+      }
+      send(socket, body);
+      String answer = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+      assertThat(answer).startsWith("HTTP/1.1 401");
+    }
+  }
+
+  @Test
+  void areCutOffIfSuchContentComesAByteAtATime() throws IOException {
+    try (Socket socket = connect()) {
+      send(
+          socket,
+          "POST /v1/login HTTP/1.1\r\nHost: localhost\r\nExpect: 100-continue\r\n"
+              + "Content-Type: application/json\r\nContent-Length: 100\r\n\r\n");
+      awaitContinue(socket);
+      rig.server().beat();
+      for (int i = 0; i < 2; i++) {
+        send(socket, " ");
+        rig.server().beat();
+      }
+
+      await().until(() -> rig.server().bytesIn() == 0);
+    }
+  }
+
+  private static void awaitContinue(Socket socket) throws IOException {
+    String expected = "HTTP/1.1 100 Continue\r\n\r\n";
+    assertThat(socket.getInputStream().readNBytes(expected.length()))
+        .asString(StandardCharsets.US_ASCII)
+        .isEqualTo(expected);
+  }
+
+  @Test
+  void areAllCutOffEvenIfClosingOneFails() {
+    SlowClients guard = new SlowClients();
+    AtomicLong bytes = new AtomicLong();
+    AtomicInteger closed = new AtomicInteger();
+    for (int i = 0; i < 2; i++) {
+      guard.onOpened(
+          new AbstractConnection(new ByteArrayEndPoint(), Runnable::run) {
+            @Override
+            public void onFillable() {}
+
+            @Override
+            public long getBytesIn() {
+              return bytes.get();
+            }
+
+            @Override
+            public void close() {
+              closed.incrementAndGet();
+              throw new IllegalStateException("it has just ended");
+            }
+          });
+    }
+    for (int i = 0; i < 2; i++) {
+      bytes.incrementAndGet();
+      guard.beat();
+    }
+
+    assertThat(closed).hasValue(2);
   }
 
   @Test

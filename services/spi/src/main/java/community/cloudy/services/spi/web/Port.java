@@ -195,10 +195,13 @@ final class Port implements Connection.Listener {
   }
 
   private void beat() {
-    slow.beat();
-    synchronized (this) {
-      beats = false;
-      beatLater();
+    try {
+      slow.beat();
+    } finally {
+      synchronized (this) {
+        beats = false;
+        beatLater();
+      }
     }
   }
 

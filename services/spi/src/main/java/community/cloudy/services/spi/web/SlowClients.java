@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.eclipse.jetty.io.Connection;
 import org.eclipse.jetty.io.ssl.SslConnection;
+import org.eclipse.jetty.server.internal.HttpConnection;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,15 +26,17 @@ public final class SlowClients implements Connection.Listener {
    *
    * @param requests how many began
    * @param bytes how many came
+   * @param inContent whether the content of a request was being read
    * @param drips for how many beats bytes came without another request
    */
-  private record Progress(long requests, long bytes, int drips) {}
+  private record Progress(long requests, long bytes, boolean inContent, int drips) {}
 
   @Override
   public void onOpened(Connection connection) {
     // What TLS unwraps is a connection of its own, which knows of requests.
     if (!(connection instanceof SslConnection)) {
-      open.put(connection, new Progress(connection.getMessagesIn(), connection.getBytesIn(), 0));
+      open.put(
+          connection, new Progress(connection.getMessagesIn(), connection.getBytesIn(), false, 0));
     }
   }
 
@@ -48,10 +51,18 @@ public final class SlowClients implements Connection.Listener {
     open.forEach(
         (connection, progress) -> {
           if (progress.drips() >= 2) {
-            log.info("Cut off a client: it sends its request too slowly");
-            connection.close();
+            cut(connection);
           }
         });
+  }
+
+  private static void cut(Connection connection) {
+    log.info("Cut off a client: it sends its request too slowly");
+    try {
+      connection.close();
+    } catch (RuntimeException e) {
+      log.warn("A slow client's connection did not close well", e);
+    }
   }
 
   /** Tells how much all that are connected have sent. */
@@ -63,8 +74,11 @@ public final class SlowClients implements Connection.Listener {
     long requests = connection.getMessagesIn();
     long bytes = connection.getBytesIn();
     long come = bytes - before.bytes();
-    boolean isContent = requests > connection.getMessagesOut();
+    // Counting answers would not tell: Jetty counts an interim one, such as 100 Continue, too.
+    boolean inContent =
+        connection instanceof HttpConnection http && http.getParser().inContentState();
+    boolean isContent = inContent || before.inContent();
     boolean drips = come > 0 && requests == before.requests() && (!isContent || come < LEAST);
-    return new Progress(requests, bytes, drips ? before.drips() + 1 : 0);
+    return new Progress(requests, bytes, inContent, drips ? before.drips() + 1 : 0);
   }
 }
