@@ -77,6 +77,8 @@ public record PeerRequest(
     all.put("Host", module);
     if (length > SHORT) {
       all.put("Expect", "100-continue");
+      // Its reports keep a slow upload from counting as silence. Older nodes send none.
+      all.put("Prefer", "processing");
     }
     return all;
   }

@@ -4,6 +4,7 @@ import community.cloudy.base.Message;
 import community.cloudy.gossip.serf.DaemonThreads;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,7 +33,8 @@ import org.slf4j.LoggerFactory;
  * <p>A head has 8 KiB at most. A request takes a thread only once its head and a content of up to
  * 64 KiB are here, so that slow clients hold none; a longer content must say how long it is. A port
  * has 256 connections, 32 of them from one address elsewhere. One ends after two silent minutes, or
- * when it sends a request a byte now and then.
+ * when it sends a request a byte now and then. A client that sends {@code Prefer: processing} gets
+ * {@code 102 Processing} once a minute while its long content is being read.
  */
 public final class Listener implements AutoCloseable {
   static final int SHORT = 64 * 1024;
@@ -43,6 +45,7 @@ public final class Listener implements AutoCloseable {
   private final Handler handler;
   private final Optional<SSLContext> tls;
   private final Duration silence;
+  private final Duration reports;
   private final ThreadPoolExecutor workers;
   private final List<Port> ports = new ArrayList<>();
   private List<InetSocketAddress> places = List.of();
@@ -68,13 +71,15 @@ public final class Listener implements AutoCloseable {
    * @param tls with a certificate; empty for no TLS
    */
   public Listener(Handler handler, int atOnce, Optional<SSLContext> tls) {
-    this(handler, atOnce, tls, Duration.ofMinutes(2));
+    this(handler, atOnce, tls, Duration.ofMinutes(2), Duration.ofMinutes(1));
   }
 
-  Listener(Handler handler, int atOnce, Optional<SSLContext> tls, Duration silence) {
+  Listener(
+      Handler handler, int atOnce, Optional<SSLContext> tls, Duration silence, Duration reports) {
     this.handler = handler;
     this.tls = tls;
     this.silence = silence;
+    this.reports = reports;
     workers =
         new ThreadPoolExecutor(
             atOnce,
@@ -140,10 +145,11 @@ public final class Listener implements AutoCloseable {
     request.addIdleTimeoutListener(timeout -> false);
     long length = request.getLength();
     if (length > SHORT) {
-      answerLater(
-          new Exchange(request, response, length, Content.Source.asInputStream(request)),
-          request,
-          callback);
+      InputStream content = Content.Source.asInputStream(request);
+      if (request.getHeaders().contains("Prefer", "processing")) {
+        content = new ReportedInput(content, response, reports);
+      }
+      answerLater(new Exchange(request, response, length, content), request, callback);
       return;
     }
     Content.Source.asByteArrayAsync(

@@ -2,6 +2,10 @@ package community.cloudy.services.spi.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import community.cloudy.services.spi.peer.PeerClient;
+import community.cloudy.services.spi.peer.PeerRequest;
+import community.cloudy.services.spi.peer.PeerResponse;
+import community.cloudy.services.spi.peer.Peers;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
@@ -31,7 +35,7 @@ final class ListenerTest {
   }
 
   private Listener listen(Duration silence, Listener.Handler handler) {
-    Listener listener = new Listener(handler, 1, Optional.empty(), silence);
+    Listener listener = new Listener(handler, 1, Optional.empty(), silence, Duration.ZERO);
     open.add(listener);
     listener.open(List.of(new InetSocketAddress(HERE, 0)));
     return listener;
@@ -77,6 +81,38 @@ final class ListenerTest {
                 "POST / HTTP/1.1\r\nHost: x\r\nContent-Length: 9000000\r\nExpect: 100-continue\r\n\r\n"))
         .startsWith("HTTP/1.1 507")
         .endsWith("full");
+  }
+
+  @Test
+  void onlyWhoAsksIsToldThatALongContentIsStillBeingRead() throws IOException {
+    Listener listener = listen(it -> it.answer(200, "got " + it.content().readAllBytes().length));
+    String head = "POST / HTTP/1.1\r\nHost: x\r\nConnection: close\r\nContent-Length: 70000\r\n";
+    Socket asks = send(listener, "127.0.0.1", head + "Prefer: processing\r\n\r\nx");
+
+    assertThat(asks.getInputStream().readNBytes(12))
+        .asString(StandardCharsets.US_ASCII)
+        .isEqualTo("HTTP/1.1 102");
+    asks.getOutputStream().write(new byte[69_999]);
+    assertThat(all(asks)).endsWith("got 70000");
+    assertThat(ask(listener, head + "\r\n" + "x".repeat(70_000))).startsWith("HTTP/1.1 200");
+  }
+
+  @Test
+  void aNodeAsksForThoseReportsAndReadsTheAnswerAfterThem() throws IOException {
+    Listener listener =
+        listen(
+            it ->
+                it.answer(200, it.field("Prefer").orElse("") + it.content().readAllBytes().length));
+    PeerClient client = new PeerClient(Peers.NONE, "test", Duration.ofMinutes(1));
+    open.add(client);
+    var to = new PeerClient.Destination("cellar", listener.places().get(0));
+
+    for (int i = 0; i < 2; i++) {
+      try (PeerResponse answer =
+          client.call(to, PeerRequest.of("POST", "/").withContent(new byte[70_000]))) {
+        assertThat(answer.text(100)).isEqualTo("processing70000");
+      }
+    }
   }
 
   @Test
