@@ -36,6 +36,9 @@ final class Restic {
   private static final String FEW_AT_ONCE = "--option=rest.connections=3";
   // What a cut loses on a slow link is sent again within a minute.
   private static final String SMALL_FILES = "--pack-size=4";
+  // Newer restics give a request up five minutes after its last write, when a slow link still has
+  // megabytes to take from the buffers. The gate sees real silence, and ends the request then.
+  private static final String STUCK = "--stuck-request-timeout";
   private static final String REPOSITORY = "RESTIC_REPOSITORY";
   private static final String PASSWORD = "RESTIC_PASSWORD";
 
@@ -49,6 +52,7 @@ final class Restic {
   private final Map<String, String> environment;
   private volatile Optional<Process> running = Optional.empty();
   private volatile boolean stopped;
+  private Optional<Boolean> knowsStuck = Optional.empty();
 
   /** Writes what restic reads, or throws if it must count for nothing. */
   @FunctionalInterface
@@ -254,6 +258,9 @@ final class Restic {
 
   private Process start(List<String> arguments, Way way) throws IOException {
     List<String> argv = new ArrayList<>(List.of(FEW_AT_ONCE));
+    if (knowsStuck()) {
+      argv.add(STUCK + "=2h");
+    }
     Map<String, String> variables = new HashMap<>(environment);
     variables.put(REPOSITORY, repository.get());
     way.change(argv, variables);
@@ -267,6 +274,23 @@ final class Restic {
       process.destroyForcibly();
     }
     return process;
+  }
+
+  /** Debian 12's restic has no such limit, and refuses the option. */
+  private boolean knowsStuck() throws IOException {
+    if (knowsStuck.isEmpty()) {
+      Process help =
+          new ResticRunner(settings.program())
+              .process(List.of("--help"), Optional.empty(), Map.of(), folder)
+              .redirectErrorStream(true)
+              .start();
+      try (InputStream said = help.getInputStream()) {
+        knowsStuck = Optional.of(text(said).contains(STUCK));
+      } finally {
+        help.destroyForcibly();
+      }
+    }
+    return knowsStuck.get();
   }
 
   private static long kibibytes(Size rate) {
