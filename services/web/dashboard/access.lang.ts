@@ -7,13 +7,13 @@ export const access = texts(
     invite: 'Invite to this app',
     title: 'Who may open it',
     everybody: 'Everybody, also without an account',
-    people: 'Everybody with an account here',
+    people: 'Everybody with an account here, except tenants',
     some: 'Only some people',
     logins: 'Usernames',
     loginsHint: 'With spaces between them.',
     groups: 'Groups',
     groupsHint:
-      'One per line: guest, viewer, operator, admin, or the name of a group in the directory.',
+      'One per line: guest, tenant, viewer, operator, admin, or the name of a group in the directory.',
     around: 'The port of this app is open on the network, too, and nobody is asked there.',
     closed:
       'Nobody can open this app: its access rule is missing or names nobody here. Choose who may.',
@@ -32,12 +32,13 @@ export const access = texts(
     invite: 'Convida a aquesta aplicació',
     title: 'Qui ho pot obrir',
     everybody: 'Tothom, també sense compte',
-    people: 'Tothom que té un compte aquí',
+    people: 'Tothom que té un compte aquí, excepte els hostes',
     some: 'Només algunes persones',
     logins: 'Noms d’usuari',
     loginsHint: 'Amb espais entre ells.',
     groups: 'Grups',
-    groupsHint: 'Un per línia: guest, viewer, operator, admin o el nom d’un grup del directori.',
+    groupsHint:
+      'Un per línia: guest, tenant, viewer, operator, admin o el nom d’un grup del directori.',
     around:
       'El port d’aquesta aplicació també està obert a la xarxa, i allà no es pregunta a ningú.',
     closed:
@@ -57,13 +58,13 @@ export const access = texts(
     invite: 'Invitar a esta aplicación',
     title: 'Quién puede abrirlo',
     everybody: 'Todos, también sin cuenta',
-    people: 'Todos los que tienen una cuenta aquí',
+    people: 'Todos los que tienen una cuenta aquí, salvo los inquilinos',
     some: 'Solo algunas personas',
     logins: 'Nombres de usuario',
     loginsHint: 'Con espacios entre ellos.',
     groups: 'Grupos',
     groupsHint:
-      'Uno por línea: guest, viewer, operator, admin o el nombre de un grupo del directorio.',
+      'Uno por línea: guest, tenant, viewer, operator, admin o el nombre de un grupo del directorio.',
     around:
       'El puerto de esta aplicación también está abierto en la red, y allí no se pregunta a nadie.',
     closed:

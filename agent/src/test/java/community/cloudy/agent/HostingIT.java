@@ -196,6 +196,22 @@ final class HostingIT {
     joan.cloudy("backup restore " + joans.get("backups") + " --replace");
   }
 
+  @Test
+  @Order(4)
+  void aSiteForPeopleOpensForItsOwnTenantAndNoOther() throws Exception {
+    joan.cloudy("web allow joan-site --people");
+    try {
+      assertThat(get(joan, "/v1/whoami/sites").toString()).contains("joan-site");
+      assertThat(get(maria, "/v1/whoami/sites").toString())
+          .contains(WIKI)
+          .doesNotContain("joan-site");
+      joan.cloudy("web allow joan-site --group tenant");
+      assertThat(get(maria, "/v1/whoami/sites").toString()).contains("joan-site");
+    } finally {
+      joan.cloudy("web allow joan-site --everybody");
+    }
+  }
+
   private Map<String, String> ids(HostingNode.Member member, String stack, String service)
       throws Exception {
     member.cloudy("backup create " + stack);

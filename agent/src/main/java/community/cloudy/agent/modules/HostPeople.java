@@ -11,6 +11,7 @@ import community.cloudy.auth.LocalUsers;
 import community.cloudy.auth.Login;
 import community.cloudy.auth.LoginResult;
 import community.cloudy.auth.Person;
+import community.cloudy.auth.Role;
 import community.cloudy.auth.Secret;
 import community.cloudy.auth.UserMatch;
 import community.cloudy.containers.stores.Imported;
@@ -64,14 +65,14 @@ public record HostPeople(community.cloudy.agent.people.People people, Optional<L
     Person person = accepted.person();
     return new Known(
         person.login(),
-        groups(person, accepted.units()),
+        groups(person.role(), accepted.units()),
         person.means() == Person.Means.LDAP_OFFLINE,
         names().owner(person.login()).map(Account::aliases).orElse(Set.of()));
   }
 
-  private static Set<String> groups(Person person, Set<String> units) {
+  private static Set<String> groups(Role role, Set<String> units) {
     Set<String> groups = new HashSet<>(units);
-    groups.add(person.role().word());
+    groups.add(role.word());
     return groups;
   }
 
@@ -164,9 +165,14 @@ public record HostPeople(community.cloudy.agent.people.People people, Optional<L
                             new Visitor(
                                 person.login(),
                                 person.display(),
-                                groups(person, units),
+                                groups(roleAtSites(person, account), units),
                                 since,
                                 id(account))));
+  }
+
+  /** A tenant's older session, device or token may have the role guest, which opens more sites. */
+  private static Role roleAtSites(Person person, Account account) {
+    return account.role() == Role.TENANT ? Role.TENANT : person.role();
   }
 
   private AccountId id(Account account) {

@@ -13,6 +13,7 @@ import community.cloudy.auth.Role;
 import community.cloudy.auth.Secret;
 import community.cloudy.containers.access.StackAccess;
 import community.cloudy.services.spi.carry.Doorway;
+import community.cloudy.services.spi.carry.PortableAccounts;
 import community.cloudy.services.web.settings.Allowed;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -117,6 +118,41 @@ final class LifeEventsTest {
         node.failToAllow(stack);
         assertThat(node.rules().allowed()).containsKey(node.id(stack));
       }
+    }
+  }
+
+  @Test
+  void aTenantIsNotOfTheHouseholdAlsoWithADeviceFromTheirDaysAsAGuest() throws Exception {
+    try (InMemoryDirectoryServer ldap = directory();
+        AccessNode node = node("attic", ldap)) {
+      node.accounts.accounts().add("pau", Role.GUEST, Secret.of(PASSWORD));
+      Human pau = logIn(node, 1, "pau");
+      Allowed people = RuleTranslator.allowed(List.of(), List.of());
+      assertThat(opens(node, people, pau)).isTrue();
+
+      node.accounts.accounts().setRole("pau", Role.TENANT);
+
+      assertThat(node.people.device(pau.device())).isPresent();
+      assertThat(opens(node, people, pau)).isFalse();
+    }
+  }
+
+  @Test
+  void aStandbyIsToldOfNoTenantWhomTheRuleDoesNotName() throws Exception {
+    try (InMemoryDirectoryServer ldap = directory();
+        AccessNode node = node("attic", ldap)) {
+      node.accounts.accounts().add("maria", Role.GUEST, Secret.of(PASSWORD));
+      node.accounts.accounts().add("pau", Role.TENANT, Secret.of(PASSWORD));
+
+      Allowed sent =
+          new RuleTranslator(node.people, "attic")
+              .sent(
+                  RuleTranslator.allowed(List.of(), List.of()),
+                  ((PortableAccounts) node.people).localAccounts());
+
+      assertThat(sent.logins())
+          .anyMatch(it -> it.text().startsWith("maria"))
+          .noneMatch(it -> it.text().startsWith("pau"));
     }
   }
 

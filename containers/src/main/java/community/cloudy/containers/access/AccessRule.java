@@ -26,7 +26,7 @@ public record AccessRule(
   public enum Kind {
     /** No login is needed. */
     EVERYBODY,
-    /** Everybody who can log in at the node. */
+    /** Every account of the node, except tenants'. */
     ANY_ACCOUNT,
     /** The listed accounts and groups, which may be none. */
     LISTED
@@ -61,9 +61,9 @@ public record AccessRule(
   /** Returns a rule that admits only people whom both admit. */
   public AccessRule and(AccessRule other) {
     if (includes(other)) {
-      return other;
+      return restricts() ? other.withoutTenants() : other;
     } else if (other.includes(this)) {
-      return this;
+      return other.restricts() ? withoutTenants() : this;
     }
     return new AccessRule(
         Kind.LISTED,
@@ -71,6 +71,13 @@ public record AccessRule(
         groups.stream().filter(it -> node.equals(other.node) && other.groups.contains(it)).toList(),
         node,
         directory);
+  }
+
+  /** Of those whom the role tenant admits, only the higher roles are of the household. */
+  private AccessRule withoutTenants() {
+    List<String> rest =
+        groups.stream().map(it -> it.equals("tenant") ? "viewer" : it).distinct().toList();
+    return new AccessRule(kind, accounts, rest, node, directory);
   }
 
   private boolean includes(AccessRule other) {

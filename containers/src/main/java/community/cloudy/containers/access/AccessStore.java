@@ -37,8 +37,14 @@ public final class AccessStore {
    *
    * @param services those that have the label {@code cloudy.service.type}
    * @param copy whether it was restored under another name
+   * @param tenant the login of the tenant whose it is
    */
-  public record Declared(Set<String> services, boolean copy) {}
+  public record Declared(Set<String> services, boolean copy, Optional<String> tenant) {
+    /** Makes one of the node's own. */
+    public Declared(Set<String> services, boolean copy) {
+      this(services, copy, Optional.empty());
+    }
+  }
 
   /** Reads the rules in {@code folder}; a file that cannot be read closes its stack's sites. */
   public AccessStore(Path folder, Supplier<Map<String, Declared>> declared) {

@@ -3,6 +3,7 @@ package community.cloudy.containers.stacks;
 import community.cloudy.containers.access.AccessStore.Declared;
 import community.cloudy.containers.policy.PolicyException;
 import community.cloudy.containers.policy.Yaml;
+import community.cloudy.containers.tenants.Tenant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -32,7 +33,10 @@ final class DeclaredSites implements Supplier<Map<String, Declared>> {
       try {
         Journal journal = store.journal(name);
         if (!journal.trial()) {
-          all.put(name, new Declared(services(name), journal.copy()));
+          all.put(
+              name,
+              new Declared(
+                  services(name), journal.copy(), store.tenancy().owner(name).map(Tenant::login)));
         }
       } catch (StackException | PolicyException e) {
         // It is damaged or being removed; its containers still tell what runs.

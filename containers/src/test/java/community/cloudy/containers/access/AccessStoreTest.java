@@ -57,6 +57,18 @@ class AccessStoreTest {
   }
 
   @Test
+  void theHouseholdsDataAreNotRestoredForTenants() throws IOException {
+    var people = new AccessRule(AccessRule.Kind.ANY_ACCOUNT, List.of(), List.of(), "attic", "");
+    var tenants = new AccessRule(AccessRule.Kind.LISTED, List.of(), List.of("tenant"), "attic", "");
+    AccessStore store = open();
+    store.change(all -> all.put("board", stack(tenants)));
+
+    store.restoring("board", "diary", Optional.of(stack(people)));
+
+    assertThat(stored("board").groups()).containsExactly("viewer");
+  }
+
+  @Test
   void aStackThatFindsKeptDataKeepsTheirRule() {
     open().change(all -> all.put("photos", stack(only("maria"))));
     open().created("photos");

@@ -46,12 +46,14 @@ final class Lodgers {
    *
    * @param carried their sites, with who may open each
    * @param allowed who may open the node's own sites, by id
+   * @param tenants the logins of the tenants whose sites they are, by id
    * @param certificates files of those that Caddy shows
    * @param alerts what is wrong with the rules, by name
    */
   record Served(
       Map<Carried, Optional<Allowed>> carried,
       Map<String, Allowed> allowed,
+      Map<String, String> tenants,
       List<Path> certificates,
       SortedMap<String, Message> alerts) {}
 
@@ -142,7 +144,7 @@ final class Lodgers {
         certificates.add(shown(lodger));
       }
     }
-    return new Served(carried, rules.allowed(), certificates, rules.alerts());
+    return new Served(carried, rules.allowed(), rules.tenants(), certificates, rules.alerts());
   }
 
   private static Carried carried(

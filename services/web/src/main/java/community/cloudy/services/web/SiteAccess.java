@@ -52,9 +52,13 @@ final class SiteAccess {
    * What is to be enforced.
    *
    * @param allowed who may open the sites that are not for everybody, by id
+   * @param tenants the logins of the tenants whose sites they are, by id
    * @param alerts what the owner should know, by name
    */
-  record Rules(Map<String, Allowed> allowed, SortedMap<String, Message> alerts) {}
+  record Rules(
+      Map<String, Allowed> allowed,
+      Map<String, String> tenants,
+      SortedMap<String, Message> alerts) {}
 
   SiteAccess(
       AccessStore store, People people, Supplier<List<ContainerService>> services, Path folder) {
@@ -90,15 +94,11 @@ final class SiteAccess {
     Map<String, AccessRule> written = new TreeMap<>();
     settings.forEach((id, rule) -> written.put(id, translator.stored(Optional.of(rule))));
     List<ContainerService> containers = services.get();
+    Map<String, AccessStore.Declared> declared = store.declared();
     boolean isSaved =
         store.change(
             new StackRules(
-                    store.declared(),
-                    running(containers),
-                    written,
-                    changed(settings),
-                    lodgers,
-                    translator)
+                    declared, running(containers), written, changed(settings), lodgers, translator)
                 ::update);
     Map<String, Integer> seen = new TreeMap<>(state.ports());
     seen.putAll(ports);
@@ -125,7 +125,28 @@ final class SiteAccess {
           }
           who.ifPresent(rule -> allowed.put(id, rule));
         });
-    return new Rules(allowed, alerts(allowed));
+    return new Rules(allowed, tenants(containers, declared), alerts(allowed));
+  }
+
+  /** A site whose id or port another stack has too may lead there, and so is no tenant's. */
+  private static Map<String, String> tenants(
+      List<ContainerService> containers, Map<String, AccessStore.Declared> declared) {
+    Map<String, String> tenants = new TreeMap<>();
+    for (ContainerService one : containers) {
+      String id = one.spec().id();
+      Optional.ofNullable(declared.get(one.stack()))
+          .flatMap(AccessStore.Declared::tenant)
+          .filter(
+              any ->
+                  containers.stream()
+                      .filter(
+                          it ->
+                              it.spec().id().equals(id)
+                                  || StackRules.port(it) == StackRules.port(one))
+                      .allMatch(it -> it.stack().equals(one.stack())))
+          .ifPresent(login -> tenants.put(id, login));
+    }
+    return tenants;
   }
 
   private static Map<String, Map<String, ContainerService>> running(

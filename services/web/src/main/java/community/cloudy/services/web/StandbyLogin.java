@@ -105,7 +105,13 @@ final class StandbyLogin {
         it ->
             byHost.put(
                 it.host(),
-                new Place(it.title(), it.host(), it.base(), Optional.of(host), it.allowed())));
+                new Place(
+                    it.title(),
+                    it.host(),
+                    it.base(),
+                    Optional.of(host),
+                    it.allowed(),
+                    it.tenant())));
     places = new Places(byHost, Set.of(host), Set.of(), port);
   }
 

@@ -21,6 +21,7 @@ import community.cloudy.services.web.login.Places;
 import community.cloudy.services.web.openid.Client;
 import community.cloudy.services.web.openid.Clients;
 import community.cloudy.services.web.openid.Provider;
+import community.cloudy.services.web.settings.Allowed;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -262,7 +263,8 @@ final class StandbyLogins implements AutoCloseable {
   }
 
   /**
-   * Returns the accounts that the sites admit: all, if anybody may open an app with single sign-on.
+   * Returns the accounts that the sites admit: the household's, if anybody may open an app with
+   * single sign-on.
    */
   Doorway.Logins export(List<Doorway.Site> sites, String issuer, List<String> redirects) {
     if (issuer.isEmpty() && sites.stream().noneMatch(Doorway.Site::guarded)) {
@@ -275,7 +277,7 @@ final class StandbyLogins implements AutoCloseable {
                     site ->
                         site.guarded()
                             ? site.logins().stream().anyMatch(who::isNamedBy)
-                            : !issuer.isEmpty());
+                            : !issuer.isEmpty() && Allowed.HOUSEHOLD.admits(who));
     Set<String> ids =
         localAccounts().stream()
             .filter(admitted)

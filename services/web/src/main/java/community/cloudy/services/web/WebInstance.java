@@ -232,7 +232,7 @@ public final class WebInstance
     plan.lodgers().all().forEach(it -> asking.remove(it.stack()));
     provider.clients().serve(asking);
     Places places =
-        Places.of(now.door(), now.sites().byId(), now.lodgers().allowed())
+        Places.of(now.door(), now.sites().byId(), now.lodgers().allowed(), now.lodgers().tenants())
             .with(now.lodgers().carried(), now.door().first().name());
     standby.serve(plan.lodgers().all(), now, places, wanted.zone().text());
     doorkeeper.serve(places);

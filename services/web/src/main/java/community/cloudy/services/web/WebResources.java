@@ -122,7 +122,11 @@ final class WebResources {
         .filter(
             site ->
                 Optional.ofNullable(made.lodgers().allowed().get(site.getKey()))
-                    .map(rule -> rule.admits(who))
+                    .map(
+                        rule ->
+                            rule.admits(
+                                who,
+                                Optional.ofNullable(made.lodgers().tenants().get(site.getKey()))))
                     .orElse(true))
         .map(site -> new SiteLink(site.getValue().title(), made.door().url(site.getValue())))
         .toList();

@@ -221,6 +221,16 @@ final class OpenIdIT {
   }
 
   @Test
+  void aTenantIsNotSignedInToAnAppWithoutARule() throws Exception {
+    bed.context.people().add("pau", "a third one", Set.of("tenant"));
+    Visit pau = new Visit(bed, folder, "pau");
+    pau.logIn(pau.open(pau.url("", "/.cloudy/login?to=/.cloudy/style.css")), "pau", "a third one");
+
+    assertThat(Visit.header("Location", pau.once(question("notes", "notes", proven()))))
+        .contains("error=access_denied");
+  }
+
+  @Test
   void aCodeThatIsShownTwiceEndsAllThatCameOfItAndALostAnswerNothing() throws Exception {
     marias();
     String code = code();

@@ -45,7 +45,9 @@ final class WebAllowCommand implements Runnable {
           "A group to allow: an LDAP DN, or guest, tenant, viewer, operator or admin. May be repeated.")
   private List<String> groups = new ArrayList<>();
 
-  @Option(names = "--people", description = "Allows everybody who can log in.")
+  @Option(
+      names = "--people",
+      description = "Allows every account except tenants; on a tenant's site, also that tenant.")
   private boolean people;
 
   @Option(names = "--everybody", description = "Allows everybody, without a login.")
@@ -138,7 +140,7 @@ final class WebAllowCommand implements Runnable {
     rule.path("logins").forEach(login -> names.add(login.asText()));
     rule.path("groups").forEach(group -> names.add("members of " + group.asText()));
     return names.isEmpty()
-        ? "Everybody who can log in may open " + url
+        ? "Everybody who can log in, except tenants who do not own it, may open " + url
         : "These may open " + url + ": " + String.join("; ", names);
   }
 }

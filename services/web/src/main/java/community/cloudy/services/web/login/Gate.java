@@ -85,7 +85,7 @@ final class Gate {
           .orElseGet(() -> invite(asked, site, places));
     }
     Visitor who = visitor.get();
-    if (!site.allowed().orElseThrow().admits(who)) {
+    if (!site.admits(who)) {
       String other =
           places.url(site.login().orElse(site.host()))
               + "/.cloudy/login?again=yes&to="
@@ -101,7 +101,7 @@ final class Gate {
         .device(sent.password())
         .map(
             who ->
-                site.allowed().orElseThrow().admits(who)
+                site.admits(who)
                     ? passing(sent.status(), who, site).with(Guard.FOR_APP, sent.forApp())
                     : Pages.of(asked).says(403, "refused", who.login(), site.title()));
   }

@@ -1,5 +1,6 @@
 package community.cloudy.services.web.login;
 
+import community.cloudy.services.spi.People.Visitor;
 import community.cloudy.services.web.settings.Allowed;
 import java.util.Optional;
 
@@ -10,6 +11,17 @@ import java.util.Optional;
  * @param base the node's own name above it, by which apps tell people apart
  * @param login where people log in; from outside there may be no such name
  * @param allowed who may open it; empty for everybody
+ * @param tenant the login of the tenant whose site it is
  */
 public record Place(
-    String title, String host, String base, Optional<String> login, Optional<Allowed> allowed) {}
+    String title,
+    String host,
+    String base,
+    Optional<String> login,
+    Optional<Allowed> allowed,
+    Optional<String> tenant) {
+  /** Tells whether somebody's login counts here: without a rule, the household's do. */
+  public boolean admits(Visitor who) {
+    return allowed.orElse(Allowed.HOUSEHOLD).admits(who, tenant);
+  }
+}

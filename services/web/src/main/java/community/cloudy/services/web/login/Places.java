@@ -35,8 +35,13 @@ public record Places(Map<String, Place> sites, Set<String> bases, Set<String> ou
    *
    * @param sites by id
    * @param allowed who may open which, by id
+   * @param tenants the logins of the tenants whose sites they are, by id
    */
-  public static Places of(Door door, Map<String, Site> sites, Map<String, Allowed> allowed) {
+  public static Places of(
+      Door door,
+      Map<String, Site> sites,
+      Map<String, Allowed> allowed,
+      Map<String, String> tenants) {
     Map<String, Place> places = new HashMap<>();
     Set<String> bases = new HashSet<>();
     for (Base base : door.bases()) {
@@ -49,7 +54,13 @@ public record Places(Map<String, Place> sites, Set<String> bases, Set<String> ou
                 Optional<Allowed> who = Optional.ofNullable(allowed.get(id));
                 places.put(
                     host,
-                    new Place(site.title(), host, base.name(), Optional.of(base.name()), who));
+                    new Place(
+                        site.title(),
+                        host,
+                        base.name(),
+                        Optional.of(base.name()),
+                        who,
+                        Optional.ofNullable(tenants.get(id))));
               }
             });
       }
@@ -66,7 +77,8 @@ public record Places(Map<String, Place> sites, Set<String> bases, Set<String> ou
                         host,
                         door.first().name(),
                         outside.login(),
-                        Optional.ofNullable(allowed.get(id)))));
+                        Optional.ofNullable(allowed.get(id)),
+                        Optional.ofNullable(tenants.get(id)))));
     return new Places(places, bases, outside.names(), door.httpsPort());
   }
 
@@ -81,7 +93,12 @@ public record Places(Map<String, Place> sites, Set<String> bases, Set<String> ou
                         all.put(
                             host,
                             new Place(
-                                one.site().title(), host, one.base(), Optional.of(login), who))));
+                                one.site().title(),
+                                host,
+                                one.base(),
+                                Optional.of(login),
+                                who,
+                                Optional.empty()))));
     return new Places(all, bases, outside, port);
   }
 

@@ -16,6 +16,7 @@ import community.cloudy.services.web.login.Pages;
 import community.cloudy.services.web.login.Places;
 import community.cloudy.services.web.openid.Grants.Grant;
 import community.cloudy.services.web.openid.Grants.Issued;
+import community.cloudy.services.web.settings.Allowed;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
@@ -200,14 +201,16 @@ public final class Provider {
     return isMeant && !question.prompts("login") && seconds <= question.mostSeconds();
   }
 
-  /** Who may not open an app's site is not told to it either. */
+  /**
+   * Who may not open an app's site is not told to it either; nor is a tenant, unless a rule admits
+   * them.
+   */
   private static boolean mayOpen(Visitor who, String redirect, Places places) {
     return Client.uri(redirect)
         .map(URI::getHost)
         .flatMap(places::at)
-        .flatMap(site -> site.allowed())
-        .map(allowed -> allowed.admits(who))
-        .orElse(true);
+        .map(site -> site.admits(who))
+        .orElseGet(() -> Allowed.HOUSEHOLD.admits(who));
   }
 
   /** Has people log in and come back here; an app that wants them to do so anew asks once. */

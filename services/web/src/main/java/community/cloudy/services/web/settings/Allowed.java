@@ -9,17 +9,18 @@ import community.cloudy.services.spi.settings.GroupName;
 import community.cloudy.services.spi.settings.PersonName;
 import community.cloudy.services.spi.settings.Setting;
 import java.util.List;
+import java.util.Optional;
 
-/** Who may open a site; where nobody is named, everybody who can log in. */
+/** Who may open a site; where nobody is named, the household: every account but tenants'. */
 public record Allowed(
     @Setting(
-            value = "Allowed users; everybody who can log in if logins and groups are empty",
+            value = "Allowed users; every account except tenants if logins and groups are empty",
             ca =
-                "Usuaris que el poden obrir; si no hi ha ni usuaris ni grups, tothom que pot"
-                    + " iniciar sessió",
+                "Usuaris que el poden obrir; si no hi ha ni usuaris ni grups, tots els comptes"
+                    + " excepte els hostes",
             es =
-                "Usuarios que pueden abrirlo; sin usuarios ni grupos, todos los que pueden iniciar"
-                    + " sesión",
+                "Usuarios que pueden abrirlo; sin usuarios ni grupos, todas las cuentas salvo"
+                    + " los inquilinos",
             max = 500)
         List<PersonName> logins,
     @Setting(
@@ -29,6 +30,9 @@ public record Allowed(
             es = "Grupos del directorio, o roles en este nodo, cuyos miembros pueden abrirlo",
             max = 100)
         List<GroupName> groups) {
+  /** The rule that names nobody. */
+  public static final Allowed HOUSEHOLD = new Allowed(List.of(), List.of());
+
   /** Copies the lists, and checks that the groups can be compared. */
   public Allowed {
     logins = List.copyOf(logins);
@@ -40,11 +44,23 @@ public record Allowed(
     }
   }
 
-  /** Tells whether somebody may open it. */
+  /** Tells whether somebody may open a site that is no tenant's. */
   public boolean admits(Visitor who) {
-    return (logins.isEmpty() && groups.isEmpty())
+    return admits(who, Optional.empty());
+  }
+
+  /**
+   * Tells whether somebody may open a site. Tenants rank above guests, but are strangers to the
+   * household: only on their own sites do they count among it.
+   *
+   * @param tenant the login of the tenant whose site it is
+   */
+  public boolean admits(Visitor who, Optional<String> tenant) {
+    boolean isAtHome = !who.groups().contains("tenant") || tenant.equals(Optional.of(who.login()));
+    return (logins.isEmpty() && groups.isEmpty() && isAtHome)
         || logins.stream().anyMatch(login -> who.isNamedBy(login.text()))
         || groups.stream()
+            .filter(group -> isAtHome || !group.text().equals("guest"))
             .anyMatch(group -> who.groups().stream().anyMatch(had -> holds(group.text(), had)));
   }
 
