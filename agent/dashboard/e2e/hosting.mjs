@@ -93,6 +93,7 @@ const STEPS = {
     await look('owner');
     await field(page, t.file).setInputFiles(file);
     await field(page, t.name).fill('mine');
+    await page.getByLabel(t.takeOver).check();
     await button(page, t.bring).click();
     await page.waitForURL(/stacks\/of\/mine/);
   },

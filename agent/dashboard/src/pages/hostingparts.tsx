@@ -7,6 +7,7 @@ import { begin } from '../jobs';
 import { useLive } from '../live';
 import { plain } from '../plain';
 import { onwards } from '../router';
+import { useMay } from '../session';
 import type { HostingStatus, OfferedHosts, TenantStatus } from '../types';
 import { Await, Button, Facts, Field, Mark, Table } from '../ui';
 import { hosting } from './hosting.lang';
@@ -131,6 +132,7 @@ export async function stackName(given: FormData): Promise<string> {
 /** Uploads an app that was downloaded from another node. */
 export function Bring() {
   const t = hosting();
+  const admin = useMay('admin');
   const [sent, setSent] = useState<number>();
   const send = async (given: FormData) => {
     const [file, go] = [given.get('file') as File, onwards()];
@@ -141,7 +143,7 @@ export function Bring() {
       const content = btoa(Array.from(piece, (byte) => String.fromCharCode(byte)).join(''));
       await call('POST', path`/v1/stacks/${name}/import/upload`, { offset, content });
     }
-    await begin('POST', path`/v1/stacks/${name}/import`);
+    await begin('POST', path`/v1/stacks/${name}/import`, { take_over: given.has('take_over') });
     go('stacks', 'of', name);
   };
   return (
@@ -150,6 +152,12 @@ export function Bring() {
         <input type="file" name="file" accept=".zip" required />
       </Field>
       <NameField />
+      {admin && (
+        <label class="tick field">
+          <input type="checkbox" name="take_over" />
+          {t.takeOver}
+        </label>
+      )}
       {sent !== undefined && <progress aria-label={t.bring} value={sent} />}
     </Form>
   );

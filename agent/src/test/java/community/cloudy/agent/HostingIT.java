@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.zip.ZipFile;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -210,6 +211,26 @@ final class HostingIT {
     } finally {
       joan.cloudy("web allow joan-site --everybody");
     }
+  }
+
+  @Test
+  @Order(4)
+  void aTenantsBackupIsTheOwnersOnlyOnceAnAdminTakesItOver() throws Exception {
+    Path export = folder.resolve("joans.zip");
+    joan.cloudy("hosting download joan-site " + export);
+    String restore = "backup restore " + get(joan, "/v1/backups").at("/backups/0/id").asText();
+
+    try (ZipFile zip = new ZipFile(export.toFile())) {
+      byte[] manifest = zip.getInputStream(zip.getEntry("manifest.json")).readAllBytes();
+      assertThat(Json.read(manifest).path("tenant").asText()).isEqualTo("joan");
+    }
+    for (String line : List.of(restore + " --as taken", "hosting import " + export + " taken")) {
+      assertThat(node.tries(line).output()).contains("the tenant joan", "--take-over");
+    }
+    assertThat(joan.refused(restore + " --replace --take-over")).contains("Only an admin");
+    assertThat(node.cloudy("stack ls")).doesNotContain("taken");
+    node.cloudy(restore + " --as taken --take-over");
+    node.cloudy("stack rm taken --data");
   }
 
   private Map<String, String> ids(HostingNode.Member member, String stack, String service)

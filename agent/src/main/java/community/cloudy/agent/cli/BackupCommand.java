@@ -330,6 +330,7 @@ final class BackupCommand implements Runnable {
               description =
                   "Keeps host folders and external volumes that have files, without failing.")
           boolean keep,
+      @Option(names = "--take-over", description = HostingCommand.TAKE_OVER) boolean takeOver,
       @Option(names = "--allow", paramLabel = "EXCEPTION", description = AppCommand.ALLOW)
           @Nullable List<String> allow) {
     ObjectNode body = Json.object();
@@ -343,6 +344,9 @@ final class BackupCommand implements Runnable {
       allow.forEach(body.putArray("allow")::add);
     }
     as.ifPresent(name -> body.put("as", name));
+    if (takeOver) {
+      body.put("take_over", true);
+    }
     if (replace) {
       body.put("replace", true);
     }

@@ -23,6 +23,8 @@ import picocli.CommandLine.Parameters;
 @Command(name = "hosting", description = "Hosts apps for members without a box, or finds a host.")
 final class HostingCommand implements Runnable {
   private static final String PATH = "/v1/hosting";
+  static final String TAKE_OVER =
+      "Runs a tenant's app as the node's own, without a tenant's limits. Only for admins.";
   private static final String NOTE = "What the tenant is told.";
   private static final String NAME = "The new stack's name; a tenant's prefix is added.";
 
@@ -228,11 +230,13 @@ final class HostingCommand implements Runnable {
       description = "Runs a downloaded app here: at another host, or on your own box.")
   void bring(
       @Parameters(paramLabel = "FILE") Path file,
-      @Parameters(paramLabel = "NAME", description = NAME) String name) {
+      @Parameters(paramLabel = "NAME", description = NAME) String name,
+      @Option(names = "--take-over", description = TAKE_OVER) boolean takeOver) {
     StackTransfer transfer = new StackTransfer(cloudy);
     String stack = StackTransfer.nameAt(cloudy.client(), name);
     cloudy.print(
-        transfer.upload(cloudy.client(), file, stack), "The app runs as the stack " + stack + ".");
+        transfer.upload(cloudy.client(), file, stack, takeOver),
+        "The app runs as the stack " + stack + ".");
   }
 
   @Command(
@@ -253,6 +257,7 @@ final class HostingCommand implements Runnable {
               description = "Your login there.")
           String login,
       @Option(names = "--name", paramLabel = "NAME", description = NAME) Optional<String> name,
+      @Option(names = "--take-over", description = TAKE_OVER) boolean takeOver,
       @Mixin PasswordSource password)
       throws IOException {
     ApiClient target =
@@ -269,7 +274,7 @@ final class HostingCommand implements Runnable {
     try {
       String there = StackTransfer.nameAt(target, name.orElse(stack));
       cloudy.print(
-          new StackTransfer(cloudy).move(stack, target, there),
+          new StackTransfer(cloudy).move(stack, target, there, takeOver),
           "It runs there as %s, and is down here. Once you have checked it: cloudy stack rm %s --data"
               .formatted(there, stack));
     } finally {

@@ -43,7 +43,7 @@ record StackTransfer(Cloudy cloudy) {
     new SavedTo(cloudy, file).download(new RequestPath("/v1/backups").at(id) + "/archive");
   }
 
-  JsonNode upload(ApiClient target, Path file, String stack) {
+  JsonNode upload(ApiClient target, Path file, String stack, boolean takeOver) {
     try (InputStream in = Files.newInputStream(file)) {
       long offset = 0;
       for (byte[] piece = in.readNBytes(PIECE); piece.length > 0; piece = in.readNBytes(PIECE)) {
@@ -57,18 +57,20 @@ record StackTransfer(Cloudy cloudy) {
     } catch (IOException e) {
       throw new CliException(Cloudy.FAILED, Message.of("not-read", file, e).toString());
     }
-    return job(target, path(stack) + "/import", Json.object());
+    // Older nodes refuse the field.
+    JsonNode body = takeOver ? Json.object().put("take_over", true) : Json.object();
+    return job(target, path(stack) + "/import", body);
   }
 
   /** The stack is down first, so that no write is lost; after a failure it runs here again. */
-  JsonNode move(String stack, ApiClient target, String name) throws IOException {
+  JsonNode move(String stack, ApiClient target, String name, boolean takeOver) throws IOException {
     ApiClient source = cloudy.client();
     boolean wasUp = source.get(path(stack)).path("desired").asText().equals("up");
     Path folder = Files.createTempDirectory("cloudy-move");
     try {
       job(source, path(stack) + "/down", Json.object());
       download(stack, folder.resolve("app.zip"));
-      return upload(target, folder.resolve("app.zip"), name);
+      return upload(target, folder.resolve("app.zip"), name, takeOver);
     } catch (CliException e) {
       if (wasUp) {
         startAgain(stack);

@@ -60,8 +60,12 @@ public record ArchiveImport(Engine engine, Stacks stacks, DiskFloor floor) {
     }
   }
 
-  /** Restores the upload as a new stack, and uses it up. */
-  public void restore(String stack, String by, Progress progress) {
+  /**
+   * Restores the upload as a new stack, and uses it up.
+   *
+   * @param takeOver whether an admin makes a tenant's export a stack of the node's own
+   */
+  public void restore(String stack, boolean takeOver, String by, Progress progress) {
     stacks.tenancy().requireCreator(stack, by);
     Path file = stacks.work().resolve(UUID.randomUUID() + ".upload");
     try {
@@ -69,6 +73,10 @@ public record ArchiveImport(Engine engine, Stacks stacks, DiskFloor floor) {
         Files.move(upload(stack), file, StandardCopyOption.ATOMIC_MOVE);
       }
       try (Archive uploaded = Archive.open(file)) {
+        // What a tenant imports is confined, whoever had it before.
+        if (stacks.tenancy().owner(stack).isEmpty()) {
+          new Ownership(stacks).check(uploaded.manifest(), stack, takeOver);
+        }
         restore(uploaded.describedBy(adapted(uploaded.manifest(), stack)), stack, by, progress);
       } finally {
         Files.deleteIfExists(file);
@@ -140,6 +148,7 @@ public record ArchiveImport(Engine engine, Stacks stacks, DiskFloor floor) {
         from.leftOut(),
         false,
         stacks.tenancy().owner(stack).isPresent() ? List.of() : from.savedImages(),
-        Optional.of(new StackAccess(UUID.randomUUID().toString(), 0, access.sites(), "", false)));
+        Optional.of(new StackAccess(UUID.randomUUID().toString(), 0, access.sites(), "", false)),
+        Optional.of(new Ownership(stacks).tenant(stack)));
   }
 }

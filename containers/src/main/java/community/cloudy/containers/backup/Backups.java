@@ -505,12 +505,30 @@ public final class Backups {
       List<Grant> allow,
       String by,
       Progress progress) {
+    return restore(id, as, replace, overwriteShared, false, allow, by, progress);
+  }
+
+  /**
+   * Restores a backup in the same way.
+   *
+   * @param takeOver whether an admin makes a tenant's backup a stack of the node's own
+   */
+  public Restored restore(
+      String id,
+      Optional<String> as,
+      boolean replace,
+      boolean overwriteShared,
+      boolean takeOver,
+      List<Grant> allow,
+      String by,
+      Progress progress) {
     List<String> damaged = new ArrayList<>();
     Restored restored;
     try (Opened archive = integrity.open(id)) {
       String stack = as.orElse(archive.manifest().stack());
+      boolean copy = !stack.equals(archive.manifest().stack());
       Restoring restoring =
-          restoring(stack, archive, !stack.equals(archive.manifest().stack()), progress)
+          new Restoring(engine, stacks, floor, archive, stack, copy, takeOver, progress)
               .passingOver(damaged);
       if (overwriteShared) {
         restoring.overwriteShared();

@@ -7,12 +7,12 @@ import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import community.cloudy.containers.access.AccessStore;
 import community.cloudy.containers.access.StackAccess;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.engine.EngineException;
 import community.cloudy.containers.engine.ImageReference;
 import community.cloudy.containers.stacks.StackFiles;
+import community.cloudy.containers.stacks.Stacks;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
@@ -39,6 +39,8 @@ import java.util.Set;
  * @param swarm whether a Swarm ran it
  * @param savedImages those of its images that are in the archive, since no registry has them
  * @param access who could open its web sites; empty if that is not known
+ * @param tenant the login of the tenant whose stack it was, or an empty text for the node's own;
+ *     absent in backups of earlier releases
  */
 public record Manifest(
     String stack,
@@ -51,7 +53,8 @@ public record Manifest(
     List<LeftOut> leftOut,
     boolean swarm,
     List<Image> savedImages,
-    Optional<StackAccess> access) {
+    Optional<StackAccess> access,
+    Optional<String> tenant) {
   static final String NAME = "manifest.json";
   static final int MAX = 256 * 1024;
   static final String BEFORE_RESTORE = "before restore";
@@ -175,6 +178,34 @@ public record Manifest(
     }
   }
 
+  /** Returns one that does not say whose stack it was. */
+  public Manifest(
+      String stack,
+      Instant made,
+      String reason,
+      List<Part> files,
+      List<Data> data,
+      List<String> images,
+      String composeFile,
+      List<LeftOut> leftOut,
+      boolean swarm,
+      List<Image> savedImages,
+      Optional<StackAccess> access) {
+    this(
+        stack,
+        made,
+        reason,
+        files,
+        data,
+        images,
+        composeFile,
+        leftOut,
+        swarm,
+        savedImages,
+        access,
+        Optional.empty());
+  }
+
   /** Returns one without access rules. */
   public Manifest(
       String stack,
@@ -269,11 +300,12 @@ public record Manifest(
         savedImages.stream()
             .map(it -> it.with(other.getOrDefault(it.part().name(), it.part())))
             .toList(),
-        access);
+        access,
+        tenant);
   }
 
-  /** Returns the same with the stack's access rules as they are now. */
-  Manifest withAccess(AccessStore rules) {
+  /** Returns the same with the stack's access rules and its tenant as they are now. */
+  Manifest withAccess(Stacks stacks) {
     return new Manifest(
         stack,
         made,
@@ -285,7 +317,8 @@ public record Manifest(
         leftOut,
         swarm,
         savedImages,
-        rules.forBackup(stack));
+        stacks.access().forBackup(stack),
+        Optional.of(new Ownership(stacks).tenant(stack)));
   }
 
   /** Returns all parts. */
@@ -324,6 +357,7 @@ public record Manifest(
         it ->
             root.withArray("left_out").addObject().put("place", it.place()).put("size", it.size()));
     access.ifPresent(it -> root.set("access", it.json()));
+    tenant.ifPresent(login -> root.put("tenant", login));
     if (swarm) {
       root.put("swarm", true);
     }
@@ -399,7 +433,8 @@ public record Manifest(
           leftOut,
           root.path("swarm").asBoolean(),
           savedImages(root),
-          Optional.ofNullable(root.get("access")).map(it -> StackAccess.read(it.toString())));
+          Optional.ofNullable(root.get("access")).map(it -> StackAccess.read(it.toString())),
+          Optional.ofNullable(root.get("tenant")).map(JsonNode::asText));
     } catch (IOException | DateTimeException e) {
       throw new IllegalArgumentException("its manifest cannot be read", e);
     }

@@ -44,7 +44,7 @@ record Packing(Path folder, Engine engine, Stacks stacks, InstantSource clock) {
               () -> {
                 archive.finish(
                     what.write(archive, now, leftOut, images, engine, stacks.work(), watched)
-                        .withAccess(stacks.access()));
+                        .withAccess(stacks));
                 return place;
               });
     }

@@ -16,7 +16,6 @@ import community.cloudy.containers.policy.Yaml;
 import community.cloudy.containers.stacks.Saving;
 import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.Stacks;
-import community.cloudy.containers.tenants.Tenant;
 import community.cloudy.containers.tenants.TenantSandbox;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,7 +26,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -63,13 +61,20 @@ final class Restoring {
       String stack,
       boolean copy,
       Progress progress) {
-    // A tenant would get somebody else's data.
-    Function<String, Optional<String>> owner =
-        name -> stacks.tenancy().owner(name).map(Tenant::login);
-    if (!owner.apply(stack).equals(owner.apply(archive.manifest().stack()))
-        || archive.manifest().reason().equals(ResticParcel.REASON)) {
-      stacks.tenancy().requireOwn(stack);
-    }
+    this(engine, stacks, floor, archive, stack, copy, false, progress);
+  }
+
+  /** With {@code takeOver}, a tenant's backup becomes a stack of the node's own. */
+  Restoring(
+      Engine engine,
+      Stacks stacks,
+      DiskFloor floor,
+      Opened archive,
+      String stack,
+      boolean copy,
+      boolean takeOver,
+      Progress progress) {
+    new Ownership(stacks).check(archive.manifest(), stack, takeOver);
     this.floor = floor;
     this.engine = engine;
     this.stacks = stacks;

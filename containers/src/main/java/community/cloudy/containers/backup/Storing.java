@@ -61,8 +61,7 @@ record Storing(Repository repository, Engine engine, Stacks stacks, InstantSourc
                 }
                 List<Manifest.Data> data = what.stored(passes.sizes());
                 Manifest manifest =
-                    what.manifest(now, files, data, leftOut, images, engine)
-                        .withAccess(stacks.access());
+                    what.manifest(now, files, data, leftOut, images, engine).withAccess(stacks);
                 stage.add(manifest);
                 return passes.second(first, manifest);
               });

@@ -75,7 +75,7 @@ public final class Trials {
     long begin = System.nanoTime();
     Runnable tidy = () -> {};
     try (Opened archive = backup.get()) {
-      if (stacks.tenancy().owner(archive.manifest().stack()).isPresent()) {
+      if (new Ownership(stacks).mayBeTenants(archive.manifest())) {
         // A trial would run a tenant's programs outside their quota, so their backup is only read.
         archive.check(progress);
         return Duration.ofNanos(System.nanoTime() - begin);

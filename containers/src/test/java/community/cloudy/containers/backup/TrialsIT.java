@@ -9,9 +9,11 @@ import community.cloudy.containers.Progress;
 import community.cloudy.containers.stacks.StackException;
 import community.cloudy.containers.stacks.StackFiles;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterAll;
@@ -83,6 +85,59 @@ final class TrialsIT {
         .as("what people see meanwhile")
         .contains("garden")
         .doesNotContain("cloudy-trial");
+  }
+
+  /** Rewrites a backup as a tenant's was before manifests named tenants. */
+  private static void asATenants(Path backup) throws IOException {
+    try (Archive archive = Archive.open(backup);
+        ArchiveWriter writer = new ArchiveWriter(backup)) {
+      Manifest now = archive.manifest();
+      for (Manifest.Part part : now.parts()) {
+        try (InputStream in = archive.read(part)) {
+          assertThat(writer.add(part.name(), in, size -> {})).isEqualTo(part);
+        }
+      }
+      Manifest.Data data = now.data().get(0);
+      String moved = "/var/lib/cloudy-tenants/3/cloudy-data/%s.0/%1$s_data".formatted(now.stack());
+      writer.finish(
+          new Manifest(
+              now.stack(),
+              now.made(),
+              now.reason(),
+              now.files(),
+              List.of(new Manifest.Data(data.part(), data.volume(), "", data.root(), "", moved)),
+              now.images(),
+              now.composeFile(),
+              now.leftOut(),
+              false,
+              now.savedImages()));
+    }
+  }
+
+  @Test
+  void aForgottenTenantsBackupRunsNowhereUntilItIsTakenOver() throws Exception {
+    Path backup = saved("pau-notes", "true");
+    String id = SavedStack.of(backup).orElseThrow().id();
+    node.stacks().remove("pau-notes", false, Progress.NONE);
+    asATenants(backup);
+
+    for (Optional<String> as : List.of(Optional.<String>empty(), Optional.of("clone"))) {
+      assertThatThrownBy(() -> node.backups().restore(id, as, true, "anna", Progress.NONE))
+          .hasMessageContaining("--take-over");
+      assertThat(node.stacks().keeps(as.orElse("pau-notes"))).isFalse();
+    }
+    trials()
+        .run(
+            backup,
+            (step, done, total) -> assertThat(node.stacks().keeps("cloudy-trial")).isFalse());
+
+    node.backups()
+        .restore(id, Optional.of("taken"), false, false, true, List.of(), "anna", Progress.NONE);
+
+    assertThat(node.stacks().get("taken").up()).isTrue();
+    SavedStack next = node.backups().create("taken", "asked", Progress.NONE);
+    assertThat(node.backups().manifest(next.id()).tenant()).contains("");
+    node.stacks().remove("taken", false, Progress.NONE);
   }
 
   @Test

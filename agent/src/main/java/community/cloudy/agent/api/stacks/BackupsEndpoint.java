@@ -136,6 +136,7 @@ final class BackupsEndpoint {
       @Doc(
               "Whether host folders and external volumes that have files are replaced too. They are saved first. Otherwise the job's result names them in `kept`.")
           boolean overwriteShared,
+      @Doc(StackBody.TAKE_OVER) boolean takeOver,
       @Doc(value = StackBody.ALLOW, max = 64) List<Grant> allow) {}
 
   record BackupFileAsked(
@@ -269,6 +270,7 @@ final class BackupsEndpoint {
     String id = call.at("id");
     BackupRestore asked = call.body().as(BackupRestore.class);
     List<Grant> allow = StackBody.allowed(asked.allow(), call.caller());
+    boolean takeOver = StackBody.takesOver(asked.takeOver(), call.caller());
     String by = call.caller().signature();
     AppsHost apps = calls.host().apps();
     return new StackJobs(jobs)
@@ -287,6 +289,7 @@ final class BackupsEndpoint {
                             asked.as(),
                             asked.replace(),
                             asked.overwriteShared(),
+                            takeOver,
                             allow,
                             by,
                             progress)));

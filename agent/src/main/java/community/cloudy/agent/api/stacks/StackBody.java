@@ -35,6 +35,8 @@ record StackBody(
             "Whether it runs on all nodes of the Swarm that this one manages; changes nothing of a"
                 + " stack that is there.")
         boolean swarm) {
+  static final String TAKE_OVER =
+      "Whether a tenant's backup becomes a stack of the node's own, without a tenant's limits. Only for admins.";
   static final String ALLOW =
       "Exceptions that an admin grants in the same step, such as cap:NET_ADMIN. They stay only if"
           + " the policy then allows the whole.";
@@ -68,5 +70,13 @@ record StackBody(
       throw new ApiException(ProblemCode.FORBIDDEN, Message.of("only-admins-allow-more"));
     }
     return allow;
+  }
+
+  /** Returns whether a tenant's backup is taken over, which only an admin may ask for. */
+  static boolean takesOver(boolean asked, Caller caller) {
+    if (asked && !caller.known().role().includes(Role.ADMIN)) {
+      throw new ApiException(ProblemCode.FORBIDDEN, Message.of("only-admins-take-over"));
+    }
+    return asked;
   }
 }

@@ -9,12 +9,15 @@ import community.cloudy.agent.api.jobs.Jobs;
 import community.cloudy.agent.containers.ContainerHost;
 import community.cloudy.base.Message;
 import community.cloudy.containers.backup.Schedule;
+import community.cloudy.services.spi.json.Doc;
 import java.time.LocalTime;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Makes a stack of a backup that was exported on another node. */
 record StackImportEndpoint(EngineCalls engine, Jobs jobs) {
+  record StackImport(@Doc(StackBody.TAKE_OVER) boolean takeOver) {}
+
   private record Imported(String name, Optional<LocalTime> backedUpAt) {}
 
   CompletableFuture<Reply> add(Call call) {
@@ -29,7 +32,8 @@ record StackImportEndpoint(EngineCalls engine, Jobs jobs) {
   }
 
   CompletableFuture<Reply> restore(Call call) {
-    call.body().end();
+    boolean takeOver =
+        StackBody.takesOver(call.body().as(StackImport.class).takeOver(), call.caller());
     String name = name(call);
     ContainerHost host = engine.host();
     return new StackJobs(jobs)
@@ -40,7 +44,10 @@ record StackImportEndpoint(EngineCalls engine, Jobs jobs) {
             name,
             progress -> {
               host.apps().checkRoom(Message.of("action-create-stack", name).toString());
-              host.apps().backups().imports().restore(name, call.caller().signature(), progress);
+              host.apps()
+                  .backups()
+                  .imports()
+                  .restore(name, takeOver, call.caller().signature(), progress);
               return new Imported(name, host.apps().schedules().cover(name).map(Schedule::at));
             });
   }

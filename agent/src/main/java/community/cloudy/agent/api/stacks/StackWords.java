@@ -53,7 +53,8 @@ public final class StackWords {
             "Takes a piece of a backup that was exported on another node.",
             StackUploadEndpoint.StackUploaded.class)
         .asks(StackUploadEndpoint.StackPiece.class);
-    api.does("importStack", "Makes a new stack, with its data, of that upload.");
+    api.does("importStack", "Makes a new stack, with its data, of that upload.")
+        .asks(StackImportEndpoint.StackImport.class);
     api.does("upStack", "Brings a stack up, and keeps it so.").asks(StacksEndpoint.StackUp.class);
     api.does("downStack", "Takes a stack down, and keeps it so; its volumes stay.");
     api.does("restartStack", "Stops and starts a stack's containers.");
