@@ -130,6 +130,11 @@ public final class HostArchives implements Archives {
   }
 
   @Override
+  public Optional<Instant> nodeChanged() {
+    return containers.flatMap(host -> host.stacks().tenancy().changed());
+  }
+
+  @Override
   public SavedStack read(InputStream in) throws IOException {
     try {
       containers.ifPresent(

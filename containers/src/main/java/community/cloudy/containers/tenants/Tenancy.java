@@ -9,6 +9,7 @@ import community.cloudy.settings.Identifiers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -261,6 +262,13 @@ public final class Tenancy {
           Code.STORAGE, Message.of("part-file-failed", Message.of("action-write"), file, e));
     }
     stored = next;
+  }
+
+  /** Returns when the offer, a tenant or their names last changed; empty if they never have. */
+  public Optional<Instant> changed() {
+    return Optional.of(file.toFile().lastModified())
+        .filter(it -> it > 0)
+        .map(Instant::ofEpochMilli);
   }
 
   /** Returns why the isolation failed at its last check. */

@@ -59,6 +59,17 @@ final class TenancyTest {
   }
 
   @Test
+  void aNewNameCountsAsAChangeAndMountingADiskDoesNot() {
+    tenancy.enrol("maria", Set.of());
+    assertThat(folder.resolve("tenants.json").toFile().setLastModified(1000)).isTrue();
+
+    tenancy.mount("maria");
+    assertThat(tenancy.changed()).contains(Instant.ofEpochSecond(1));
+    tenancy.claim("maria", "maria-wiki", Set.of());
+    assertThat(tenancy.changed().orElseThrow()).isAfter(Instant.ofEpochSecond(1));
+  }
+
+  @Test
   void theScarcestResourceBoundsThePlaces() {
     List.of("maria", "joan").forEach(it -> tenancy.enrol(it, Set.of()));
     assertThatThrownBy(() -> tenancy.enrol("anna", Set.of())).hasMessageContaining("no place");

@@ -49,6 +49,14 @@ public interface Archives {
   List<Path> writeNode(OutputStream out) throws IOException;
 
   /**
+   * Returns when the node last changed in a way that its stacks cannot be restored without, such as
+   * its tenants. An older backup of the node is to be replaced soon.
+   */
+  default Optional<Instant> nodeChanged() {
+    return Optional.empty();
+  }
+
+  /**
    * Puts a stack's backup that {@link #write} wrote back among this node's.
    *
    * @throws IOException if it is not what was written

@@ -130,7 +130,12 @@ final class Bringing {
     if (isAsked
         || node == null
         || node.made().isAfter(now)
-        || node.made().plus(DAY).isBefore(now)) {
+        || node.made().plus(DAY).isBefore(now)
+        || errand
+            .archives()
+            .nodeChanged()
+            .filter(it -> it.isAfter(node.made()) && !it.isAfter(now))
+            .isPresent()) {
       due.add(new Thing(Snapshot.NODE, now.toString(), now, 0, false, this::writeNode));
     }
     errand.archives().newest().stream()

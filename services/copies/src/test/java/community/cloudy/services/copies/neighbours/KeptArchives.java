@@ -23,6 +23,7 @@ final class KeptArchives implements Archives {
   private volatile byte[] fetched = new byte[0];
   private volatile Optional<KeptRepository> kept = Optional.empty();
   private volatile Optional<String> cannotStart = Optional.empty();
+  private volatile Optional<Instant> nodeChanged = Optional.empty();
 
   /** Makes a backup of a stack. */
   void save(String stack, Instant made, byte[] content) {
@@ -64,6 +65,16 @@ final class KeptArchives implements Archives {
   public Duration tryOut(String id, ResticBackups.Coming coming) throws IOException {
     SavedStack unused = take(id, coming);
     return Duration.ofSeconds(4);
+  }
+
+  /** Notes a change that the node's copy must not lack for long. */
+  void changeNode(Instant when) {
+    nodeChanged = Optional.of(when);
+  }
+
+  @Override
+  public Optional<Instant> nodeChanged() {
+    return nodeChanged;
   }
 
   byte[] fetched() {

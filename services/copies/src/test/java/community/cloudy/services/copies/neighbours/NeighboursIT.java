@@ -12,6 +12,7 @@ import community.cloudy.services.spi.settings.Times;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -59,6 +60,23 @@ final class NeighboursIT extends AtticAndCellar {
             .isEqualTo(copy.isNode() ? "the node".getBytes(StandardCharsets.UTF_8) : photos);
       }
     }
+  }
+
+  @Test
+  void aChangeOfTenantsSendsTheNodeBeforeItsDayIsOver() throws Exception {
+    agree("100m");
+    assertThat(done(copies.now())).isEqualTo(COPIED);
+    Instant changed = Instant.now();
+
+    archives.changeNode(changed);
+
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(
+            () -> {
+              copies.look();
+              return held("the node itself").made().isAfter(changed);
+            });
   }
 
   @Test
