@@ -121,8 +121,14 @@ final class SlowClientsTest {
     try (Socket socket = connect()) {
       send(
           socket,
-          "POST /v1/login HTTP/1.1\r\nHost: localhost\r\nExpect: 100-continue\r\n"
-              + "Content-Type: application/json\r\nContent-Length: 100\r\n\r\n");
+          """
+          POST /v1/login HTTP/1.1\r
+          Host: localhost\r
+          Expect: 100-continue\r
+          Content-Type: application/json\r
+          Content-Length: 100\r
+          \r
+          """);
       awaitContinue(socket);
       rig.server().beat();
       for (int i = 0; i < 2; i++) {
