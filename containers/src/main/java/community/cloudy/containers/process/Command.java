@@ -99,10 +99,17 @@ public final class Command {
     }
   }
 
-  /** The signal goes to the group by the only program there is for it. */
+  /**
+   * Returns the arguments that send {@code signal}, such as {@code TERM}, to a process group. They
+   * use the shell's own {@code kill}: the program is in procps, which a minimal Debian lacks.
+   */
+  public static List<String> signalGroup(String signal, long leader) {
+    return List.of("sh", "-c", "kill -s \"$0\" -- \"-$1\"", signal, Long.toString(leader));
+  }
+
   private static void kill(Process process) {
     try {
-      new ProcessBuilder("kill", "-KILL", "--", "-" + process.pid()).start().waitFor();
+      new ProcessBuilder(signalGroup("KILL", process.pid())).start().waitFor();
     } catch (IOException e) {
       process.descendants().forEach(ProcessHandle::destroyForcibly);
     } catch (InterruptedException e) {

@@ -4,7 +4,6 @@ import community.cloudy.containers.process.Command;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,7 +28,7 @@ final class ProcessGroup {
     }
     try {
       Command.run(
-          List.of("kill", "-" + signal, "--", "-" + leader),
+          Command.signalGroup(signal, leader),
           Map.of("PATH", "/usr/bin:/bin", "LANG", "C"),
           Path.of("/"),
           AT_MOST,

@@ -3,6 +3,7 @@ package community.cloudy.services.spi.workload;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import community.cloudy.containers.process.Command;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +30,15 @@ final class ProcessGroupIT {
   private long group() throws IOException {
     String stat = Files.readString(Path.of("/proc", Long.toString(leader.pid()), "stat"));
     return Long.parseLong(stat.substring(stat.lastIndexOf(')') + 2).split(" ", 4)[2]);
+  }
+
+  @Test
+  void aGroupIsSignalledWithoutAnyProgramButTheShell() throws Exception {
+    ProcessBuilder signal = new ProcessBuilder(Command.signalGroup("TERM", leader.pid()));
+    signal.environment().put("PATH", "/nonexistent");
+
+    assertThat(signal.start().waitFor()).isZero();
+    assertThat(leader.waitFor()).isEqualTo(128 + 15);
   }
 
   @Test
