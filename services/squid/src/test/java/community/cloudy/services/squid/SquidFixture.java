@@ -10,8 +10,10 @@ import community.cloudy.services.spi.TestContext;
 import community.cloudy.services.spi.settings.Settings;
 import community.cloudy.services.squid.settings.SquidSettings;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 
 /** What tests with a real Squid need. */
@@ -22,6 +24,18 @@ final class SquidFixture {
 
   static void needsSquid() {
     assumeTrue(Files.isExecutable(Path.of("/usr/sbin/squid")), "needs squid");
+    assumeTrue(
+        !System.getProperty("user.name").equals("root") || isOpen(Path.of("").toAbsolutePath()),
+        "root's Squid runs as the user proxy, who cannot read its helper in this clone");
+  }
+
+  private static boolean isOpen(Path folder) {
+    try {
+      return Files.getPosixFilePermissions(folder).contains(PosixFilePermission.OTHERS_EXECUTE)
+          && (folder.getParent() == null || isOpen(folder.getParent()));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Makes a context in a folder through which Squid's user can pass. */
