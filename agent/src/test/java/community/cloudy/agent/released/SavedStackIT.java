@@ -85,19 +85,56 @@ final class SavedStackIT {
         dockerd -> assertThat(dockerd.docker("ps", "--format", "{{.Image}}")).isEqualTo("idle:1"));
   }
 
+  static List<Path> tenantsBackups() throws IOException {
+    return archives(Releases.NODES, "joana-recipes");
+  }
+
+  /** The recording names no tenant, so the node must tell from what it holds. */
+  @ParameterizedTest
+  @MethodSource("tenantsBackups")
+  void aTenantsBackupIsNotRestoredUnconfinedButMovesToHerOwnBox(Path backup) throws Exception {
+    withNode(
+        backup,
+        (agent, id) -> {
+          assertThat(agent.run("backup", "restore", id).output()).contains("--take-over");
+          RunningAgent.Result moved = agent.run("hosting", "import", backup.toString(), "recipes");
+          assertThat(moved.exit()).as(moved.output()).isZero();
+        },
+        dockerd ->
+            assertThat(
+                    dockerd.docker("exec", dockerd.docker("ps", "-q"), "cat", "/data/index.html"))
+                .isEqualTo("onion soup"));
+  }
+
+  private interface Commands {
+    void run(RunningAgent agent, String backup) throws Exception;
+  }
+
   private void restore(Path backup, ThrowingConsumer<Dockerd> then) throws Exception {
+    withNode(
+        backup,
+        (agent, id) -> {
+          RunningAgent.Result restored = agent.run("backup", "restore", id);
+          assertThat(restored.exit()).as(restored.output()).isZero();
+        },
+        then);
+  }
+
+  private void withNode(Path backup, Commands commands, ThrowingConsumer<Dockerd> then)
+      throws Exception {
     Dockerd.needed();
     assumeTrue(Files.isExecutable(Path.of("/usr/bin/docker-compose")), "needs docker-compose");
     String file = backup.getFileName().toString();
     Path saved = Files.createDirectories(folder.resolve("state/backups"));
     Files.copy(backup, saved.resolve(file));
-    try (Dockerd dockerd = Dockerd.start(Files.createDirectories(folder.resolve("engine")))) {
+    Path engine = Files.createDirectories(folder.resolve("engine"));
+    // The test's registry plays Docker Hub, from which tenants' images come.
+    try (Dockerd dockerd = Dockerd.start(engine, "--registry-mirror=http://127.0.0.1:5000")) {
       Files.writeString(
           Files.createDirectories(folder.resolve("conf.d")).resolve("20-engine.yaml"),
           "containers: {engine: '%s'}\n".formatted(dockerd.host()));
       try (RunningAgent agent = RunningAgent.start(folder)) {
-        RunningAgent.Result restored = agent.run("backup", "restore", file.replace(".zip", ""));
-        assertThat(restored.exit()).as(restored.output()).isZero();
+        commands.run(agent, file.replace(".zip", ""));
       }
       then.accept(dockerd);
     }

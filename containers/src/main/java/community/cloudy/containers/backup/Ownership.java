@@ -77,7 +77,7 @@ record Ownership(Tenancy tenancy, Predicate<String> keeps) {
             .filter(port -> port > 0)
             .toList();
     return ports.isEmpty()
-        ? tenancy.offer().open() || !tenancy.all().isEmpty()
+        ? tenancy.hosts()
         : ports.stream().allMatch(port -> port >= FIRST_PORT && port <= LAST_PORT);
   }
 }

@@ -264,6 +264,11 @@ public final class Tenancy {
     stored = next;
   }
 
+  /** Tells whether the node has an open offer, or has ever had a tenant. */
+  public boolean hosts() {
+    return offer().open() || !all().isEmpty();
+  }
+
   /** Returns when the offer, a tenant or their names last changed; empty if they never have. */
   public Optional<Instant> changed() {
     return Optional.of(file.toFile().lastModified())

@@ -7,6 +7,7 @@ import community.cloudy.agent.api.call.Reply;
 import community.cloudy.agent.api.containers.EngineCalls;
 import community.cloudy.agent.api.jobs.Jobs;
 import community.cloudy.agent.containers.ContainerHost;
+import community.cloudy.auth.Role;
 import community.cloudy.base.Message;
 import community.cloudy.containers.backup.Schedule;
 import community.cloudy.services.spi.json.Doc;
@@ -32,10 +33,15 @@ record StackImportEndpoint(EngineCalls engine, Jobs jobs) {
   }
 
   CompletableFuture<Reply> restore(Call call) {
-    boolean takeOver =
+    boolean asked =
         StackBody.takesOver(call.body().as(StackImport.class).takeOver(), call.caller());
     String name = name(call);
     ContainerHost host = engine.host();
+    // Where nobody is hosted, an admin's import can only mean that: it is how a tenant moves home.
+    boolean takeOver =
+        asked
+            || (call.caller().known().role().includes(Role.ADMIN)
+                && !host.stacks().tenancy().hosts());
     return new StackJobs(jobs)
         .start(
             host.stacks(),
