@@ -55,6 +55,21 @@ final class LauncherIT {
   }
 
   @Test
+  void startsFromAFolderWithASpaceAndAClassArchive() throws Exception {
+    Path home = Files.createDirectories(folder.resolve("my things/bin")).resolveSibling("lib");
+    Files.createDirectory(home);
+    try (var jars = Files.newDirectoryStream(LAUNCHER.resolveSibling("../lib"), "*.jar")) {
+      for (Path jar : jars) {
+        Files.copy(jar, home.resolve(jar.getFileName()));
+      }
+    }
+    Files.createFile(home.resolve("cloudy.jsa"));
+    Path launcher = Files.copy(LAUNCHER, home.resolveSibling("bin/cloudy"));
+
+    assertThat(run(launcher, "version").out()).matches("cloudy [0-9].*\n");
+  }
+
+  @Test
   void findsItsJarsThroughSymbolicLinks() throws Exception {
     Path link = Files.createSymbolicLink(folder.resolve("a link"), LAUNCHER);
     Path second = Files.createSymbolicLink(folder.resolve("second"), Path.of("a link"));
