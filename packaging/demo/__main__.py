@@ -3,6 +3,7 @@ from __future__ import annotations
 
 import argparse
 import base64
+import contextlib
 import os
 import secrets
 import shlex
@@ -141,22 +142,24 @@ def main() -> int:
     try:
         state = State(Path(os.environ.get("CLOUDY_RUN_STATE") or HERE.parents[1] / ".cloudy-run"))
     except (Failed, OSError) as error:
-        sys.exit(f"Could not start: {error}.")
+        sys.exit(f"Could not start: {error}. CLOUDY_RUN_STATE names another folder for the state.")
     engine = Engine(state)
     try:
         clean_up(state, engine)
         state.open()
         return run(state, engine, check)
+    except (KeyboardInterrupt, BrokenPipeError):
+        return 130 if check else 0
     except (Failed, OSError) as error:
         print(f"Could not start: {error}", file=sys.stderr)
         return 1
-    except KeyboardInterrupt:
-        return 130 if check else 0
     finally:
         for number in STOP_SIGNALS:
             signal.signal(number, signal.SIG_IGN)
         clean_up(state, engine)
-        print(f"\nStopped. To start afresh, delete {state.folder} as root.")
+        with contextlib.suppress(OSError):  # The terminal or the pipe may be gone.
+            print(f"\nStopped. To start afresh, delete {state.folder} as root.", flush=True)
+        os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
 
 
 if __name__ == "__main__":

@@ -147,7 +147,7 @@ class Video(Part):
                    "-f", "mp4", film.with_suffix(".new"))
             film.with_suffix(".new").rename(film)
         for node in (self.node2, self.node1):
-            node.enable("peerstreamer", port=self.state.port("0.0.0.0", 6180), films=film.parent)
+            node.configure("peerstreamer", port=self.state.port("0.0.0.0", 6180), films=film.parent)
         if not self.channel_state(self.node2):
             self.node2.cloudy("video", "publish", self.CHANNEL, film, "--title", "Test picture")
         if not self.channel_state(self.node1):
@@ -167,7 +167,7 @@ class Video(Part):
         try:
             playlist = f"{self.node1.url}/v1/modules/peerstreamer/channels/{self.CHANNEL}/hls/index.m3u8"
             # From the newest segment on, so that a stream that has stopped does not pass.
-            frames = output("env", "no_proxy=*", "ffmpeg", "-v", "error", "-live_start_index", "-1",
+            frames = output("ffmpeg", "-v", "error", "-http_proxy", "", "-live_start_index", "-1",
                             "-headers", f"Authorization: Bearer {token}\r\n", "-i", playlist,
                             "-frames:v", "30", "-f", "framemd5", "-")
         finally:

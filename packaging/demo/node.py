@@ -6,13 +6,14 @@ import http.client
 import json
 import os
 import re
+import shlex
 import shutil
 import socket
 from pathlib import Path
 from string import Template
 from typing import Any
 
-from .programs import PATIENCE, Daemon, Failed, output, until
+from .programs import PATIENCE, Daemon, Failed, Unavailable, output, until
 from .state import HERE, TREE, State
 
 LONGEST_SOCKET_FOLDER = 60
@@ -64,19 +65,24 @@ class Node:
         command = ("sh", self.tree / "bin/cloudy", "agent", "--config", self.folder / "cloudy.yaml")
         self.agent = Daemon(self.folder / "log", *command)
 
-    def enable(self, module: str, template: str = "", **values: object) -> None:
-        """Writes the module's settings as an operator would, and waits until it is healthy or idle."""
+    def configure(self, module: str, template: str = "", **values: object) -> None:
+        """Writes the module's settings as an operator would, and has the node read them."""
         self.write(f"conf.d/10-{module}.yaml", template or module, **values)
-        self.call(f"modules/{module}/reload", "POST", {})
+        if not self.call(f"modules/{module}/reload", "POST", {})["enabled"]:
+            command = shlex.join(["cloudy", "module", "enable", module, "--api", f"unix:{self.socket}"])
+            raise Unavailable(f"its module was turned off; turn it on with: {command}")
 
-        def is_healthy() -> bool:
+    def enable(self, module: str, template: str = "", **values: object) -> None:
+        """Also waits until its service answers; its issues are the doctor's to report."""
+        self.configure(module, template, **values)
+
+        def is_serving() -> bool:
             found = self.call(f"modules/{module}")
-            is_idle = found.get("evidence_said", {}).get("code") == "no-channel-used-yet"
-            if found["health"] != "ok" and not is_idle:
+            if not found["serving"]:
                 raise Failed(found["evidence"])
             return True
 
-        until(f"the module {module} of {self.name} is not healthy", is_healthy)
+        until(f"the module {module} of {self.name} does not work", is_serving)
 
     def cloudy(self, *arguments: str | Path) -> str:
         return output(TREE / "bin/cloudy", *arguments, "--api", f"unix:{self.socket}")

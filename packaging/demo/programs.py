@@ -35,7 +35,8 @@ def output(*command: str | Path, typed: bytes = b"") -> str:
     try:
         done = subprocess.run(command, input=typed, capture_output=True, timeout=PATIENCE, check=False)
     except (OSError, subprocess.TimeoutExpired) as error:
-        raise Failed(f"{Path(command[0]).name}: {getattr(error, 'strerror', 'it does not end')}") from error
+        cause = getattr(error, "strerror", f"no answer within {PATIENCE} s")
+        raise Failed(f"{Path(command[0]).name}: {cause}") from error
     if done.returncode != 0:
         raise Failed(last_line((done.stderr or done.stdout).decode(errors="replace")))
     return done.stdout.decode(errors="replace")

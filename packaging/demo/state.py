@@ -26,7 +26,7 @@ class State:
         try:
             fcntl.flock(self.lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
         except BlockingIOError as error:
-            raise Failed(f"another ./run uses {folder}. Stop it, or set CLOUDY_RUN_STATE") from error
+            raise Failed(f"another ./run uses {folder}") from error
         self.link = self.folder / "temporary"
         self.ports: set[tuple[str, int]] = set()
         self.choosing = threading.Lock()

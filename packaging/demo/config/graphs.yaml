@@ -10,5 +10,7 @@ services:
       - {name: example, community_file: $community_file, port: $snmp_port}
     devices:
       - {id: this-machine, title: This machine, address: 127.0.0.1, credential: example, ports: [lo]}
+    # Other nodes are not pinged on loopback. On a box, leave this out to see how well they answer.
+    community: {enabled: false}
     # The API of guifi.net's snpservices.
     snpservices: {port: $port}
