@@ -8,18 +8,18 @@ from string import Template
 
 from .part import Part
 from .programs import Daemon, Failed, curl, output
-from .state import HERE, TREE, write_private
+from .state import HERE, TREE, State, write_private
 
 MEMBER = "maria"
+
+
+def member_password(state: State) -> str:
+    return state.secret(f"{MEMBER}.password").read_text().strip()
 
 
 class Directory(Part):
     name = "LDAP"
     needs = {"curl": "curl"}
-
-    @property
-    def password(self) -> str:
-        return self.state.secret(f"{MEMBER}.password").read_text().strip()
 
     def prepare(self) -> None:
         """Starts the server, and tells the nodes of it before they start."""
@@ -28,6 +28,7 @@ class Directory(Part):
         if not certificate.exists():
             self.make_certificate(keys, certificate)
         node_password = self.state.secret("ldap.password")
+        self.password = member_password(self.state)
         write_private(entries, Template((HERE / "directory.ldif").read_text()).substitute(
             node_password=node_password.read_text().strip(), member_password=self.password))
         self.port = self.state.port("127.0.0.1", 1636)
@@ -56,7 +57,6 @@ class Directory(Part):
     def start(self) -> str:
         self.server.await_ready("the directory", self.is_listening)
         for node in self.nodes:  # Until somebody has signed in, a node does not know that it works.
-            node.call("ldap/test", "POST", {"user": MEMBER})
             self.sign_in(node.url)
         return f"sign in at {self.node2.url}/ as {MEMBER}, with the password {self.password}"
 

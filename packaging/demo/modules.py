@@ -11,7 +11,7 @@ import time
 from pathlib import Path
 
 from . import pages
-from .directory import MEMBER
+from .directory import MEMBER, member_password
 from .node import Node
 from .part import Part
 from .programs import Daemon, Failed, Unavailable, curl, output, until
@@ -52,7 +52,7 @@ class Proxy(Part):
         self.node3.enable("squid", port=port, address=self.node3.address,
                           page_address=address, page_port=page_port)
         self.proxy = f"http://{self.node3.address}:{port}"
-        self.login = f"{MEMBER}:{self.state.secret(f'{MEMBER}.password').read_text().strip()}"
+        self.login = f"{MEMBER}:{member_password(self.state)}"
         return f"curl --proxy {self.proxy} --proxy-user {self.login} {self.page}"
 
     @staticmethod

@@ -43,7 +43,7 @@ class State:
     def end_programs(self) -> None:
         """Agents go first: they would restart the programs of their modules, which outlive them."""
         end(self.folder.glob("node?/*.run.boot"))
-        end([*self.folder.glob("node?/data/services/*/**/*.run.boot"), *self.folder.glob("*.run.boot")])
+        end([*self.folder.glob("node?/data/services/*/*/*.run.boot"), *self.folder.glob("*.run.boot")])
 
     def move_out(self, folder: Path) -> Path:
         """Keeps a folder in `temporary` until `close`, and leaves a link in its place."""
