@@ -116,7 +116,7 @@ class App(Part):
         self.node2.enable("copies", "copies-offer", port=self.state.port(self.node2.address, 7047))
         self.node1.enable("copies")
         self.run_stack()
-        if not self.comes_back():
+        if self.backup_gap():
             self.back_up()
             self.test_restore()
         return f"write in the guestbook at {self.url}; its backup is at node2: cloudy copies"
@@ -132,14 +132,19 @@ class App(Part):
             self.node1.cloudy("stack", "up", STACK)
         until("the guestbook does not answer", lambda: "Guestbook" in curl(self.url))
 
-    def comes_back(self) -> bool:
-        verdicts = self.node1.call("backup-verdicts")["stacks"]
-        return any(it["stack"] == STACK and it["comes_back"] for it in verdicts)
+    def backup_gap(self) -> str:
+        """Returns why the guestbook would not come back on a new box; empty if it would."""
+        for verdict in self.node1.call("backup-verdicts")["stacks"]:
+            if verdict["stack"] == STACK:
+                return "" if verdict["comes_back"] else str(verdict["check"]["evidence"])
+        return "it has no schedule"
 
     def back_up(self) -> None:
         if not self.node2.call("modules/copies/guests")["guests"]:
             until("node2 offers no storage", lambda: self.node1.cloudy("copies", "ask", "node2", "100m"))
         until("node2 is not asked", lambda: self.node2.cloudy("copies", "allow", "node1", "100m"))
+        # By itself the node may take an hour to schedule a new stack, and gives no verdict until then.
+        self.node1.cloudy("backup", "schedule", STACK)
         self.node1.cloudy("backup", "create", STACK)
         until("the backup does not reach node2", lambda: self.node1.cloudy("copies", "now"))
 
@@ -157,6 +162,6 @@ class App(Part):
             raise Failed("the guestbook has lost an entry")
         self.node1.cloudy("copies", "now")
         self.node1.cloudy("copies", "check", "node2")
-        if not self.comes_back():
-            raise Failed("the guestbook would not come back on a new box: see cloudy backup status")
+        if gap := self.backup_gap():
+            raise Failed(f"the guestbook would not come back on a new box: {gap}")
         return f"the guestbook kept an entry, and its backup {backup} was read back from node2"
