@@ -59,6 +59,7 @@ public record Manifest(
   static final int MAX = 256 * 1024;
   static final String BEFORE_RESTORE = "before restore";
   static final String BEFORE_REMOVAL = "before removal";
+  static final String SET_ASIDE = "set aside";
   static final String FAILED_UPDATE = "failed update";
   static final String FAILED_RESTORE = "failed restore";
   static final Set<String> ROLLED_BACK = Set.of(FAILED_UPDATE, FAILED_RESTORE);
@@ -338,6 +339,7 @@ public record Manifest(
   public boolean isDiscarded() {
     return reason.equals(BEFORE_RESTORE)
         || reason.equals(BEFORE_REMOVAL)
+        || reason.equals(SET_ASIDE)
         || ROLLED_BACK.contains(reason);
   }
 
