@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import community.cloudy.containers.Dockerd;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,7 +14,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -45,11 +48,26 @@ final class PrivateStackIT {
 
   @AfterEach
   void endServices() throws Exception {
+    if (node != null) {
+      node.close();
+    }
     RunningAgent.endServices(folder);
+    if (engine != null) {
+      engine.close();
+    }
   }
 
   @Test
   void itsRuleFollowsItAndItsCopies() throws Exception {
+    String backup = makePrivateAfterABackup();
+    cloneAndAnnounceAgain(backup);
+    removeAndRestore(backup);
+    showAddresses();
+    run("module disable web");
+  }
+
+  @BeforeEach
+  void start() throws Exception {
     Dockerd.needed();
     assumeTrue(Files.isExecutable(Path.of("/usr/bin/caddy")), "needs caddy");
     new Bash(folder)
@@ -57,23 +75,109 @@ final class PrivateStackIT {
             "chmod 755 .; echo bread and honey >password; openssl req -x509 -newkey ec -pkeyopt"
                 + " ec_paramgen_curve:prime256v1 -nodes -days 90 -subj /CN=given -keyout k.pem -out c.pem"
                 + " -addext 'subjectAltName=DNS:*.home.example,DNS:home.example'");
-    String web =
-        "services: {web: {enabled: true, domain: home.example, certificates: [{certificate: %s/c.pem, key: %1$s/k.pem}]}}";
-    try (Dockerd started = Dockerd.start(Files.createDirectory(folder.resolve("engine")));
-        RunningAgent agent =
-            RunningAgent.beside(
-                started, OUTSIDE, "backups: {form: archive}", folder, web.formatted(folder))) {
-      engine = started;
-      node = agent;
-      String backup = makePrivateAfterABackup();
-      cloneAndAnnounceAgain(backup);
-      removeAndRestore(backup);
-      showAddresses();
-      run("module disable web");
-    }
+    engine = Dockerd.start(Files.createDirectory(folder.resolve("engine")));
+    startAgent();
   }
 
-  private String makePrivateAfterABackup() throws Exception {
+  private void startAgent() throws Exception {
+    String web =
+        "services: {web: {enabled: true, domain: home.example, certificates: [{certificate: %s/c.pem, key: %1$s/k.pem}]}}";
+    node =
+        RunningAgent.beside(
+            engine, OUTSIDE, "backups: {form: archive}", folder, web.formatted(folder));
+  }
+
+  @Test
+  void visitorsWaitUntilAnUpdateIsAcceptedOrRolledBack() throws Exception {
+    addPeople();
+    run("stack create photos -f " + site("web", "127.0.0.1:18080:80"));
+    opensFor("photos", "joan", "maria", "stranger");
+    String job = beginUpdate();
+    assertThat(visit("stranger", "-d note=1 -H 'Accept-Language: ca'"))
+        .contains(" 503", "manteniment")
+        .containsIgnoringCase("Retry-After: 15");
+    assertThat(api("/jobs/" + job + " -X DELETE")).contains(job);
+    awaitPage("stranger", "holiday");
+
+    run("web allow photos maria");
+    opensFor("photos", "maria");
+    String unused = beginUpdate();
+    node.kill();
+    assertThat(visit("maria", "")).doesNotContain("draft");
+    startAgent();
+    await()
+        .atMost(SOON)
+        .until(
+            () -> {
+              String page = visit("maria", "");
+              assertThat(page).doesNotContain("draft", "Location:");
+              return page.contains("maintenance");
+            });
+    assertThat(visit("stranger", "")).contains(" 401").doesNotContain("maintenance");
+    assertThat(visit("joan", "")).contains(" 403").doesNotContain("maintenance");
+    Files.createFile(
+        Path.of(
+            engine.docker("volume", "inspect", "-f", "{{.Mountpoint}}", "photos_data").strip(),
+            "well"));
+    awaitPage("maria", "draft");
+  }
+
+  /** Returns the job of an update whose version serves, and is not healthy until it is told to. */
+  private String beginUpdate() throws Exception {
+    Path file = site("web", "127.0.0.1:18080:80");
+    String compose =
+        Files.readString(file)
+            .replace("holiday", "draft")
+            .replace(
+                "init: true",
+                "init: true\n    healthcheck: {test: 'test -e /data/well', interval: 1s, start_period: 10m}");
+    Files.writeString(file, compose);
+    RunningAgent asked = node;
+    var unused =
+        CompletableFuture.runAsync(
+            () -> asked.run("stack", "update", "photos", "-f", file.toString()));
+    await()
+        .atMost(SOON)
+        .until(
+            () -> {
+              boolean serves = curl("http://127.0.0.1:18080/").contains("draft");
+              assertThat(visit("maria", ""))
+                  .containsAnyOf(serves ? "maintenance" : "holiday", "maintenance", "curl: (");
+              return serves;
+            });
+    return new ObjectMapper()
+        .readTree(api("/jobs"))
+        .path("jobs")
+        .valueStream()
+        .filter(it -> it.path("state").asText().equals("running"))
+        .findFirst()
+        .orElseThrow()
+        .path("id")
+        .asText();
+  }
+
+  private String api(String request) throws Exception {
+    return curl("--unix-socket " + folder + "/sock http://localhost/v1" + request);
+  }
+
+  /** Caddy 2.6 may drop a connection while it reloads. */
+  private void awaitPage(String person, String text) {
+    await(text)
+        .atMost(SOON)
+        .until(
+            () -> {
+              String page = visit(person, "");
+              assertThat(page).containsAnyOf(text, "maintenance", "curl: (");
+              return page.contains(text);
+            });
+  }
+
+  private String visit(String person, String options) throws Exception {
+    return curl(
+        "-i -u x:%s %s https://photos.home.example/".formatted(devices.get(person), options));
+  }
+
+  private void addPeople() throws Exception {
     for (String name : List.of("joan", "maria")) {
       run("user add " + name + " --password-file " + folder + "/password");
       devices.put(
@@ -84,6 +188,10 @@ final class PrivateStackIT {
               .findFirst()
               .orElseThrow());
     }
+  }
+
+  private String makePrivateAfterABackup() throws Exception {
+    addPeople();
     assertThat(run("stack create photos -f " + site("web", "6000:80")))
         .contains("Browsers refuse to open port 6000");
     opensFor("photos", "joan", "maria", "stranger");

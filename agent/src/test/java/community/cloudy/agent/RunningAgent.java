@@ -77,7 +77,7 @@ public final class RunningAgent implements AutoCloseable {
   static RunningAgent beside(
       Dockerd engine, String address, String containers, Path folder, String sections)
       throws Exception {
-    engine.inside("ip", "addr", "add", address + "/32", "dev", "lo");
+    engine.inside("ip", "addr", "replace", address + "/32", "dev", "lo");
     return start(
         List.of(
             "nsenter",

@@ -9,6 +9,7 @@ import community.cloudy.containers.Adopted;
 import community.cloudy.containers.Containers;
 import community.cloudy.containers.activation.Activation;
 import community.cloudy.containers.activation.ContainerService;
+import community.cloudy.containers.activation.Maintenance;
 import community.cloudy.containers.apps.App;
 import community.cloudy.containers.backup.DiskFloor;
 import community.cloudy.containers.backup.SavedStack;
@@ -61,6 +62,7 @@ public final class ContainerHost implements AutoCloseable {
   private final UnusedImages images;
   private final SharedContainers shared;
   private final Activation activation;
+  private final Maintenance maintenance;
   private final HouseholdPorts household;
   private final AtomicReference<InetAddress> address;
   private final ScheduledThreadPoolExecutor timer =
@@ -87,6 +89,7 @@ public final class ContainerHost implements AutoCloseable {
     this.images = images;
     this.shared = shared;
     this.activation = activation;
+    maintenance = Maintenance.start(stacks, activation);
     household = new HouseholdPorts(engine);
     keeper =
         new StackKeeper(
@@ -261,6 +264,11 @@ public final class ContainerHost implements AutoCloseable {
   /** Returns the services in containers, also those that no other node reaches. */
   public List<ContainerService> services() {
     return activation.services();
+  }
+
+  /** Returns the stacks that visitors must not reach now. */
+  public Set<String> inMaintenance() {
+    return maintenance.stacks();
   }
 
   /** Ends all streams and stops looking; containers run on. */

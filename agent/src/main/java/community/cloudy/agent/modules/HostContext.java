@@ -40,6 +40,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.function.BiConsumer;
@@ -229,6 +230,11 @@ record HostContext(Shared shared, String id, Path folder, RunMode mode, Workload
   @Override
   public List<ContainerService> containerServices() {
     return shared.containers().map(ContainerHost::services).orElse(List.of());
+  }
+
+  @Override
+  public Set<String> stacksInMaintenance() {
+    return shared.containers().map(ContainerHost::inMaintenance).orElse(Set.of());
   }
 
   @Override

@@ -29,6 +29,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -61,6 +62,8 @@ public final class Activation implements EngineListener, AutoCloseable {
   private final AtomicBoolean due = new AtomicBoolean();
   private volatile SortedMap<String, String> problems = new TreeMap<>();
   private volatile SortedMap<String, ContainerService> services = new TreeMap<>();
+  private volatile Function<Map<String, ContainerService>, List<ContainerService>> retained =
+      live -> List.of();
   private Runnable leave = () -> {};
 
   private Activation(
@@ -109,7 +112,26 @@ public final class Activation implements EngineListener, AutoCloseable {
    * that no other node reaches.
    */
   public List<ContainerService> services() {
-    return List.copyOf(services.values());
+    SortedMap<String, ContainerService> all = new TreeMap<>(services);
+    retained.apply(all).forEach(it -> all.put(it.spec().id(), it));
+    return List.copyOf(all.values());
+  }
+
+  /** Sets which services stay, and stay announced, besides those with a container. */
+  void retainBy(Function<Map<String, ContainerService>, List<ContainerService>> absent) {
+    retained = absent;
+  }
+
+  /** Adds the containers that have just started to {@link #services}, ahead of their events. */
+  synchronized void refresh() {
+    try {
+      SortedMap<String, ContainerService> all = new TreeMap<>(services);
+      all.putAll(known(chosen(engine.containers().list(Map.of(Labels.TYPE, "")))));
+      services = all;
+    } catch (EngineException e) {
+      log.debug("Services not refreshed reason={}", e.getMessage());
+    }
+    lookSoon();
   }
 
   @Override
@@ -164,11 +186,14 @@ public final class Activation implements EngineListener, AutoCloseable {
     }
     SortedMap<String, String> found = new TreeMap<>();
     Map<String, Container> offered = chosen(containers);
-    services = known(offered);
+    synchronized (this) {
+      services = known(offered);
+    }
+    List<String> staying = services().stream().map(it -> it.spec().id()).toList();
     for (String id : announced.keySet()) {
       if (unasked.isPresent() && !offered.containsKey(id)) {
         board.push(id, new Health(Health.State.UNKNOWN, Message.uncoded(unasked.get())));
-      } else if (!offered.containsKey(id)) {
+      } else if (!offered.containsKey(id) && !staying.contains(id)) {
         board.withdraw(id);
         log.info("Withdrew the service of a container that is gone service={}", id);
       }

@@ -45,7 +45,7 @@ final class Labels {
   private static final String CONTAINER = "container";
 
   /** Each result is believed: the engine has its own patience, and looks are few. */
-  private static final CheckPlan PLAN =
+  static final CheckPlan PLAN =
       new CheckPlan(new Check.Pushed(), Duration.ofSeconds(30), Duration.ofSeconds(5), 1, 1);
 
   private Labels() {}

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param initial what holds while there is no file
  */
-record JsonFile<T extends Record>(Path file, Class<T> type, T initial) {
+public record JsonFile<T extends Record>(Path file, Class<T> type, T initial) {
   private static final Logger LOG = LoggerFactory.getLogger(JsonFile.class);
   private static final ObjectMapper JSON =
       new ObjectMapper()
@@ -24,7 +24,8 @@ record JsonFile<T extends Record>(Path file, Class<T> type, T initial) {
           .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
   private static final int MAX_BYTES = 1 << 20;
 
-  T get() {
+  /** Returns what the file has now. */
+  public T get() {
     try {
       return Files.exists(file) ? JSON.readValue(SafeFile.read(file, MAX_BYTES), type) : initial;
     } catch (IOException e) {
@@ -33,7 +34,8 @@ record JsonFile<T extends Record>(Path file, Class<T> type, T initial) {
     }
   }
 
-  void change(UnaryOperator<T> change) {
+  /** Changes it, if the disk lets it. */
+  public void change(UnaryOperator<T> change) {
     try {
       changeOrFail(change);
     } catch (IOException e) {

@@ -53,7 +53,13 @@ final class EngineActions implements StackActions {
 
   @Override
   public void save(StackRecord record, boolean required) {
+    store.hooks().changing(name, record);
     store.change(name, required, journal -> journal.with(record));
+  }
+
+  @Override
+  public void turnEnded() {
+    store.hooks().turnEnded(name);
   }
 
   @Override

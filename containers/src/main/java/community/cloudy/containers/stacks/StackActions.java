@@ -42,6 +42,9 @@ interface StackActions {
   /** Tells people of a failed action, and never throws. */
   void failed(Action action, Operation operation, String reason);
 
+  /** Hears that a turn at the stack ends, and never throws. */
+  default void turnEnded() {}
+
   void pause();
 
   void run(Undo.Hook hook);

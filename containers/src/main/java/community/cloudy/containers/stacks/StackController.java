@@ -97,6 +97,7 @@ final class StackController {
   }
 
   private void leave() {
+    actions.turnEnded();
     quiesced = false;
     queue.leave();
   }

@@ -1,5 +1,6 @@
 package community.cloudy.containers.stacks;
 
+import community.cloudy.containers.lifecycle.StackRecord;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -14,6 +15,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Where the node adds what it knows about stacks: their variables, and what visitors get.
@@ -39,7 +42,10 @@ public final class StackHooks {
   /** The variable with the issuer of a stack's single sign-on. */
   public static final String ISSUER = "CLOUDY_OIDC_ISSUER";
 
+  private static final Logger log = LoggerFactory.getLogger(StackHooks.class);
+
   private final StackStore store;
+  private final List<StackListener> listeners = new CopyOnWriteArrayList<>();
   private final List<Consumer<String>> removals = new CopyOnWriteArrayList<>();
   private final Map<String, String> siteProblems = new ConcurrentHashMap<>();
   private volatile Function<Target, Map<String, byte[]>> supplier = target -> Map.of();
@@ -140,5 +146,31 @@ public final class StackHooks {
 
   void tellRemoved(String name) {
     removals.forEach(it -> it.accept(name));
+  }
+
+  /** Adds a listener for all stacks. */
+  public void listen(StackListener listener) {
+    listeners.add(listener);
+  }
+
+  void changing(String name, StackRecord after) {
+    StackRecord before = store.journal(name).state();
+    listeners.forEach(it -> it.changing(name, before, after));
+  }
+
+  /** The turn's own result stands, whatever a listener throws; and a cancelled turn ends too. */
+  void turnEnded(String name) {
+    boolean cancelled = Thread.interrupted();
+    for (StackListener listener : listeners) {
+      try {
+        listener.turnEnded(
+            name, store.exists(name) ? store.journal(name).state() : StackRecord.NEW);
+      } catch (RuntimeException e) {
+        log.warn("stack listener failed name={} reason={}", name, e.getMessage());
+      }
+    }
+    if (cancelled) {
+      Thread.currentThread().interrupt();
+    }
   }
 }

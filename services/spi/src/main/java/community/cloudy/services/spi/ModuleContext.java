@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /** What the node lends to a module. May be used from any thread. */
@@ -148,6 +149,14 @@ public interface ModuleContext {
   /** Returns the services in this node's containers, also those that no other node reaches. */
   default List<ContainerService> containerServices() {
     return List.of();
+  }
+
+  /**
+   * Returns the stacks that visitors must not reach, because an update or a restore may still be
+   * undone. {@link AccessStore#enforceBy} hears of each change.
+   */
+  default Set<String> stacksInMaintenance() {
+    return Set.of();
   }
 
   /** Returns who may open the sites of this node's stacks; empty if it runs no containers. */

@@ -21,6 +21,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -51,6 +52,7 @@ public final class TestContext implements ModuleContext, AutoCloseable {
   private final List<Workload> made = new CopyOnWriteArrayList<>();
   private volatile InetAddress address = InetAddress.getLoopbackAddress();
   private volatile List<ContainerService> containerServices = List.of();
+  private volatile Set<String> inMaintenance = Set.of();
   private volatile Optional<Archives> archives = Optional.empty();
   private volatile Optional<Messenger> messenger = Optional.empty();
   private volatile InstantSource clock = InstantSource.system();
@@ -103,6 +105,16 @@ public final class TestContext implements ModuleContext, AutoCloseable {
   @Override
   public List<ContainerService> containerServices() {
     return containerServices;
+  }
+
+  @Override
+  public Set<String> stacksInMaintenance() {
+    return inMaintenance;
+  }
+
+  /** Sets which stacks are being updated. */
+  public void stacksInMaintenance(Set<String> now) {
+    inMaintenance = now;
   }
 
   /** Sets what runs in containers. */

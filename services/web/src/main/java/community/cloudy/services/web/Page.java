@@ -4,6 +4,7 @@ import static community.cloudy.services.spi.web.Html.escaped;
 
 import community.cloudy.services.web.caddy.CaddyConf;
 import community.cloudy.services.web.caddy.Door;
+import community.cloudy.services.web.caddy.MaintenancePage;
 import community.cloudy.services.web.caddy.Site;
 import community.cloudy.services.web.certificates.NodeChain;
 import community.cloudy.services.web.certificates.Pem;
@@ -13,6 +14,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -46,7 +48,44 @@ record Page(String node, Door door, List<Site> sites, List<X509Certificate> root
       files.put(language + ".html", html(language, "visit"));
       files.put(CaddyConf.VISIT + language + ".html", html(language, LIST));
     }
+    door.maintenance()
+        .stacks()
+        .values()
+        .forEach(stack -> files.put(MaintenancePage.marker(stack), ""));
     return files;
+  }
+
+  /** Returns the maintenance page by language. It names neither the site nor the node. */
+  static Map<String, String> maintenance() {
+    return Map.of(
+        "ca",
+            maintenance(
+                "ca",
+                "En manteniment",
+                "Aquest lloc s’està actualitzant o restaurant. La pàgina es tornarà a carregar sola.",
+                "Si acabeu d’enviar alguna cosa, no s’ha desat: torneu-la a enviar després."),
+        "es",
+            maintenance(
+                "es",
+                "En mantenimiento",
+                "Este sitio se está actualizando o restaurando. La página se volverá a cargar sola.",
+                "Si acaba de enviar algo, no se ha guardado: vuelva a enviarlo después."),
+        "en",
+            maintenance(
+                "en",
+                "Down for maintenance",
+                "This site is being updated or restored. The page will reload by itself.",
+                "If you have just sent something, it was not saved: send it again afterwards."));
+  }
+
+  private static String maintenance(String language, String title, String text, String unsaved) {
+    return template("maintenance.html")
+        .replace("@style@", template("page.css"))
+        .replace("@seconds@", MaintenancePage.RETRY_AFTER)
+        .replace("@language@", language)
+        .replace("@title@", title)
+        .replace("@text@", text)
+        .replace("@unsaved@", unsaved);
   }
 
   private static String name(int root) {

@@ -11,6 +11,7 @@ import community.cloudy.services.web.acme.Issued;
 import community.cloudy.services.web.caddy.Door;
 import community.cloudy.services.web.caddy.Door.Base;
 import community.cloudy.services.web.caddy.Guard;
+import community.cloudy.services.web.caddy.MaintenancePage;
 import community.cloudy.services.web.caddy.Outside;
 import community.cloudy.services.web.caddy.Site;
 import community.cloudy.services.web.certificates.NodeChain;
@@ -170,6 +171,7 @@ final class Plan {
               bases.add(new Base(it.name(), true));
             });
     bases.add(base(name, given, isOwn));
+    Set<String> closed = context.stacksInMaintenance();
     Sites sites = Sites.of(context);
     Lodgers.Served lodged = lodgers.served(sites, settings, access);
     shown.addAll(lodged.certificates());
@@ -193,7 +195,8 @@ final class Plan {
             folders.work(),
             folders.published(),
             isRecent,
-            List.copyOf(lodged.carried().keySet()));
+            List.copyOf(lodged.carried().keySet()),
+            maintenance(sites, closed));
     List<X509Certificate> published = new Published(folders).roots();
     return new Made(
         door,
@@ -205,6 +208,23 @@ final class Plan {
         !published.isEmpty(),
         given.stream().map(GivenCertificate::ends).min(Instant::compareTo),
         lodged);
+  }
+
+  /** Goes by port, because an announcement may give a stack's site a second name. */
+  private MaintenancePage maintenance(Sites sites, Set<String> stacks) {
+    Map<ServiceEndpoint, String> closed = new HashMap<>();
+    for (String stack : stacks) {
+      // The rules know every service of a stack, also one that is only announced.
+      access.store().get(stack).stream()
+          .flatMap(rules -> rules.sites().keySet().stream())
+          .flatMap(service -> Stream.ofNullable(sites.byId().get(StackRules.id(stack, service))))
+          .flatMap(
+              own -> sites.byId().values().stream().filter(it -> it.at().port() == own.at().port()))
+          .forEach(site -> closed.put(site.at(), stack));
+    }
+    return closed.isEmpty()
+        ? MaintenancePage.NONE
+        : new MaintenancePage(closed, doorkeeper.maintenancePass(), Page.maintenance());
   }
 
   private Path lent(String pem) {

@@ -10,6 +10,7 @@ import community.cloudy.services.spi.render.Steps;
 import community.cloudy.services.web.caddy.CaddyConf;
 import community.cloudy.services.web.caddy.CaddyProgram;
 import community.cloudy.services.web.caddy.Door;
+import community.cloudy.services.web.caddy.MaintenancePage;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -44,6 +45,11 @@ record WebFiles(
   /** Tells whether there is a file. */
   boolean isWritten() {
     return files.versions().stream().anyMatch(ManagedFolder.Version::inUse);
+  }
+
+  /** Ends a stack's maintenance page without a new configuration; tells whether it had one. */
+  boolean reopen(String stack) {
+    return files.current().resolve(PAGE).resolve(MaintenancePage.marker(stack)).toFile().delete();
   }
 
   /** Goes over to another door; the one before is back if that fails. */

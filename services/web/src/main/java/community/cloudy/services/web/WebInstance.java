@@ -86,6 +86,9 @@ public final class WebInstance
   private int ticks;
   private boolean stopped;
 
+  /** Whether Caddy's files lack a maintenance page that {@link #made} has. */
+  private boolean reopened;
+
   private WebInstance(WebSettings settings, ModuleContext context) {
     this.context = context;
     this.settings = settings;
@@ -228,6 +231,7 @@ public final class WebInstance
     settings = wanted;
     own = certificate;
     made = now;
+    reopened = false;
     Map<String, List<String>> asking = new TreeMap<>(now.asking());
     plan.lodgers().all().forEach(it -> asking.remove(it.stack()));
     provider.clients().serve(asking);
@@ -293,7 +297,7 @@ public final class WebInstance
     }
     try {
       Plan.Made now = plan.make(settings, own, acme.issued(settings.publicCertificate()));
-      if (!now.equals(made) && (again || !Optional.of(now).equals(tried))) {
+      if ((reopened || !now.equals(made)) && (again || !Optional.of(now).equals(tried))) {
         apply(settings, own, now);
       }
       if (now.equals(made)) {
@@ -301,6 +305,9 @@ public final class WebInstance
       }
     } catch (ServiceException e) {
       String reason = String.valueOf(e.getMessage());
+      for (String stack : made.door().maintenance().stacks().values()) {
+        reopened |= !context.stacksInMaintenance().contains(stack) && files.reopen(stack);
+      }
       learn(before -> before.refusing(reason).staying(reason));
       log.warn("Caddy runs on as before: {}", e.getMessage());
     }

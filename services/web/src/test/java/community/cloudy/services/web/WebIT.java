@@ -34,6 +34,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -342,6 +343,46 @@ final class WebIT {
       assertThatThrownBy(() -> web.reload(bed.settings(domain)))
           .hasMessageContaining("no key without a passphrase");
       assertThat(bed.curl("--cacert", folder + "/c.pem", url)).contains("Path: /");
+    }
+  }
+
+  @Test
+  void maintenanceCoversEveryNameButNoHealthCheckAndEndsWithoutAReload() throws Exception {
+    try (Bed bed = bed("attic")) {
+      Service alias = bed.announced("alias", "website", "/start");
+      bed.catalogue.set(List.of(alias, bed.announcedApart("other", "website")));
+      ServiceSpec spec =
+          ServiceSpec.of(
+              "container-blog-web",
+              "blog",
+              "Blog",
+              "",
+              alias.offer().endpoints(),
+              new TreeMap<>(Map.of("container", "blog-web")));
+      bed.context.containerServices(
+          List.of(
+              new ContainerService(
+                  "blog", spec, false, Optional.empty(), new TreeMap<>(), Optional.empty())));
+      WebInstance web = bed.start(Visit.settings(folder));
+      Bed.well(web);
+      Visit visit = new Visit(bed, folder, "ana");
+      bed.context.stacksInMaintenance(Set.of("blog"));
+      web.access().store().enforce();
+
+      assertThat(visit.once(visit.url("blog", "/"), "-H", "X-Cloudy-Check: guess"))
+          .contains(" 503", "Down for maintenance");
+      assertThat(visit.once(visit.url("alias", "/"), "-H", "Accept-Language: es"))
+          .contains(" 503", "En mantenimiento");
+      assertThat(visit.once(visit.url("other", "/"))).contains("Path: /");
+      String pass = web.route("blog", "web", "blog").orElseThrow().pass().get("X-Cloudy-Check");
+      assertThat(visit.once(visit.url("blog", "/start"), "-H", "X-Cloudy-Check: " + pass))
+          .contains("Path: /start")
+          .doesNotContain(pass);
+
+      Files.writeString(folder.resolve("k.pem"), "no configuration can be made with this\n");
+      bed.context.stacksInMaintenance(Set.of());
+      web.access().store().enforce();
+      assertThat(visit.once(visit.url("blog", "/start"))).contains("Path: /start");
     }
   }
 

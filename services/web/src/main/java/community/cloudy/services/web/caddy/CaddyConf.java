@@ -304,6 +304,10 @@ public final class CaddyConf {
 
   private List<ObjectNode> site(Site site, Set<String> hosts) {
     List<ObjectNode> routes = new ArrayList<>();
+    Optional<ObjectNode> maintenance = door.maintenance().handler(site, page);
+    if (!isGuarded(site)) {
+      maintenance.ifPresent(it -> routes.add(Json.passing(host(hosts), it)));
+    }
     String path = site.at().path();
     if (path.length() > 1) {
       ObjectNode top = Json.texts(host(hosts), "path", List.of("/"));
@@ -313,6 +317,8 @@ public final class CaddyConf {
     door.guard()
         .filter(any -> isGuarded(site))
         .ifPresent(guard -> handlers.add(guard.handler(site)));
+    // After the login, so that strangers learn nothing about a private site.
+    maintenance.filter(any -> isGuarded(site)).ifPresent(handlers::add);
     handlers.add(proxy(site));
     routes.add(Json.route(List.of(host(hosts)), handlers.toArray(ObjectNode[]::new)));
     return routes;
@@ -347,7 +353,7 @@ public final class CaddyConf {
       proxy.put("stream_close_delay", "1h");
     }
     ObjectNode request = proxy.putObject("headers").putObject("request");
-    request.putArray("delete").add(Guard.DEVICE);
+    request.putArray("delete").add(Guard.DEVICE).add(MaintenancePage.PASS);
     ObjectNode set = request.putObject("set");
     set.putArray("X-Real-IP").add("{http.request.remote.host}");
     // What speaks TLS itself would else be told its address by newer ones.
@@ -416,12 +422,8 @@ public final class CaddyConf {
   private List<ObjectNode> inTheirLanguage(String prefix) {
     List<ObjectNode> routes = new ArrayList<>();
     for (String language : LANGUAGES) {
-      ObjectNode match = Json.object();
-      match
-          .putObject("header_regexp")
-          .putObject("Accept-Language")
-          .put("pattern", "^\\s*" + language);
-      routes.add(Json.route(List.of(match), rewrite(prefix + language), files(page)));
+      routes.add(
+          Json.route(List.of(Json.language(language)), rewrite(prefix + language), files(page)));
     }
     routes.add(Json.route(List.of(), rewrite(prefix + "en"), files(page)));
     return routes;

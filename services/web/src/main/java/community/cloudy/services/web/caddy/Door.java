@@ -21,6 +21,7 @@ import java.util.Optional;
  * @param isRecent whether this Caddy is 2.8 at least, which lets streams go on while it reads
  *     another configuration
  * @param carried sites of other nodes that this one answers for
+ * @param maintenance which sites are closed for an update or a restore
  */
 public record Door(
     List<Base> bases,
@@ -36,7 +37,8 @@ public record Door(
     Path folder,
     Path published,
     boolean isRecent,
-    List<Carried> carried) {
+    List<Carried> carried,
+    MaintenancePage maintenance) {
   /** Makes one that answers for no other node. */
   public Door(
       List<Base> bases,
@@ -66,7 +68,8 @@ public record Door(
         folder,
         published,
         isRecent,
-        List.of());
+        List.of(),
+        MaintenancePage.NONE);
   }
 
   /** Copies the lists. */

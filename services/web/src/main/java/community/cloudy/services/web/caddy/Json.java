@@ -54,6 +54,16 @@ final class Json {
     return not;
   }
 
+  /** Returns what holds for a browser that prefers {@code language}. */
+  static ObjectNode language(String language) {
+    ObjectNode match = object();
+    match
+        .putObject("header_regexp")
+        .putObject("Accept-Language")
+        .put("pattern", "^\\s*" + language);
+    return match;
+  }
+
   /** Returns a handler that does one after the other. */
   static ObjectNode all(ObjectNode... routes) {
     ObjectNode subroute = handler("subroute");

@@ -9,6 +9,7 @@ import community.cloudy.services.spi.render.Rights;
 import community.cloudy.services.spi.web.Exchange;
 import community.cloudy.services.spi.web.Listener;
 import community.cloudy.services.web.caddy.Guard;
+import community.cloudy.services.web.caddy.MaintenancePage;
 import community.cloudy.services.web.caddy.Note;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -59,10 +60,15 @@ public final class Doorkeeper implements AutoCloseable {
   }
 
   /**
-   * Returns the header with which the node's own health check passes as nobody. No site sees it.
+   * Returns the headers with which the node's own health check passes as nobody. No site sees them.
    */
   public Map<String, String> healthPass() {
-    return Map.of(Guard.DEVICE, healthToken);
+    return Map.of(Guard.DEVICE, healthToken, MaintenancePage.PASS, maintenancePass());
+  }
+
+  /** Returns what passes the maintenance page, also one that an earlier agent has put up. */
+  public String maintenancePass() {
+    return Opaque.hash("maintenance " + secret);
   }
 
   /** Returns the host and port at which it answers. */
