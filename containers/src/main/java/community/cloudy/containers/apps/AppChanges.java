@@ -73,7 +73,13 @@ record AppChanges(
     if (!stacks.get(request.stack()).up() && applying(app, changed).findAny().isPresent()) {
       throw new StackException(Code.CONFLICT, Message.of("app-not-running", request.stack()));
     }
-    apply(request, app, now, files, () -> verify(request.stack(), app, changed));
+    apply(
+        request,
+        app,
+        now,
+        files,
+        new CheckedSaving(
+            request.savings().get(), true, () -> verify(request.stack(), app, changed)));
   }
 
   /** Opens an app that was closed until it had its admin. */
@@ -152,10 +158,13 @@ record AppChanges(
         app,
         before,
         files(stack, offer, filled, now),
-        () -> {
-          checkVersion(stack, app);
-          verify(stack, app, changed);
-        });
+        new CheckedSaving(
+            request.savings().get(),
+            false,
+            () -> {
+              checkVersion(stack, app);
+              verify(stack, app, changed);
+            }));
   }
 
   /**
@@ -202,7 +211,7 @@ record AppChanges(
   }
 
   private void apply(
-      Request request, App app, StackFiles before, Map<String, byte[]> files, Runnable check) {
+      Request request, App app, StackFiles before, Map<String, byte[]> files, Saving saving) {
     Map<String, byte[]> next =
         AppClaim.isPending(before.content()) ? AppClaim.onLoopback(app, files) : files;
     stacks.update(
@@ -210,7 +219,7 @@ record AppChanges(
         wanted(next, request.allow()),
         Optional.of(before.hash()),
         request.by(),
-        new CheckedSaving(request.savings().get(), check),
+        saving,
         request.progress());
   }
 

@@ -357,7 +357,7 @@ public final class AppInstaller {
         AppChanges.wanted(closed, List.of()),
         Optional.of(files.hash()),
         by,
-        saving,
+        CheckedSaving.sameImages(saving),
         progress);
   }
 
@@ -369,7 +369,12 @@ public final class AppInstaller {
             ? AppClaim.closed(app(stack), files.content(), false)
             : AppClaim.onNetwork(app(stack), files.content());
     stacks.update(
-        stack, AppChanges.wanted(open, List.of()), Optional.of(files.hash()), by, saving, progress);
+        stack,
+        AppChanges.wanted(open, List.of()),
+        Optional.of(files.hash()),
+        by,
+        CheckedSaving.sameImages(saving),
+        progress);
   }
 
   /** Opens an app that was closed until it had its admin. */

@@ -5,7 +5,7 @@ import community.cloudy.containers.stacks.Saving;
 import java.util.Optional;
 
 /** A {@link Saving} that also takes a change back if {@code check} throws. */
-record CheckedSaving(Saving saving, Runnable check) implements Saving {
+record CheckedSaving(Saving saving, boolean keepsImages, Runnable check) implements Saving {
   /** For a change of settings alone: the version before can go on with the data as they are. */
   static final Saving SAME_DATA =
       new Saving() {
@@ -21,7 +21,17 @@ record CheckedSaving(Saving saving, Runnable check) implements Saving {
         public boolean builds() {
           return false;
         }
+
+        @Override
+        public boolean keepsImages() {
+          return true;
+        }
       };
+
+  /** Returns {@code saving} for a change that is not to bring another program. */
+  static Saving sameImages(Saving saving) {
+    return new CheckedSaving(saving, true, () -> {});
+  }
 
   @Override
   public void before() {

@@ -149,6 +149,7 @@ public record ArchiveImport(Engine engine, Stacks stacks, DiskFloor floor) {
         false,
         stacks.tenancy().owner(stack).isPresent() ? List.of() : from.savedImages(),
         Optional.of(new StackAccess(UUID.randomUUID().toString(), 0, access.sites(), "", false)),
-        Optional.of(new Ownership(stacks).tenant(stack)));
+        Optional.of(new Ownership(stacks).tenant(stack)),
+        stacks.tenancy().owner(stack).isPresent() ? List.of() : from.pins());
   }
 }

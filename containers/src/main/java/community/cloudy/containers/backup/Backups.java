@@ -377,7 +377,8 @@ public final class Backups {
       SavedStack made =
           isForRepository()
               ? store(what, silence, watched, progress)
-              : new Packing(folder, engine, stacks, clock).run(what, silence, watched, progress);
+              : new Packing(folder, engine, stacks, floor, clock)
+                  .run(what, silence, watched, progress);
       LOG.info("backup made id={} bytes={} reason={}", made.id(), made.size(), what.reason());
       return made;
     } catch (IOException e) {
@@ -412,7 +413,7 @@ public final class Backups {
     boolean saved = false;
     try {
       SavedStack made =
-          new Storing(repository, engine, stacks, clock)
+          new Storing(repository, engine, stacks, floor, clock)
               .run(what, silence, shelf::has, watched, progress);
       saved = true;
       repository.scrub().reassess(what.stack());

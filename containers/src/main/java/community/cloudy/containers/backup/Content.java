@@ -51,7 +51,7 @@ record Content(
       ArchiveWriter archive,
       Instant now,
       List<Manifest.LeftOut> leftOut,
-      List<Manifest.Image> savedImages,
+      OwnImages.Written savedImages,
       Engine engine,
       Path pipes,
       Progress progress)
@@ -94,7 +94,7 @@ record Content(
       List<Manifest.Part> written,
       List<Manifest.Data> data,
       List<Manifest.LeftOut> leftOut,
-      List<Manifest.Image> savedImages,
+      OwnImages.Written savedImages,
       Engine engine) {
     List<String> images =
         engine.containers().list(Map.of(ComposeLabels.PROJECT, stack)).stream()
@@ -102,16 +102,17 @@ record Content(
             .distinct()
             .toList();
     return new Manifest(
-        stack,
-        now,
-        reason,
-        written,
-        located(data, engine),
-        images,
-        composeFile,
-        leftOut,
-        swarm,
-        savedImages);
+            stack,
+            now,
+            reason,
+            written,
+            located(data, engine),
+            images,
+            composeFile,
+            leftOut,
+            swarm,
+            savedImages.saved())
+        .withPins(savedImages.pins());
   }
 
   /** Returns what may hold data of the stack and is not saved, with its size. */

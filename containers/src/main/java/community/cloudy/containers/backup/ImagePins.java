@@ -5,44 +5,75 @@ import community.cloudy.base.RefusedException;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.engine.Image;
+import community.cloudy.containers.engine.ImageApi;
 import community.cloudy.containers.engine.ImageReference;
-import community.cloudy.containers.stacks.NeededImage;
+import community.cloudy.containers.stacks.ImagePin;
+import community.cloudy.containers.stacks.StackException;
 import community.cloudy.containers.stacks.Stacks;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Has two nodes run the same images, although a tag names a newer one by now. */
+/**
+ * Has a backup or a replica run the images that it was made with, although a tag names a newer one
+ * by now.
+ */
 record ImagePins(Engine engine, Stacks stacks) {
 
   /** Returns the digests of a stack's images by their names; what no registry has, has none. */
   Map<String, String> of(String stack) {
     Map<String, String> digests = new TreeMap<>();
-    for (NeededImage needed : stacks.neededImages(stack)) {
-      String repository = ImageReference.parse(needed.name()).name();
-      engine.images().inspect(needed.name()).digests().stream()
-          .filter(digest -> ImageReference.parse(digest).name().equals(repository))
-          .findFirst()
-          .filter(digest -> !needed.name().contains("@"))
-          .ifPresent(digest -> digests.put(needed.name(), digest.replaceFirst(".*@", "")));
-    }
+    stacks.pinnedImages().of(stack).stream()
+        .filter(pin -> !pin.digest().isEmpty() && !pin.name().contains("@"))
+        .forEach(pin -> digests.put(pin.name(), pin.digest()));
     return digests;
   }
 
   /** Returns the ids of a stack's images by their names. */
   Map<String, String> ids(String stack) {
     Map<String, String> ids = new TreeMap<>();
-    stacks
-        .neededImages(stack)
-        .forEach(it -> ids.put(it.name(), engine.images().inspect(it.name()).id()));
+    stacks.pinnedImages().of(stack).forEach(pin -> ids.put(pin.name(), pin.id()));
     return ids;
   }
 
-  /** Has each name mean the image that a copy was made with, or throws why it cannot. */
+  /**
+   * Gets the images of a backup, and returns their pins for this engine. One that is gone fails a
+   * {@code trial} and a replica. A restore goes on with its tag, since a refusal would leave people
+   * no way to their data.
+   */
+  List<ImagePin> obtain(
+      Manifest backup, OwnImages.Loaded loaded, boolean trial, Progress progress) {
+    ImageApi images = engine.images();
+    List<ImagePin> pins = new ArrayList<>();
+    for (ImagePin pin : backup.pins()) {
+      try {
+        Optional.ofNullable(loaded.ids().get(pin.id()))
+            .map(id -> pin.at(images, id))
+            .or(() -> pin.obtain(images, progress))
+            .ifPresent(pins::add);
+      } catch (StackException e) {
+        // Its owner has to make such an image for each architecture.
+        boolean madeAnew = pin.isForeign(images) && pin.digest().isEmpty();
+        if (!madeAnew && (trial || backup.reason().equals(ResticParcel.REASON))) {
+          throw e;
+        }
+        progress.note(Message.of("image-replaced-by-tag", e, pin.name()).toString());
+      }
+    }
+    return pins;
+  }
+
+  /** For a replica of an earlier release, has each name mean its image, or throws why it cannot. */
   void get(Parcel.Copy copy, Opened opened, String stack, Progress progress) throws IOException {
-    String machine = engine.info().version().system().replaceFirst(".*/", "");
+    if (!opened.manifest().pins().isEmpty()) {
+      return;
+    }
+    String machine = engine.images().machine();
     Map<String, String> digests = new TreeMap<>(copy.images());
     for (Manifest.Image saved : opened.manifest().savedImages()) {
       if (saved.architecture().equals(machine)) {

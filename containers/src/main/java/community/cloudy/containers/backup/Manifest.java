@@ -11,6 +11,7 @@ import community.cloudy.containers.access.StackAccess;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.engine.EngineException;
 import community.cloudy.containers.engine.ImageReference;
+import community.cloudy.containers.stacks.ImagePin;
 import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.Stacks;
 import java.io.IOException;
@@ -41,6 +42,7 @@ import java.util.Set;
  * @param access who could open its web sites; empty if that is not known
  * @param tenant the login of the tenant whose stack it was, or an empty text for the node's own;
  *     absent in backups of earlier releases
+ * @param pins the very images that ran on its data; none in backups of earlier releases
  */
 public record Manifest(
     String stack,
@@ -54,7 +56,8 @@ public record Manifest(
     boolean swarm,
     List<Image> savedImages,
     Optional<StackAccess> access,
-    Optional<String> tenant) {
+    Optional<String> tenant,
+    List<ImagePin> pins) {
   static final String NAME = "manifest.json";
   static final int MAX = 256 * 1024;
   static final String BEFORE_RESTORE = "before restore";
@@ -179,6 +182,36 @@ public record Manifest(
     }
   }
 
+  /** Returns one that knows its images only by name. */
+  public Manifest(
+      String stack,
+      Instant made,
+      String reason,
+      List<Part> files,
+      List<Data> data,
+      List<String> images,
+      String composeFile,
+      List<LeftOut> leftOut,
+      boolean swarm,
+      List<Image> savedImages,
+      Optional<StackAccess> access,
+      Optional<String> tenant) {
+    this(
+        stack,
+        made,
+        reason,
+        files,
+        data,
+        images,
+        composeFile,
+        leftOut,
+        swarm,
+        savedImages,
+        access,
+        tenant,
+        List.of());
+  }
+
   /** Returns one that does not say whose stack it was. */
   public Manifest(
       String stack,
@@ -265,6 +298,7 @@ public record Manifest(
     images = List.copyOf(images);
     leftOut = List.copyOf(leftOut);
     savedImages = List.copyOf(savedImages);
+    pins = List.copyOf(pins);
     Set<String> names = new HashSet<>();
     for (Part part : files) {
       check(part.name().startsWith(FILES) && names.add(part.name()));
@@ -302,7 +336,8 @@ public record Manifest(
             .map(it -> it.with(other.getOrDefault(it.part().name(), it.part())))
             .toList(),
         access,
-        tenant);
+        tenant,
+        pins);
   }
 
   /** Returns the same with the stack's access rules and its tenant as they are now. */
@@ -319,7 +354,30 @@ public record Manifest(
         swarm,
         savedImages,
         stacks.access().forBackup(stack),
-        Optional.of(new Ownership(stacks).tenant(stack)));
+        Optional.of(new Ownership(stacks).tenant(stack)),
+        pins);
+  }
+
+  Manifest withPins(List<ImagePin> these) {
+    return new Manifest(
+        stack,
+        made,
+        reason,
+        files,
+        data,
+        images,
+        composeFile,
+        leftOut,
+        swarm,
+        savedImages,
+        access,
+        tenant,
+        these);
+  }
+
+  /** Tells whether the image of a pin is in the backup. */
+  boolean holds(ImagePin pin) {
+    return savedImages.stream().anyMatch(it -> it.id().equals(pin.id()));
   }
 
   /** Returns all parts. */
@@ -337,6 +395,10 @@ public record Manifest(
 
   /** Tells whether it holds what somebody replaced or removed, and not what is wanted. */
   public boolean isDiscarded() {
+    return isDiscarded(reason);
+  }
+
+  static boolean isDiscarded(String reason) {
     return reason.equals(BEFORE_RESTORE)
         || reason.equals(BEFORE_REMOVAL)
         || reason.equals(SET_ASIDE)
@@ -360,6 +422,7 @@ public record Manifest(
             root.withArray("left_out").addObject().put("place", it.place()).put("size", it.size()));
     access.ifPresent(it -> root.set("access", it.json()));
     tenant.ifPresent(login -> root.put("tenant", login));
+    pins.forEach(pin -> put(root.withArray("pins").addObject(), pin));
     if (swarm) {
       root.put("swarm", true);
     }
@@ -371,6 +434,11 @@ public record Manifest(
       image.services().forEach(node.withArray("services")::add);
     }
     return (root.toPrettyString() + "\n").getBytes(StandardCharsets.UTF_8);
+  }
+
+  private static void put(ObjectNode node, ImagePin pin) {
+    node.put("service", pin.service()).put("image", pin.name()).put("id", pin.id());
+    node.put("digest", pin.digest()).put("built", pin.built()).put("machine", pin.machine());
   }
 
   private static void put(ObjectNode node, Data data) {
@@ -436,7 +504,8 @@ public record Manifest(
           root.path("swarm").asBoolean(),
           savedImages(root),
           Optional.ofNullable(root.get("access")).map(it -> StackAccess.read(it.toString())),
-          Optional.ofNullable(root.get("tenant")).map(JsonNode::asText));
+          Optional.ofNullable(root.get("tenant")).map(JsonNode::asText),
+          root.path("pins").valueStream().map(Manifest::pin).toList());
     } catch (IOException | DateTimeException e) {
       throw new IllegalArgumentException("its manifest cannot be read", e);
     }
@@ -471,5 +540,15 @@ public record Manifest(
   private static Part part(JsonNode node) {
     return new Part(
         node.path("name").asText(), node.path("sha256").asText(), node.path("size").asLong(-1));
+  }
+
+  private static ImagePin pin(JsonNode node) {
+    return new ImagePin(
+        node.path("service").asText(),
+        node.path("image").asText(),
+        node.path("id").asText(),
+        node.path("digest").asText(),
+        node.path("built").asBoolean(),
+        node.path("machine").asText());
   }
 }

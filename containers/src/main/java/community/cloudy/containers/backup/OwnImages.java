@@ -7,23 +7,25 @@ import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.engine.EngineException;
 import community.cloudy.containers.engine.Image;
 import community.cloudy.containers.engine.ImageReference;
-import community.cloudy.containers.stacks.NeededImage;
+import community.cloudy.containers.stacks.ImagePin;
 import community.cloudy.containers.stacks.Stacks;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The images of stacks that were made on this box: nobody else has them, so that a new box could
+ * The images that backups hold: those that no registry is known to have, so that a new box could
  * not start the stack without them.
  */
 record OwnImages(Engine engine, Stacks stacks) {
@@ -32,53 +34,80 @@ record OwnImages(Engine engine, Stacks stacks) {
   // How long the engine may take for one: a small box unpacks some megabytes a second.
   static final Duration LONG = Duration.ofHours(6);
 
-  /** Returns those of a stack by their names, each with the services that are made of it. */
-  Map<String, List<NeededImage>> of(String stack) {
-    Map<String, List<NeededImage>> own = new TreeMap<>();
-    for (NeededImage needed : stacks.neededImages(stack)) {
-      if (engine.images().isOnlyHere(needed.name())) {
-        own.computeIfAbsent(needed.name(), name -> new ArrayList<>()).add(needed);
-      }
-    }
-    return own;
-  }
+  /** All images of a stack, and those of them that are in its backup. */
+  record Written(List<ImagePin> pins, List<Manifest.Image> saved) {}
 
   /**
    * Writes those of a stack into a backup, each once, with nothing but a buffer kept.
    *
-   * @param leftOut gets those that the engine does not give: data are not to stay unsaved for them
+   * @param room how many bytes the disk may still take
+   * @param leftOut gets those that cannot be saved: data are not to stay unsaved for them
    */
-  List<Manifest.Image> write(
-      String stack, Parts parts, List<Manifest.LeftOut> leftOut, Progress progress)
+  Written write(
+      Content what,
+      Parts parts,
+      LongSupplier room,
+      List<Manifest.LeftOut> leftOut,
+      Progress progress)
       throws IOException {
+    List<ImagePin> pins =
+        what.composeFile().isEmpty() ? List.of() : stacks.pinnedImages().of(what.stack());
     List<Manifest.Image> written = new ArrayList<>();
-    for (Map.Entry<String, List<NeededImage>> own : of(stack).entrySet()) {
-      String name = own.getKey();
-      String file = Manifest.IMAGES + written.size() + ".tar";
-      Image image = engine.images().inspect(name);
-      Optional<InputStream> given = given(name);
+    for (List<ImagePin> same : withoutSource(pins, what.reason())) {
+      ImagePin pin = same.get(0);
+      Optional<Image> here = engine.images().find(pin.id());
+      long size = here.map(Image::size).orElse(-1L);
+      // A registry's outage must not fill the disk. The repository needs the space twice at first.
+      boolean fits = pin.digest().isEmpty() || 2 * size < room.getAsLong();
+      Optional<String> name = here.filter(any -> fits).map(any -> tag(pin));
+      Optional<InputStream> given = name.flatMap(this::given);
       if (given.isEmpty()) {
-        leftOut.add(new Manifest.LeftOut("the image " + name, image.size()));
+        leftOut.add(new Manifest.LeftOut("the image " + pin.name(), size));
         continue;
       }
       try (InputStream tar = given.get()) {
+        Manifest.Part part =
+            parts.add(
+                Manifest.IMAGES + written.size() + ".tar",
+                tar,
+                done -> progress.report(Message.of("step-save-image", pin.name()), done, size));
+        List<String> built = same.stream().filter(ImagePin::built).map(ImagePin::service).toList();
         written.add(
             new Manifest.Image(
-                parts.add(
-                    file,
-                    tar,
-                    size ->
-                        progress.report(Message.of("step-save-image", name), size, image.size())),
-                name,
-                image.id(),
-                own.getValue().stream()
-                    .filter(NeededImage::isBuilt)
-                    .map(NeededImage::service)
-                    .toList(),
-                image.architecture()));
+                part, name.orElseThrow(), pin.id(), built, here.orElseThrow().architecture()));
       }
     }
-    return written;
+    return new Written(pins, written);
+  }
+
+  /** Returns the pins whose images are to be saved, those of one image together. */
+  private Collection<List<ImagePin>> withoutSource(List<ImagePin> pins, String reason) {
+    ImageEvidence evidence = new ImageEvidence(stacks);
+    // A standby fetches its images ahead, and what is discarded is not meant for a new box.
+    boolean strict = !reason.equals(ResticParcel.REASON) && !Manifest.isDiscarded(reason);
+    if (strict) {
+      evidence.refresh(engine, pins);
+    }
+    return pins.stream()
+        .filter(pin -> !evidence.isAvailable(pin) && (strict || !wasFetched(pin)))
+        .collect(
+            Collectors.groupingBy(
+                pin -> pin.name() + " " + pin.id(), TreeMap::new, Collectors.toList()))
+        .values();
+  }
+
+  private boolean wasFetched(ImagePin pin) {
+    return pin.source()
+        .flatMap(engine.images()::nameOf)
+        .filter(it -> !engine.images().isOnlyHere(it))
+        .isPresent();
+  }
+
+  /** Only a tag finds an image again after it was loaded into another kind of store. */
+  private String tag(ImagePin pin) {
+    return !pin.name().contains("@") && engine.images().means(pin.name(), pin.id())
+        ? pin.name()
+        : engine.images().keep(pin.name(), pin.id());
   }
 
   private Optional<InputStream> given(String name) {
@@ -93,11 +122,13 @@ record OwnImages(Engine engine, Stacks stacks) {
   /**
    * What the engine took.
    *
-   * @param whole whether the engine has each as it was saved, so that none need be built
+   * @param whole whether the names mean each as it was saved, so that a backup without pins needs
+   *     no build
    * @param names that images have now and had not before
+   * @param ids those that the saved images have here, by those that they had
    */
-  record Loaded(boolean whole, List<String> names) {
-    static final Loaded NONE = new Loaded(false, List.of());
+  record Loaded(boolean whole, List<String> names, Map<String, String> ids) {
+    static final Loaded NONE = new Loaded(false, List.of(), Map.of());
   }
 
   /**
@@ -107,7 +138,9 @@ record OwnImages(Engine engine, Stacks stacks) {
    * @param stack the name under which the backup is restored
    */
   Loaded load(Opened archive, String stack, Progress progress) throws IOException {
-    String machine = engine.info().version().system().replaceFirst(".*/", "");
+    String machine = engine.images().machine();
+    boolean pinned = !archive.manifest().pins().isEmpty();
+    Map<String, String> ids = new TreeMap<>();
     List<Manifest.Image> all = archive.manifest().savedImages();
     List<Manifest.Image> fit =
         all.stream().filter(image -> image.architecture().equals(machine)).toList();
@@ -115,14 +148,13 @@ record OwnImages(Engine engine, Stacks stacks) {
     boolean whole = !all.isEmpty() && fit.size() == all.size();
     try {
       for (Manifest.Image image : fit) {
-        if (engine.images().isHere(image.name())) {
-          whole &= engine.images().inspect(image.name()).id().equals(image.id());
-        } else {
-          progress.report(Message.of("step-load-image", image.name()), 0, image.part().size());
+        if (!engine.images().isHere(image.name())) {
           names.add(image.name());
-          try (InputStream tar = archive.image(image)) {
-            engine.images().load(tar, LONG);
-          }
+          ids.put(image.id(), take(archive, image, progress));
+        } else if (!pinned) {
+          whole &= engine.images().means(image.name(), image.id());
+        } else if (!engine.images().isHere(image.id())) {
+          ids.put(image.id(), takeBeside(archive, image, progress));
         }
         names.addAll(named(image, stack));
       }
@@ -130,7 +162,29 @@ record OwnImages(Engine engine, Stacks stacks) {
       forget(names);
       throw e;
     }
-    return new Loaded(whole, names);
+    return new Loaded(whole && !pinned, names, ids);
+  }
+
+  /** Loads one, and returns its id here. */
+  private String take(Opened archive, Manifest.Image image, Progress progress) throws IOException {
+    progress.report(Message.of("step-load-image", image.name()), 0, image.part().size());
+    try (InputStream tar = archive.image(image)) {
+      engine.images().load(tar, LONG);
+    }
+    return engine.images().inspect(image.name()).id();
+  }
+
+  /** Loading takes the name from the image that has it, which gets it back. */
+  private String takeBeside(Opened archive, Manifest.Image image, Progress progress)
+      throws IOException {
+    String other = engine.images().keep(image.name(), engine.images().inspect(image.name()).id());
+    try {
+      String id = take(archive, image, progress);
+      String unused = engine.images().keep(image.name(), id);
+      return id;
+    } finally {
+      engine.images().tag(other, ImageReference.parse(image.name()));
+    }
   }
 
   /** Gives one the names by which Compose looks for what it has built. */
@@ -160,6 +214,15 @@ record OwnImages(Engine engine, Stacks stacks) {
    * starts here would not start on a new box.
    */
   void needAll(Manifest manifest) {
+    if (!manifest.pins().isEmpty()) {
+      ImageEvidence evidence = new ImageEvidence(stacks);
+      evidence.refresh(engine, manifest.pins().stream().filter(it -> !manifest.holds(it)).toList());
+      List<String> lacking = evidence.lacking(manifest);
+      if (!lacking.isEmpty()) {
+        throw onlyHere(lacking.get(0), manifest);
+      }
+      return;
+    }
     Set<String> saved =
         manifest.savedImages().stream().map(Manifest.Image::name).collect(Collectors.toSet());
     for (String name : manifest.images()) {
@@ -167,11 +230,14 @@ record OwnImages(Engine engine, Stacks stacks) {
           && !saved.contains(name)
           && engine.images().isHere(name)
           && engine.images().isOnlyHere(name)) {
-        throw new BackupException(
-            RefusedException.Code.FAILED,
-            Message.of("image-only-on-this-box", name, manifest.stack()));
+        throw onlyHere(name, manifest);
       }
     }
+  }
+
+  private static BackupException onlyHere(String name, Manifest manifest) {
+    return new BackupException(
+        RefusedException.Code.FAILED, Message.of("image-only-on-this-box", name, manifest.stack()));
   }
 
   /** Tells whether Compose gave the name, or the engine: then the files say how it is made. */

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Saves a stack into an archive; it stands still until all of its data are written. */
-record Packing(Path folder, Engine engine, Stacks stacks, InstantSource clock) {
+record Packing(Path folder, Engine engine, Stacks stacks, DiskFloor floor, InstantSource clock) {
   /**
    * Does it.
    *
@@ -35,10 +35,9 @@ record Packing(Path folder, Engine engine, Stacks stacks, InstantSource clock) {
     List<Manifest.LeftOut> leftOut = new ArrayList<>(what.leftOut(engine, stacks));
     try (ArchiveWriter archive = new ArchiveWriter(place)) {
       // While the stack runs: images take their time, and do not change.
-      List<Manifest.Image> images =
-          what.composeFile().isEmpty()
-              ? List.of()
-              : new OwnImages(engine, stacks).write(name, archive, leftOut, watched);
+      OwnImages.Written images =
+          new OwnImages(engine, stacks)
+              .write(what, archive, () -> floor.room(folder), leftOut, watched);
       Path unused =
           silence.during(
               () -> {

@@ -115,7 +115,7 @@ final class ResticParcel implements Parcel {
               progress,
               () -> then.getAndSet(AppFailover.among(files.content()).changes(data, files.hash())));
       SavedStack made =
-          new Storing(repository, engine, stacks, clock)
+          new Storing(repository, engine, stacks, floor, clock)
               .run(what, silence, this::has, watched, progress);
       return new Copy(
           made.id(),

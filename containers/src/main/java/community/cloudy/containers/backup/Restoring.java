@@ -13,6 +13,7 @@ import community.cloudy.containers.engine.EngineException;
 import community.cloudy.containers.engine.PublishedPort;
 import community.cloudy.containers.engine.Volume;
 import community.cloudy.containers.policy.Yaml;
+import community.cloudy.containers.stacks.ImagePin;
 import community.cloudy.containers.stacks.Saving;
 import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.Stacks;
@@ -270,6 +271,16 @@ final class Restoring {
       }
 
       @Override
+      public List<ImagePin> images() {
+        try {
+          loaded = images.load(archive, stack, progress);
+        } catch (IOException e) {
+          throw failed(e);
+        }
+        return new ImagePins(engine, stacks).obtain(archive.manifest(), loaded, trial, progress);
+      }
+
+      @Override
       public void before() {
         prepare();
         first.accept(targets.orElseThrow().overwritten());
@@ -296,7 +307,6 @@ final class Restoring {
   private void prepare() {
     try {
       targets.orElseThrow().create();
-      loaded = images.load(archive, stack, progress);
     } catch (IOException e) {
       throw failed(e);
     }

@@ -15,7 +15,8 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /** Saves a stack into the repository, which stands still for what changed since it began alone. */
-record Storing(Repository repository, Engine engine, Stacks stacks, InstantSource clock) {
+record Storing(
+    Repository repository, Engine engine, Stacks stacks, DiskFloor floor, InstantSource clock) {
   /**
    * Does it.
    *
@@ -44,10 +45,9 @@ record Storing(Repository repository, Engine engine, Stacks stacks, InstantSourc
       throws IOException {
     List<Manifest.LeftOut> leftOut = new ArrayList<>(what.leftOut(engine, stacks));
     List<Manifest.Part> files = what.writeFiles(stage);
-    List<Manifest.Image> images =
-        what.composeFile().isEmpty()
-            ? List.of()
-            : new OwnImages(engine, stacks).write(what.stack(), stage, leftOut, progress);
+    OwnImages.Written images =
+        new OwnImages(engine, stacks)
+            .write(what, stage, () -> floor.room(stage.folder()), leftOut, progress);
     Path pipes = stacks.work();
     try (Passes passes = new Passes(repository, what, stage, engine, pipes, progress)) {
       Snapshot first = passes.first();

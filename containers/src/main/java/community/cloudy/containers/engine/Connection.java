@@ -105,6 +105,16 @@ final class Connection implements AutoCloseable {
     return change(action, Duration.ZERO, command);
   }
 
+  /** Asks by a client of its own, so that a timeout cuts off no other request. */
+  <T> T askApart(Message action, Duration atMost, Function<DockerHttpClient, T> question) {
+    DockerHttpClient http = httpClient();
+    try {
+      return within(action, atMost, () -> close(http), () -> question.apply(http));
+    } finally {
+      close(http);
+    }
+  }
+
   private <T> T once(Message action, Duration atMost, Function<Opened, T> command) {
     Opened current = open(action);
     try {

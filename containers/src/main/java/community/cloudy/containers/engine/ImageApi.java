@@ -2,9 +2,12 @@ package community.cloudy.containers.engine;
 
 import com.github.dockerjava.api.model.Event;
 import com.github.dockerjava.api.model.EventType;
+import com.github.dockerjava.transport.DockerHttpClient;
 import community.cloudy.base.Message;
 import community.cloudy.containers.engine.EngineException.Code;
+import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -21,6 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -30,6 +34,10 @@ import java.util.stream.Collectors;
 public final class ImageApi {
   /** What the engine says when an image comes to be, or gets a name, without a registry. */
   private static final Set<String> MAKING = Set.of("tag", "import", "load");
+
+  private static final Duration REGISTRY_PATIENCE = Duration.ofSeconds(15);
+  private static final Pattern REFUSAL =
+      Pattern.compile("(?i)(manifest|name) unknown|not found|denied|unauthorized|no basic auth");
 
   private final Connection connection;
   private final ContainerApi containers;
@@ -100,6 +108,69 @@ public final class ImageApi {
             .flatMap(here -> here.digests().stream())
             .filter(name -> name.endsWith("@" + digest))
             .findFirst();
+  }
+
+  /** Returns one, if {@link #nameOf} finds it. */
+  public Optional<Image> find(String image) {
+    return nameOf(image).map(this::inspect);
+  }
+
+  /** Gives the image {@code id} its {@link KeptName}, which {@code docker image prune} respects. */
+  public String keep(String name, String id) {
+    String kept = KeptName.of(name, id);
+    if (!means(kept, id)) {
+      tag(id, ImageReference.parse(kept));
+    }
+    return kept;
+  }
+
+  /** Tells whether a name means the image {@code id} now. */
+  public boolean means(String name, String id) {
+    return rawIfHere(name).filter(it -> it.text("Id").equals(id)).isPresent();
+  }
+
+  /** Returns the engine's architecture, as {@link Image#architecture} names it. */
+  public String machine() {
+    return connection
+        .open(Message.of("action-list-images"))
+        .version()
+        .system()
+        .replaceFirst(".*/", "");
+  }
+
+  /**
+   * Has the engine ask an image's registry for it, without credentials; takes 15 seconds at most.
+   */
+  public Availability availability(ImageReference image) {
+    try {
+      return connection.askApart(
+          Message.of("action-inspect-image", image),
+          REGISTRY_PATIENCE,
+          http -> availability(http, image));
+    } catch (EngineException e) {
+      if (e.code() == Code.INTERRUPTED) {
+        throw e;
+      }
+      return Availability.UNKNOWN;
+    }
+  }
+
+  private static Availability availability(DockerHttpClient http, ImageReference image) {
+    DockerHttpClient.Request request =
+        DockerHttpClient.Request.builder()
+            .method(DockerHttpClient.Request.Method.GET)
+            .path("/distribution/" + image.address() + "/json")
+            .build();
+    try (DockerHttpClient.Response answer = http.execute(request)) {
+      if (answer.getStatusCode() == 200) {
+        return Availability.AVAILABLE;
+      }
+      // Engines pass most refusals on with the status 500.
+      String said = new String(answer.getBody().readNBytes(4096), StandardCharsets.UTF_8);
+      return REFUSAL.matcher(said).find() ? Availability.REFUSED : Availability.UNKNOWN;
+    } catch (IOException e) {
+      return Availability.UNKNOWN;
+    }
   }
 
   /** Returns the paths at which one has its containers keep data in volumes. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import community.cloudy.base.SafeFile;
 import community.cloudy.containers.engine.Image;
+import community.cloudy.containers.engine.KeptName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,7 +69,8 @@ final class FetchedImages {
   /** Tells whether one was fetched by all names that it has. */
   boolean has(String id, List<String> names) {
     Entry entry = entries.get(id);
-    return entry != null && entry.names.containsAll(names);
+    return entry != null
+        && names.stream().allMatch(it -> entry.names.contains(it) || KeptName.is(it));
   }
 
   /**
@@ -106,6 +108,6 @@ final class FetchedImages {
   /** Returns whether one was fetched, has no name but by that, and was not used for so long. */
   boolean isUnused(Image image, long seconds) {
     Entry entry = entries.get(image.id());
-    return entry != null && entry.names.containsAll(image.tags()) && entry.unused >= seconds;
+    return entry != null && has(image.id(), image.tags()) && entry.unused >= seconds;
   }
 }

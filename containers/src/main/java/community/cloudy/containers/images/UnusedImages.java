@@ -6,6 +6,7 @@ import community.cloudy.containers.engine.EngineException;
 import community.cloudy.containers.engine.EngineListener;
 import community.cloudy.containers.engine.EngineStatus;
 import community.cloudy.containers.engine.Image;
+import community.cloudy.containers.engine.KeptName;
 import community.cloudy.containers.engine.Pruned;
 import community.cloudy.containers.stacks.StackException;
 import community.cloudy.containers.stacks.Stacks;
@@ -141,12 +142,18 @@ public final class UnusedImages implements EngineListener, AutoCloseable {
   private synchronized Set<String> look() {
     List<Image> here = engine.images().list();
     Set<String> inUse = new HashSet<>(engine.images().ids(stacks.images()));
+    inUse.addAll(stacks.pinnedImages().needed());
     engine.containers().list(Map.of()).forEach(container -> inUse.add(container.imageId()));
     long seconds = sinceLook();
     looked += TimeUnit.SECONDS.toNanos(seconds);
     fetched.pass(here.stream().map(Image::id).collect(Collectors.toSet()), inUse, seconds);
     for (Image image : here) {
-      if (!fetched.has(image.id()) && engine.images().isAsFetched(image)) {
+      // Without the name that the node gave it, Docker would take it for garbage.
+      boolean superseded =
+          !inUse.contains(image.id())
+              && !image.tags().isEmpty()
+              && image.tags().stream().allMatch(KeptName::is);
+      if (!fetched.has(image.id()) && (superseded || engine.images().isAsFetched(image))) {
         fetched.fetched(image.id(), Set.copyOf(image.tags()), 0);
       }
     }

@@ -102,18 +102,6 @@ final class Deployment {
     return List.of(project + "_" + service, project + "-" + service);
   }
 
-  /** Builds the images that the files describe, as far as something has changed. */
-  void build(Compose.Project project, Yaml.Fields run, Progress progress) {
-    Yaml.Fields services = run.object("services");
-    boolean any =
-        services.fields().keySet().stream()
-            .anyMatch(name -> services.object(name).get("build").isPresent());
-    if (any) {
-      progress.report(Message.of("step-build-images"), 0, Progress.UNKNOWN);
-      compose.build(project);
-    }
-  }
-
   /**
    * Makes the containers anew that are missing or differ, starts all and waits until they are well.
    *

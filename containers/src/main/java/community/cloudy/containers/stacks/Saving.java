@@ -1,6 +1,7 @@
 package community.cloudy.containers.stacks;
 
 import community.cloudy.containers.policy.Yaml;
+import java.util.List;
 import java.util.Optional;
 
 /** What is done about a stack's data when the stack is changed. */
@@ -38,7 +39,20 @@ public interface Saving {
   boolean putBack();
 
   /**
-   * Tells, after {@link #before}, whether the images that the new files describe are to be built;
+   * Gets the images that were saved with the new files, and returns them. Is called after {@link
+   * #judged}, while the stack still runs.
+   */
+  default List<ImagePin> images() {
+    return List.of();
+  }
+
+  /** Tells whether the stack stays at its images, even if their tags name others by now. */
+  default boolean keepsImages() {
+    return false;
+  }
+
+  /**
+   * Tells, after {@link #images}, whether the images that the new files describe are to be built;
    * not where those are here that were saved with them.
    */
   default boolean builds() {

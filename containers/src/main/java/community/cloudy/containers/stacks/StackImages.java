@@ -2,7 +2,9 @@ package community.cloudy.containers.stacks;
 
 import community.cloudy.base.Message;
 import community.cloudy.containers.Progress;
-import community.cloudy.containers.engine.Engine;
+import community.cloudy.containers.engine.EngineException;
+import community.cloudy.containers.engine.Image;
+import community.cloudy.containers.engine.ImageApi;
 import community.cloudy.containers.engine.ImageReference;
 import community.cloudy.containers.policy.Yaml;
 import java.util.LinkedHashMap;
@@ -13,7 +15,9 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** The images that stacks are made of. */
-record StackImages(Engine engine) {
+final class StackImages {
+  private StackImages() {}
+
   /** Returns the names of those that are not built here. */
   static Set<String> of(Yaml.Fields model) {
     Yaml.Fields services = model.object("services");
@@ -27,50 +31,33 @@ record StackImages(Engine engine) {
     return service.get("build").isEmpty() ? service.text("image") : Optional.empty();
   }
 
-  /** Gets them; those that are here only if {@code anew}. */
-  void get(Yaml.Fields model, boolean anew, Progress progress) {
-    for (String name : of(model)) {
-      if (anew || engine.images().nameOf(name).isEmpty()) {
-        engine
-            .images()
-            .pull(
-                ImageReference.parse(name),
-                p ->
-                    progress.report(
-                        Message.of("step-get-image", name, Message.uncoded(p.step())),
-                        p.done(),
-                        p.totalIfKnown()));
-      }
-    }
+  /** Returns one, and pulls it if it is not here. */
+  static Image get(ImageApi images, String name, Progress progress) {
+    return images.find(name).orElseGet(() -> pull(images, name, progress));
   }
 
-  /**
-   * Returns the same model with the names by which the engine finds its images. That of one with a
-   * digest can be another, if it came from near by while its registry could not be asked.
-   */
-  Yaml.Fields found(Yaml.Fields model) {
-    Map<String, Yaml.Field> services = new LinkedHashMap<>(model.object("services").fields());
-    services.replaceAll(
-        (name, field) ->
-            Yaml.asFields(field.value())
-                .flatMap(this::renamed)
-                .map(service -> new Yaml.Field(field.line(), service))
-                .orElse(field));
-    Map<String, Yaml.Field> whole = new LinkedHashMap<>(model.fields());
-    whole.put("services", new Yaml.Field(0, new Yaml.Fields(0, services)));
-    return new Yaml.Fields(model.line(), whole);
+  static Image pull(ImageApi images, String name, Progress progress) {
+    return images.pull(
+        ImageReference.parse(name),
+        p ->
+            progress.report(
+                Message.of("step-get-image", name, Message.uncoded(p.step())),
+                p.done(),
+                p.totalIfKnown()));
   }
 
-  private Optional<Yaml> renamed(Yaml.Fields service) {
-    Optional<String> image = fetched(service).filter(name -> name.indexOf('@') >= 0);
-    return image
-        .flatMap(engine.images()::nameOf)
-        .filter(name -> !image.get().equals(name))
-        .map(
-            name -> {
-              Map<String, Yaml.Field> fields = new LinkedHashMap<>(service.fields());
-              fields.put("image", new Yaml.Field(0, Yaml.quoted(name)));
-              return new Yaml.Fields(service.line(), fields);
-            });
+  /** Tells whether a pull failed at the registry, and not at the engine or by an interrupt. */
+  static boolean isRegistrys(EngineException e) {
+    return e.code() == EngineException.Code.REGISTRY || e.code() == EngineException.Code.NOT_FOUND;
+  }
+
+  /** Returns a model in which a service is made of {@code image}, and is not built. */
+  static Yaml.Fields using(Yaml.Fields model, String service, String image) {
+    Yaml.Fields services = model.object("services");
+    Map<String, Yaml.Field> fields = new LinkedHashMap<>(services.object(service).fields());
+    fields.remove("build");
+    return model.with(
+        "services",
+        services.with(service, new Yaml.Fields(0, fields).with("image", Yaml.quoted(image))));
   }
 }

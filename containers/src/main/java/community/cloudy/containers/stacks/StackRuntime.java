@@ -29,6 +29,16 @@ record StackRuntime(String name, StackStore store, AppliedStacks applied, Engine
   private static final Duration HOOK_TIMEOUT = Duration.ofMinutes(10);
   private static final int MAX_HOOK_OUTPUT = 4096;
 
+  VersionImages images() {
+    return new VersionImages(name, store, applied, engine.images());
+  }
+
+  /** Gets the images of a kept version, if the policy still allows it; what runs is not touched. */
+  void fetch(int version, Progress progress) {
+    List<ImagePin> unused =
+        images().get(version, allowed(store.journal(name), version, Progress.NONE), true, progress);
+  }
+
   RestartPolicies policies() {
     return new RestartPolicies(name, store, applied, engine);
   }
@@ -44,7 +54,7 @@ record StackRuntime(String name, StackStore store, AppliedStacks applied, Engine
       deployment.probeEarly();
     }
     Scope scope = applied.madeScope(name, journal);
-    Yaml.Fields run = writeRun(journal, allowed(journal, version, progress), build, progress);
+    Yaml.Fields run = writeRun(journal, version, build, progress);
     Duration patience = applied.patience(name, version);
     if (journal.swarm()) {
       starting.run();
@@ -102,21 +112,14 @@ record StackRuntime(String name, StackStore store, AppliedStacks applied, Engine
   }
 
   /** Gets the images, and writes what Compose is given. */
-  private Yaml.Fields writeRun(
-      Journal journal, Yaml.Fields allowed, boolean build, Progress progress) {
+  private Yaml.Fields writeRun(Journal journal, int version, boolean build, Progress progress) {
+    Yaml.Fields allowed = allowed(journal, version, progress);
     Yaml.Fields before = store.lastRun(name);
     applied.moves().reattach(name);
     progress.report(Message.of("step-get-images"), 0, Progress.UNKNOWN);
-    StackImages images = new StackImages(engine);
-    images.get(allowed, false, progress);
-    // The other nodes of a Swarm get theirs by themselves.
-    Yaml.Fields run = journal.swarm() ? allowed : images.found(allowed);
-    Deployment deployment = applied.deployment();
-    if (build) {
-      store.writeRun(name, run);
-      deployment.build(applied.project(name, journal), run, progress);
-    }
-    Yaml.Fields named = deployment.named(name, run, before);
+    Yaml.Fields run =
+        images().pinned(allowed, images().get(version, allowed, build, progress), journal.swarm());
+    Yaml.Fields named = applied.deployment().named(name, run, before);
     applied.sandbox(name).ifPresent(it -> it.beforeCreate(named, StackImages.of(named)));
     Yaml.Fields placed = Moved.placed(engine, name, named);
     store.writeRun(name, placed);
@@ -158,6 +161,7 @@ record StackRuntime(String name, StackStore store, AppliedStacks applied, Engine
 
   /** Brings the applied version up unless it is; tells whether it had to. */
   boolean start(Runnable starting, Progress progress) {
+    images().adopt();
     Journal journal = store.journal(name);
     Yaml.Fields run = allowed(journal, journal.applied(), Progress.NONE);
     if (applied.isUp(name, journal, run)) {

@@ -549,17 +549,14 @@ public final class Stacks {
     return controllers;
   }
 
-  /** Gets its images anew; what runs is not touched until it is brought up again. */
+  /** Gets its images anew; it runs on those of its version until it is updated. */
   public void pull(String name, Progress progress) {
-    change(
-        name,
-        progress,
-        stack ->
-            new StackImages(engine)
-                .get(
-                    applied.placed(name, AppliedStacks.applied(name, managed(name))),
-                    true,
-                    progress));
+    pinnedImages().pull(name, progress);
+  }
+
+  /** Returns the very images of stacks. */
+  public PinnedImages pinnedImages() {
+    return new PinnedImages(this, store, updates, wishes);
   }
 
   /**
@@ -624,7 +621,7 @@ public final class Stacks {
         name, Turn.EXCLUSIVE, stack -> wishes.allowing(name, wanted, by, files -> work.run()));
   }
 
-  private void change(String name, Progress progress, Consumer<StackController> work) {
+  void change(String name, Progress progress, Consumer<StackController> work) {
     controllers.inTurn(
         name,
         Turn.CHANGE,

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
@@ -112,7 +113,8 @@ final class Updates {
     if (journal.swarm() || journal.adopted().isPresent()) {
       store.tenancy().requireOwn(sandbox.stack());
     }
-    Set<String> running = StackImages.of(store.lastRun(sandbox.stack()));
+    Set<String> running = new TreeSet<>(StackImages.of(store.lastRun(sandbox.stack())));
+    store.versions(sandbox.stack()).images(journal.applied()).forEach(it -> running.add(it.name()));
     List<Refusal> refusals =
         resolved
             .run()
@@ -213,7 +215,38 @@ final class Updates {
     resolved.notes().forEach(progress::note);
     resolved.run().ifPresent(saving::judged);
     Journal known = withWhatOthersMade(name, journal, by);
-    run(name, known, keep(name, known, files, resolved, by), saving, progress);
+    Yaml.Fields model = Deployment.model(resolved.text());
+    StackFiles all = whole(name, known, files, resolved);
+    images(name).adopt();
+    // Before the operation, whose backup stops the stack.
+    List<ImagePin> pins = images(name).choose(known, model, all, saving, progress);
+    run(name, known, keep(name, known, all, resolved.text(), pins, by), saving, progress);
+  }
+
+  private VersionImages images(String name) {
+    return controllers.runtime(name).images();
+  }
+
+  /** Pulls the missing images of files that the policy allows; nothing else is changed. */
+  void fetch(String name, StackFiles files, Progress progress) {
+    StackImages.of(Deployment.model(resolve(name, store.journal(name), files).text()))
+        .forEach(image -> StackImages.get(engine.images(), image, progress));
+  }
+
+  /** Brings the applied files up with other images, as a new version. */
+  void renew(String name, List<ImagePin> pins, String by, Saving saving, Progress progress) {
+    Journal journal = store.journal(name).up(true);
+    Versions versions = store.versions(name);
+    int version =
+        keep(
+            name,
+            journal,
+            versions.files(journal.applied()),
+            versions.runText(journal.applied()),
+            pins,
+            by);
+    controllers.runtime(name).fetch(version, progress);
+    run(name, journal, version, saving, progress);
   }
 
   private void run(String name, Journal journal, int version, Saving saving, Progress progress) {
@@ -241,7 +274,8 @@ final class Updates {
     if (!theirs.refusals().isEmpty()) {
       return journal;
     }
-    int version = keep(name, journal, none, theirs, by);
+    int version =
+        keep(name, journal, whole(name, journal, none, theirs), theirs.text(), List.of(), by);
     controllers.of(name).update(it -> it.withApplied(version));
     return journal.with(journal.state().withApplied(version));
   }
@@ -255,23 +289,34 @@ final class Updates {
   }
 
   void rollback(String name, int version, Saving saving, Progress progress) {
+    images(name).adopt();
+    if (store.journal(name).up()) {
+      controllers.runtime(name).fetch(version, progress);
+    }
     run(name, store.journal(name), version, saving, progress);
   }
 
-  private int keep(
-      String name, Journal journal, StackFiles given, Resolver.Resolved resolved, String by) {
-    String run = resolved.text();
+  private StackFiles whole(
+      String name, Journal journal, StackFiles given, Resolver.Resolved resolved) {
     TreeMap<String, byte[]> all = new TreeMap<>(stacks.current(name, journal).content());
     all.putAll(given.content());
     // Those it was made from may have more than was given: passwords that were made.
     all.putAll(resolved.files().content());
-    Set<Integer> needed = Set.of(journal.applied());
-    return store.versions(name).add(new StackFiles(all), run, by, clock.instant(), needed);
+    return new StackFiles(all);
+  }
+
+  private int keep(
+      String name, Journal journal, StackFiles files, String run, List<ImagePin> pins, String by) {
+    int version =
+        store.versions(name).add(files, run, by, clock.instant(), Set.of(journal.applied()));
+    store.versions(name).images(version, pins);
+    return version;
   }
 
   void up(String name, Progress progress) {
     Journal journal = store.journal(name);
     if (journal.applied() != 0) {
+      images(name).adopt();
       controllers.refresh(controllers.of(name));
       controllers.of(name).up(progress);
       return;
@@ -280,7 +325,8 @@ final class Updates {
     if (version == 0) {
       throw AppliedStacks.neverApplied(name);
     }
-    // Its first start failed: try again.
+    // Its first start failed: try again, with what its tags mean by now.
+    store.versions(name).images(version, List.of());
     run(name, journal.up(true), version, Saving.NONE, progress);
   }
 

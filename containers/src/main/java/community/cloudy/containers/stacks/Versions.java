@@ -19,7 +19,8 @@ import java.util.stream.Stream;
 
 /**
  * The versions of a stack, a folder each: {@code files/} as the person wrote them, {@code run.yaml}
- * as it was judged, {@code about.json}. The newest {@value #KEPT} are kept.
+ * as it was judged, {@code images.json} with its very images, {@code about.json}. The newest
+ * {@value #KEPT} are kept.
  */
 final class Versions {
   static final int KEPT = 20;
@@ -103,6 +104,29 @@ final class Versions {
 
   private static void about(Path folder, About about) throws IOException {
     StackFolder.write(folder.resolve("about.json"), JSON.writeValueAsBytes(about), "rw-------");
+  }
+
+  /** Returns a version's images; none if it has not run, or only under an earlier release. */
+  List<ImagePin> images(int number) {
+    Path file = path(number).resolve("images.json");
+    try {
+      return Files.exists(file)
+          ? List.of(JSON.readValue(SafeFile.read(file, MAX_RUN), ImagePin[].class))
+          : List.of();
+    } catch (IOException e) {
+      throw StackStore.failed(Message.of("action-read"), file, e);
+    }
+  }
+
+  void images(int number, List<ImagePin> pins) {
+    Path file = path(number).resolve("images.json");
+    try {
+      if (!pins.equals(images(number))) {
+        StackFolder.write(file, JSON.writeValueAsBytes(pins), "rw-------");
+      }
+    } catch (IOException e) {
+      throw StackStore.failed(Message.of("action-write"), file, e);
+    }
   }
 
   /** Returns the file that is executed. */

@@ -262,15 +262,16 @@ final class ParcelIT {
     there.retain(first);
     assertThat(here.isOutdated(first, "wiki")).isFalse();
     build("second");
+    assertThat(here.isOutdated(first, "wiki")).as("it still runs the first").isFalse();
+    node.stacks().apply("wiki", "ana", Progress.NONE);
+    node.dockerd().docker("rmi", "-f", first.imageIds().get("notes:1"));
     assertThat(here.isOutdated(first, "wiki")).isTrue();
     here.delete();
     fetch(here.pack("wiki", Progress.NONE), here::open);
 
-    assertThatThrownBy(() -> there.show(first, "wiki-attic", Progress.NONE))
-        .hasMessageContaining("different image under the name notes:1");
-    node.stacks().remove("wiki", false, Progress.NONE);
     there.show(first, "wiki-attic", Progress.NONE);
     assertThat(in("wiki-attic", "echo $PROGRAM")).isEqualTo("first");
+    assertThat(node.dockerd().docker("inspect", "notes:1")).contains("PROGRAM=second");
   }
 
   @Test

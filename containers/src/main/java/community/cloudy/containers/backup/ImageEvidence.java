@@ -1,0 +1,103 @@
+package community.cloudy.containers.backup;
+
+import community.cloudy.containers.engine.Availability;
+import community.cloudy.containers.engine.Engine;
+import community.cloudy.containers.engine.ImageReference;
+import community.cloudy.containers.stacks.ImagePin;
+import community.cloudy.containers.stacks.Stacks;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Knows which images a new box would get from their registries, by digest. Thread-safe. */
+public final class ImageEvidence {
+  /** So long a silent registry is believed: an outage must not put every image into a backup. */
+  private static final Duration OUTAGE = Duration.ofDays(7);
+
+  /** Longer than that and the time between two weekly backups, with their way off the box. */
+  private static final Duration LASTS = Duration.ofDays(30);
+
+  private final JsonFile<Confirmed> file;
+
+  /** When each {@code repository@digest} was last seen at its registry, in epoch seconds. */
+  record Confirmed(Map<String, Long> at) {}
+
+  /** Reads what backups and restore tests of these stacks have found out. */
+  public ImageEvidence(Stacks stacks) {
+    file =
+        new JsonFile<>(
+            stacks.work().resolveSibling("backups.images"),
+            Confirmed.class,
+            new Confirmed(Map.of()));
+  }
+
+  /** Returns the images that are neither in a backup nor known to be at a registry. Asks nobody. */
+  public List<String> lacking(Manifest backup) {
+    return backup.pins().stream()
+        .filter(pin -> !backup.holds(pin) && !isConfirmed(pin, LASTS))
+        .map(ImagePin::name)
+        .distinct()
+        .toList();
+  }
+
+  boolean isAvailable(ImagePin pin) {
+    return isConfirmed(pin, OUTAGE);
+  }
+
+  private boolean isConfirmed(ImagePin pin, Duration within) {
+    return pin.source().map(file.get().at()::get).filter(at -> isRecent(at, within)).isPresent();
+  }
+
+  private static boolean isRecent(long at, Duration within) {
+    return Math.abs(Instant.now().getEpochSecond() - at) < within.toSeconds();
+  }
+
+  /** Asks the registries; one that is silent is waited for once. */
+  void refresh(Engine engine, List<ImagePin> pins) {
+    Set<String> silent = new HashSet<>();
+    for (String source : pins.stream().flatMap(it -> it.source().stream()).distinct().toList()) {
+      ImageReference image = ImageReference.parse(source);
+      String registry = image.registry().orElse("");
+      if (!silent.contains(registry)) {
+        Availability answer = engine.images().availability(image);
+        if (answer == Availability.UNKNOWN) {
+          silent.add(registry);
+        } else {
+          note(source, answer == Availability.AVAILABLE && !runsHere(engine, registry));
+        }
+      }
+    }
+  }
+
+  private void note(String source, boolean available) {
+    file.change(
+        before -> {
+          Map<String, Long> at = new TreeMap<>(before.at());
+          at.values().removeIf(time -> !isRecent(time, LASTS));
+          at.compute(source, (key, old) -> available ? Instant.now().getEpochSecond() : null);
+          return new Confirmed(at);
+        });
+  }
+
+  /** A registry in a container of this box would be lost with it. */
+  private static boolean runsHere(Engine engine, String registry) {
+    if (engine.containers().list(Map.of()).stream()
+        .flatMap(it -> it.ports().stream())
+        .noneMatch(it -> registry.endsWith(":" + it.port()))) {
+      return false;
+    }
+    try {
+      InetAddress address = InetAddress.getByName(registry.replaceFirst(":.*", ""));
+      return address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null;
+    } catch (IOException e) {
+      return true;
+    }
+  }
+}

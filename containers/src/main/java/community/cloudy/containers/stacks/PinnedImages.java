@@ -1,0 +1,162 @@
+package community.cloudy.containers.stacks;
+
+import community.cloudy.base.Message;
+import community.cloudy.containers.CodedProgress;
+import community.cloudy.containers.Progress;
+import community.cloudy.containers.engine.Image;
+import community.cloudy.containers.engine.ImageApi;
+import community.cloudy.containers.lifecycle.StackRecord;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The very images of this node's stacks, and the updates that change only those. Thread-safe;
+ * blocks.
+ */
+public final class PinnedImages {
+  private final Stacks stacks;
+  private final StackStore store;
+  private final Updates updates;
+  private final Wishes wishes;
+
+  PinnedImages(Stacks stacks, StackStore store, Updates updates, Wishes wishes) {
+    this.stacks = stacks;
+    this.store = store;
+    this.updates = updates;
+    this.wishes = wishes;
+  }
+
+  private VersionImages versions(String name) {
+    return stacks.controllers().runtime(name).images();
+  }
+
+  /** Returns the images that last ran on a stack's data. */
+  public List<ImagePin> of(String name) {
+    stacks.managed(name);
+    return versions(name).current();
+  }
+
+  /** Returns the ids that must stay: of applied versions, of updates, and of the images before. */
+  public Set<String> needed() {
+    Set<String> ids = new HashSet<>();
+    store
+        .names()
+        .forEach(name -> store.unlessGone(name, () -> needed(name)).ifPresent(ids::addAll));
+    return ids;
+  }
+
+  private Set<String> needed(String name) {
+    StackRecord record = store.journal(name).state();
+    Set<String> ids = ids(name, record.applied());
+    store.versions(name).list().stream()
+        .filter(it -> it.outcome().equals("applied"))
+        .map(it -> ids(name, it.number()))
+        .filter(it -> !ids.containsAll(it))
+        .reduce((older, newer) -> newer)
+        .ifPresent(ids::addAll);
+    ids.addAll(ids(name, record.intended()));
+    return ids;
+  }
+
+  private Set<String> ids(String name, int version) {
+    return store.versions(name).images(version).stream()
+        .map(ImagePin::id)
+        .collect(Collectors.toCollection(HashSet::new));
+  }
+
+  /** Pulls a stack's tags again; its version keeps its images. */
+  void pull(String name, Progress progress) {
+    stacks.change(
+        name,
+        progress,
+        stack -> {
+          VersionImages versions = versions(name);
+          versions.adopt();
+          for (String image :
+              StackImages.of(versions.model(AppliedStacks.applied(name, store.journal(name))))) {
+            Image unused = StackImages.pull(versions.images(), image, progress);
+            versions.keepDisplaced();
+          }
+        });
+  }
+
+  /** Pulls the missing images of a later update, and throws if the policy would refuse it. */
+  public void fetch(String name, Wanted wanted, String by, Progress progress) {
+    stacks.change(
+        name,
+        progress,
+        stack -> wishes.allowing(name, wanted, by, files -> updates.fetch(name, files, progress)));
+  }
+
+  /** Brings a stack up; by an update, with {@code saving}, if its tags name newer images by now. */
+  public void up(String name, String by, Saving saving, Progress progress) {
+    stacks.change(
+        name,
+        progress,
+        stack -> {
+          Optional<List<ImagePin>> newer = newer(stack, progress);
+          if (newer.isPresent()) {
+            stacks.controllers().refresh(stack);
+            updates.renew(name, newer.get(), by, saving, untilAccepted(progress));
+            progress.note(Message.of("images-updated", name, stack.record().applied()).toString());
+          } else {
+            updates.up(name, progress);
+          }
+        });
+  }
+
+  private Optional<List<ImagePin>> newer(StackController stack, Progress progress) {
+    String name = stack.name();
+    VersionImages versions = versions(name);
+    versions.adopt();
+    int applied = stack.record().applied();
+    List<ImagePin> now = store.versions(name).images(applied);
+    List<ImagePin> next = new ArrayList<>();
+    for (ImagePin pin : now) {
+      Optional<ImagePin> other =
+          versions
+              .tagged(versions.model(applied), pin.service())
+              .filter(it -> !it.id().equals(pin.id()));
+      // An update would overwrite edits in the folder, and cannot back up data that are awaited.
+      boolean taken =
+          other.isPresent()
+              && isNews(name, pin, other.get())
+              && !stacks.get(name).changed()
+              && stack.actions().holds(stack.record()).isEmpty();
+      if (other.isPresent() && !taken) {
+        progress.note(Message.of("image-not-taken", name, pin.name(), name).toString());
+      }
+      next.add(taken ? other.orElseThrow() : pin);
+    }
+    return Optional.of(next).filter(it -> !it.equals(now));
+  }
+
+  /** What failed or was rolled back from is not tried at each start, and no start downgrades. */
+  private boolean isNews(String name, ImagePin pin, ImagePin other) {
+    ImageApi images = versions(name).images();
+    Instant created = images.inspect(other.id()).created();
+    return store.versions(name).numbers().stream()
+            .noneMatch(it -> ids(name, it).contains(other.id()))
+        && images.find(pin.id()).filter(it -> !it.created().isAfter(created)).isPresent();
+  }
+
+  /** Whoever starts a stack stops waiting once it is ready, but an update can still fail then. */
+  private static Progress untilAccepted(Progress progress) {
+    return new CodedProgress() {
+      @Override
+      public void report(Message step, long done, long total) {
+        progress.report(step, done, total);
+      }
+
+      @Override
+      public void note(String sentence) {
+        progress.note(sentence);
+      }
+    };
+  }
+}

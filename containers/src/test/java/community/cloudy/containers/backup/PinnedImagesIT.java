@@ -1,0 +1,271 @@
+package community.cloudy.containers.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import community.cloudy.containers.Dockerd;
+import community.cloudy.containers.Progress;
+import community.cloudy.containers.engine.ComposeLabels;
+import community.cloudy.containers.images.UnusedImages;
+import community.cloudy.containers.stacks.ImagePin;
+import community.cloudy.containers.stacks.Saving;
+import community.cloudy.containers.stacks.StackFiles;
+import community.cloudy.containers.stacks.Stacks;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Versions and backups keep their images, whatever becomes of the tags. */
+final class PinnedImagesIT {
+  private static final String APP =
+      """
+      services:
+        app:
+          %s
+          network_mode: none
+          entrypoint: [sh, -c, "cat /mark >> /data/seen; grep -v bad /mark && exec sleep 10000"]
+          restart: "no"
+          volumes: ["data:/data"]
+      volumes: {data: {}}
+      """;
+
+  @TempDir static Path temp;
+  private static SavingNode node;
+  private static Stacks stacks;
+
+  private final List<String> notes = new ArrayList<>();
+  private final List<Boolean> servedWhileFetching = new CopyOnWriteArrayList<>();
+  private final Progress progress =
+      new Progress() {
+        @Override
+        public void report(String step, long done, long total) {
+          if (step.startsWith("get 127.") || step.startsWith("build")) {
+            servedWhileFetching.add(
+                node.engine().containers().list(Map.of(ComposeLabels.PROJECT, "app")).stream()
+                    .anyMatch(it -> it.state().isUp()));
+          }
+        }
+
+        @Override
+        public void note(String sentence) {
+          notes.add(sentence);
+        }
+      };
+
+  @BeforeAll
+  static void start() throws Exception {
+    Dockerd.needed();
+    assumeTrue(Files.isExecutable(Path.of("/usr/bin/docker-compose")), "needs docker-compose");
+    node = SavingNode.start(temp, List.of());
+    stacks = node.stacks();
+  }
+
+  @AfterEach
+  void removeStacks() {
+    stacks.names().forEach(name -> stacks.remove(name, false, Progress.NONE));
+  }
+
+  @AfterAll
+  static void stop() throws IOException {
+    if (node != null) {
+      node.close();
+    }
+  }
+
+  private static String docker(String... arguments) throws Exception {
+    return node.dockerd().docker(arguments);
+  }
+
+  private static String image(String repository) {
+    return "127.0.0.1:5000/" + repository + ":latest";
+  }
+
+  /** Has the tag name a new image in the registry, and here as after a pull by hand. */
+  private static void release(String repository, String mark) throws Exception {
+    Path folder = Files.createTempDirectory(temp, "release");
+    Files.writeString(folder.resolve("mark"), mark + "\n");
+    Files.writeString(
+        folder.resolve("Dockerfile"), "FROM stand-in:1\nCOPY mark /\nENV OF=" + repository);
+    docker("build", "-q", "-t", image(repository), folder.toString());
+    docker("push", "-q", image(repository));
+  }
+
+  private static StackFiles files(String repository) {
+    return StackFiles.of(APP.formatted("image: " + image(repository)));
+  }
+
+  private static String read(String stack, String file) throws Exception {
+    return docker("exec", node.dockerd().container(stack, "app"), "cat", file);
+  }
+
+  private static String imageId() throws Exception {
+    return docker("inspect", "-f", "{{.Image}}", node.dockerd().container("app", "app"));
+  }
+
+  private Saving saving() {
+    awaitFreeId();
+    return node.backups().saving("app", progress);
+  }
+
+  /** Ids of backups have whole seconds. */
+  private static void awaitFreeId() {
+    await()
+        .until(
+            () ->
+                node.backups().list().stream()
+                    .allMatch(it -> it.made().plusSeconds(1).isBefore(Instant.now())));
+  }
+
+  private String backUp() {
+    awaitFreeId();
+    return node.backups().create("app", "asked", progress).id();
+  }
+
+  private void restore(String id) {
+    node.backups().restore(id, Optional.empty(), true, "ana", progress);
+  }
+
+  @Test
+  void aMovedTagChangesAStackOnlyByAnUpdate() throws Exception {
+    release("moving", "one");
+    stacks.create("app", files("moving"), "ana", Progress.NONE);
+    // As an earlier release left it.
+    Files.deleteIfExists(temp.resolve("stacks/.state/app/versions/000001/images.json"));
+    release("moving", "bad");
+
+    stacks.up("app", progress);
+    assertThat(read("app", "/mark")).isEqualTo("one");
+    assertThatThrownBy(() -> stacks.pinnedImages().up("app", "ana", saving(), progress))
+        .hasMessageContaining("Version 1 is back");
+    stacks.down("app", progress);
+    stacks.pinnedImages().up("app", "ana", saving(), progress);
+    assertThat(read("app", "/data/seen").lines()).containsOnly("one");
+    assertThat(notes).anyMatch(it -> it.startsWith("app keeps its image"));
+
+    String old = imageId();
+    release("moving", "two");
+    stacks.pinnedImages().up("app", "ana", saving(), progress);
+    assertThat(read("app", "/mark")).isEqualTo("two");
+
+    docker("image", "prune", "-f");
+    try (UnusedImages unused =
+        new UnusedImages(
+            node.engine(), stacks, temp.resolve("images.json"), Optional.empty(), () -> 0)) {
+      unused.prune(Duration.ZERO);
+      assertThat(node.engine().images().isHere(old)).isTrue();
+      stacks.rollback("app", 1, "ana", progress);
+      assertThat(imageId()).isEqualTo(old);
+      stacks.remove("app", false, progress);
+      assertThat(unused.prune(Duration.ZERO).images())
+          .anyMatch(it -> it.startsWith("cloudy.invalid/moving:"));
+    }
+  }
+
+  @Test
+  void aRestoreFetchesItsImageFirstAndLeavesTheTagToOthers() throws Exception {
+    release("first", "one");
+    release("second", "two");
+    docker("rmi", image("second"));
+    stacks.create("app", files("first"), "ana", Progress.NONE);
+    String old = imageId();
+    String backup = backUp();
+    assertThat(node.backups().manifest(backup).savedImages()).isEmpty();
+
+    stacks.update("app", files("second"), Optional.empty(), "ana", saving(), progress);
+    assertThat(servedWhileFetching).containsOnly(true);
+
+    servedWhileFetching.clear();
+    release("first", "three");
+    docker("rmi", "-f", old);
+    restore(backup);
+    assertThat(servedWhileFetching).containsOnly(true);
+    assertThat(read("app", "/data/seen").lines()).containsOnly("one");
+    assertThat(docker("run", "--rm", "--network=none", image("first"), "cat", "/mark"))
+        .isEqualTo("three");
+  }
+
+  @Test
+  void aBuildRunsWhileTheOldVersionServesAndIsRolledBack() throws Exception {
+    StackFiles files =
+        StackFiles.of(APP.formatted("build: ./image"))
+            .with("image/Dockerfile", "FROM stand-in:1\nCOPY mark /\n")
+            .with("image/mark", "one\n");
+    stacks.create("app", files, "ana", Progress.NONE);
+
+    assertThatThrownBy(
+            () ->
+                stacks.update(
+                    "app",
+                    files.with("image/mark", "bad\n"),
+                    Optional.empty(),
+                    "ana",
+                    saving(),
+                    progress))
+        .hasMessageContaining("Version 1 is back");
+
+    assertThat(servedWhileFetching).containsOnly(true);
+    assertThat(read("app", "/data/seen").lines()).containsOnly("one");
+  }
+
+  @Test
+  void anImageThatItsRegistryHasLostFailsTheTestAndGoesIntoTheNextBackup() throws Exception {
+    release("lost", "one");
+    stacks.create("app", files("lost"), "ana", Progress.NONE);
+    String old = imageId();
+    String without = backUp();
+    Files.move(
+        temp.resolve("engine/registry/docker/registry/v2/repositories/lost"), temp.resolve("lost"));
+    release("lost", "two");
+
+    assertThatThrownBy(() -> node.backups().tryOut(without, progress))
+        .hasMessageContaining("a new box could not start app");
+    String with = backUp();
+    ImageEvidence evidence = new ImageEvidence(stacks);
+    assertThat(evidence.lacking(node.backups().manifest(without))).containsExactly(image("lost"));
+    assertThat(evidence.lacking(node.backups().manifest(with))).isEmpty();
+
+    stacks.remove("app", false, progress);
+    docker("rmi", "-f", old);
+    restore(without);
+    assertThat(notes).anyMatch(it -> it.contains("uses what that name means now"));
+    restore(with);
+    assertThat(read("app", "/data/seen").lines()).containsOnly("one");
+  }
+
+  @Test
+  void aSilentRegistryIsBelievedOnlyIfItHadTheImageLately() throws Exception {
+    release("silent", "one");
+    stacks.create("app", files("silent"), "ana", Progress.NONE);
+    String unused = backUp();
+    node.dockerd().killRegistry();
+    try {
+      assertThat(node.backups().manifest(backUp()).savedImages()).isEmpty();
+      Files.delete(temp.resolve("stacks/.state/backups.images"));
+      assertThat(node.backups().manifest(backUp()).savedImages()).hasSize(1);
+    } finally {
+      node.dockerd().startRegistry();
+      await().ignoreExceptions().untilAsserted(() -> docker("pull", "-q", image("silent")));
+    }
+
+    ImagePin pin = stacks.pinnedImages().of("app").get(0);
+    ImagePin foreign =
+        new ImagePin("app", pin.name(), "sha256:" + "0".repeat(64), pin.digest(), false, "s390x");
+    assertThat(foreign.obtain(node.engine().images(), progress))
+        .as("another architecture's pin is found by its digest")
+        .contains(pin);
+  }
+}
