@@ -102,6 +102,7 @@ export function pressFor(check: Check, again: () => Promise<void>): ComponentChi
     case 'backups-untested':
     case 'backups-incomplete':
     case 'backup-copy-old':
+    case 'backup-images':
     case 'backup-test-failed':
       return <Way to={['apps', 'backups']} word={details} />;
     case 'secrets-open':

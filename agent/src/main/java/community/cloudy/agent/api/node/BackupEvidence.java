@@ -6,6 +6,7 @@ import community.cloudy.agent.containers.ContainerHost;
 import community.cloudy.containers.backup.BackupException;
 import community.cloudy.containers.backup.Backups;
 import community.cloudy.containers.backup.Form;
+import community.cloudy.containers.backup.ImageEvidence;
 import community.cloudy.containers.backup.Integrity;
 import community.cloudy.containers.backup.Manifest;
 import community.cloudy.containers.backup.SavedStack;
@@ -15,6 +16,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Collects what each app's {@link Verdict} rests on. Reads small files, and asks no engine. */
 record BackupEvidence(Node node) {
@@ -36,6 +38,7 @@ record BackupEvidence(Node node) {
     Integrity.Report integrity = backups.integrity().report();
     Optional<OffSite> offSite = node.modules().offSite();
     Optional<Instant> sheetSaved = sheet().saved();
+    ImageEvidence images = new ImageEvidence(host.stacks());
     List<Verdict> all = new ArrayList<>();
     for (String stack : host.stacks().names()) {
       Optional<OffSite.Held> copy = offSite.flatMap(it -> it.newest(stack));
@@ -51,11 +54,25 @@ record BackupEvidence(Node node) {
                   .flatMap(it -> local(backups, it, integrity, copy).stream())
                   .findFirst(),
               copy,
+              copy.flatMap(it -> copied(backups, stack, it, saved))
+                  .map(images::lacking)
+                  .orElse(List.of()),
               offSite.flatMap(it -> it.tested(stack)),
               sheetSaved,
               node.clock().instant()));
     }
     return all.stream().filter(BackupEvidence::hasData).toList();
+  }
+
+  /** Where retention has deleted the original of a copy, the newest backup stands for it. */
+  private static Optional<Manifest> copied(
+      Backups backups, String stack, OffSite.Held copy, List<SavedStack> saved) {
+    return Stream.concat(
+            Stream.of(copy.backup()),
+            saved.stream().filter(it -> it.stack().equals(stack)).map(SavedStack::id))
+        .flatMap(id -> manifest(backups, id).stream())
+        .filter(it -> !it.isDiscarded())
+        .findFirst();
   }
 
   private static boolean hasData(Verdict it) {

@@ -155,6 +155,10 @@ enum Diagnosis {
       State.WARNING,
       "its newest off-site copy is of {time}, and lacks what came since",
       "See what holds it up: cloudy copies now"),
+  BACKUP_IMAGES(
+      State.WARNING,
+      "its off-site copy lacks the image {images}, and no registry is known to have it",
+      "A new backup includes it if there is room: cloudy backup create {stack}"),
   BACKUPS_UNREAD(
       State.WARNING,
       "the backups on this box were not all reread lately: {stacks}",

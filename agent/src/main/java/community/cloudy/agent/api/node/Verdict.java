@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  * @param loss files that vanished or changed since a pinned backup
  * @param newest its newest backup on this box
  * @param copy its newest copy off the box
+ * @param lackingImages those that are neither in that copy nor known to be at a registry
  * @param test its last restore test
  * @param sheetSaved when the recovery sheet left the box
  */
@@ -33,6 +34,7 @@ record Verdict(
     Optional<Schedules.Loss> loss,
     Optional<Local> newest,
     Optional<OffSite.Held> copy,
+    List<String> lackingImages,
     Optional<OffSite.Tested> test,
     Optional<Instant> sheetSaved,
     Instant now) {
@@ -175,6 +177,9 @@ record Verdict(
       return Optional.of(sheetMissing());
     } else if (isLate(copy.get().made()) || local.exceedsCopy()) {
       return Optional.of(found(Diagnosis.BACKUP_COPY_OLD, "time", copy.get().made()));
+    } else if (!lackingImages.isEmpty()) {
+      return Optional.of(
+          found(Diagnosis.BACKUP_IMAGES, "images", String.join(", ", lackingImages)));
     } else if (!isRecent(local.read())) {
       return Optional.of(found(Diagnosis.BACKUPS_UNREAD));
     }

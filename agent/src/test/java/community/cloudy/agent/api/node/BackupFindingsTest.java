@@ -33,6 +33,7 @@ final class BackupFindingsTest {
     Optional<Instant> made = Optional.of(NIGHT);
     boolean damaged;
     boolean exceedsCopy;
+    List<String> images = List.of();
     Optional<Instant> read = Optional.of(NIGHT);
     Optional<Instant> copied = Optional.of(NIGHT);
     Optional<OffSite.Tested> test = Optional.of(new OffSite.Tested(NIGHT, ""));
@@ -53,6 +54,7 @@ final class BackupFindingsTest {
         app.made.map(
             it -> new Verdict.Local(it, app.damaged, app.read, List.of(), app.exceedsCopy)),
         app.copied.map(it -> new OffSite.Held("cellar", "", it)),
+        app.images,
         app.test,
         app.sheet,
         NOW);
@@ -96,6 +98,7 @@ final class BackupFindingsTest {
     lacks("backup-sheet", app -> app.sheet = Optional.empty());
     lacks("backup-copy-old", app -> app.copied = Optional.of(OLD));
     lacks("backup-copy-old", app -> app.exceedsCopy = true);
+    lacks("backup-images", app -> app.images = List.of("photos:release"));
     lacks("backups-unread", app -> app.read = Optional.of(OLD));
     lacks("backups-untested", app -> app.test = Optional.of(new OffSite.Tested(OLD, "")));
   }
