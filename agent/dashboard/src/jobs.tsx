@@ -148,6 +148,11 @@ export function ended({ id }: Job): Promise<Job> {
   return readNewest(path`/v1/jobs/${id}`, (job) => !isOver(job));
 }
 
+/** Shows what a job that is over has noted for whoever began it. */
+export function tellNotes(job: Job): void {
+  (job.result as { notes?: string[] } | undefined)?.notes?.forEach((text) => toast(plain(text)));
+}
+
 /** One job, with how far it is; `ready` is called once what was asked for is there. */
 export function Running({ job, ready }: { job: Job; ready?: () => void }) {
   const newest = useNewest<Job>(path`/v1/jobs/${job.id}`, (value) => !isOver(value)) ?? job;

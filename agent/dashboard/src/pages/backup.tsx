@@ -1,7 +1,7 @@
 /** What several pages say of backups, and how one is restored. */
 import { get, path } from '../api';
 import { bytes, clock, day } from '../i18n';
-import { begin, ended } from '../jobs';
+import { begin, ended, tellNotes } from '../jobs';
 import { useLive } from '../live';
 import { useMay } from '../session';
 import type { Backup, BackupContent } from '../types';
@@ -56,6 +56,7 @@ export async function restore(backup: Backup, title = apps().restore) {
       overwrite_shared,
     }),
   );
+  tellNotes(job);
   const kept = (job.result as { kept?: string[] } | undefined)?.kept ?? [];
   if (kept.length > 0) toast(t.kept(kept.join(', ')));
 }

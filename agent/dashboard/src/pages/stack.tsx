@@ -4,7 +4,7 @@ import { useRef, useState } from 'preact/hooks';
 import cards from 'rooms:stack.tsx';
 import { call, path } from '../api';
 import { common } from '../common.lang';
-import { begin, Running, useWorkOn } from '../jobs';
+import { begin, ended, Running, tellNotes, useWorkOn } from '../jobs';
 import { useLive } from '../live';
 import { plain } from '../plain';
 import { link, onwards } from '../router';
@@ -255,6 +255,10 @@ function Deeds({ stack, reload }: { stack: Stack; reload: () => Promise<void> })
 /** What is seldom wanted, or cannot be undone. */
 function Removal({ name, children }: { name: string; children: ComponentChildren }) {
   const t = containers();
+  const update = async () => {
+    const job = await begin('POST', path`/v1/stacks/${name}/pull`, { update: true });
+    void ended(job).then(tellNotes, () => {});
+  };
   const remove = async (data: 'keep' | 'remove') => {
     const go = onwards();
     const loses = data === 'keep' ? t.removeStackLoses(name) : t.removeDataLoses(name);
@@ -267,7 +271,7 @@ function Removal({ name, children }: { name: string; children: ComponentChildren
   return (
     <div class="row">
       {children}
-      <Button onClick={() => begin('POST', path`/v1/stacks/${name}/pull`)}>{t.pull}</Button>
+      <Button onClick={update}>{t.pull}</Button>
       <Button kind="danger" onClick={() => remove('keep')}>
         {t.remove}
       </Button>

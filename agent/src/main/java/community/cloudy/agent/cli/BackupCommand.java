@@ -351,6 +351,7 @@ final class BackupCommand implements Runnable {
       body.put("replace", true);
     }
     JsonNode job = new FollowedJob(cloudy).await(cloudy.client().post(path(id) + "/restore", body));
+    StackCommand.printNotes(cloudy, job);
     String kept = Json.joined(job.path("result").path("kept"));
     cloudy.print(
         job,

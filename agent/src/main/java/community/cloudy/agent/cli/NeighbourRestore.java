@@ -333,6 +333,7 @@ final class NeighbourRestore {
       JsonNode job =
           new FollowedJob(cloudy)
               .await(cloudy.client().post(path, Json.object().put("replace", true)));
+      StackCommand.printNotes(cloudy, job);
       for (JsonNode kept : job.path("result").path("kept")) {
         outcome.add(kept.asText(), "", "was found here, and is used as it is", "");
       }

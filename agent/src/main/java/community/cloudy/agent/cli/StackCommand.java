@@ -236,7 +236,9 @@ final class StackCommand implements Runnable {
       body.put("without_disk", true);
     }
     JsonNode answer = cloudy.client().post(path(name) + "/up", body);
-    cloudy.print(new FollowedJob(cloudy).awaitReady(answer), "The stack " + name + " is up.");
+    JsonNode job = new FollowedJob(cloudy).awaitReady(answer);
+    printNotes(cloudy, job);
+    cloudy.print(job, "The stack " + name + " is up.");
   }
 
   @Command(
@@ -280,7 +282,7 @@ final class StackCommand implements Runnable {
 
   @Command(name = "pull", description = "Pulls a stack's images again.")
   void pull(@Parameters(paramLabel = "NAME") String name) {
-    act(name, "pull", "The images of %s are here; bring it up to use them.");
+    act(name, "pull", "The images of %s are here; bring it up to update it to them.");
   }
 
   @Command(name = "apply", description = "Applies manual edits in a stack's folder.")
@@ -322,15 +324,19 @@ final class StackCommand implements Runnable {
     follow(cloudy.client().delete(path(name) + query), "The stack " + name + " is gone.");
   }
 
-  private void follow(JsonNode answer, String sentence) {
-    JsonNode job = new FollowedJob(cloudy).await(answer);
-    boolean down = job.path("result").path("desired").asText().equals("down");
-    String saved = job.path("result").path("backup").asText();
+  static void printNotes(Cloudy cloudy, JsonNode job) {
     if (!cloudy.wantsJson()) {
       job.path("result")
           .path("notes")
           .forEach(note -> cloudy.err().println(Printable.of(note.asText())));
     }
+  }
+
+  private void follow(JsonNode answer, String sentence) {
+    JsonNode job = new FollowedJob(cloudy).await(answer);
+    boolean down = job.path("result").path("desired").asText().equals("down");
+    String saved = job.path("result").path("backup").asText();
+    printNotes(cloudy, job);
     cloudy.print(
         job,
         sentence.replace(DOWN, down ? ", and stays down." : ".")

@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
@@ -99,18 +100,20 @@ public final class PinnedImages {
         name,
         progress,
         stack -> {
-          Optional<List<ImagePin>> newer = newer(stack, progress);
+          Set<String> notes = new TreeSet<>();
+          Optional<List<ImagePin>> newer = newer(stack, notes);
+          notes.forEach(progress::note);
           if (newer.isPresent()) {
             stacks.controllers().refresh(stack);
             updates.renew(name, newer.get(), by, saving, untilAccepted(progress));
             progress.note(Message.of("images-updated", name, stack.record().applied()).toString());
           } else {
-            updates.up(name, progress);
+            updates.up(name, notes.isEmpty() ? progress : untilAccepted(progress));
           }
         });
   }
 
-  private Optional<List<ImagePin>> newer(StackController stack, Progress progress) {
+  private Optional<List<ImagePin>> newer(StackController stack, Set<String> notes) {
     String name = stack.name();
     VersionImages versions = versions(name);
     versions.adopt();
@@ -129,7 +132,7 @@ public final class PinnedImages {
               && !stacks.get(name).changed()
               && stack.actions().holds(stack.record()).isEmpty();
       if (other.isPresent() && !taken) {
-        progress.note(Message.of("image-not-taken", name, pin.name(), name).toString());
+        notes.add(Message.of("image-not-taken", name, pin.name(), name).toString());
       }
       next.add(taken ? other.orElseThrow() : pin);
     }
@@ -145,7 +148,7 @@ public final class PinnedImages {
         && images.find(pin.id()).filter(it -> !it.created().isAfter(created)).isPresent();
   }
 
-  /** Whoever starts a stack stops waiting once it is ready, but an update can still fail then. */
+  /** Whoever starts a stack stops waiting once it is ready, and would miss notes and a rollback. */
   private static Progress untilAccepted(Progress progress) {
     return new CodedProgress() {
       @Override

@@ -26,6 +26,7 @@ import community.cloudy.services.spi.json.Sentence;
 import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalTime;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -111,14 +112,16 @@ final class BackupsEndpoint {
 
   private record Created(@Flat SavedStack saved, @Flat Held held, List<String> missing) {}
 
-  private record RestoreResult(String id, List<String> kept, List<BackupPlace> leftOut) {
-    static RestoreResult of(String id, Restored restored) {
+  private record RestoreResult(
+      String id, List<String> kept, List<BackupPlace> leftOut, List<String> notes) {
+    static RestoreResult of(String id, Restored restored, List<String> notes) {
       return new RestoreResult(
           id,
           restored.kept().stream().map(Printable::of).toList(),
           restored.leftOut().stream()
               .map(it -> new BackupPlace(Printable.of(it.place()), it.size()))
-              .toList());
+              .toList(),
+          notes);
     }
   }
 
@@ -280,19 +283,21 @@ final class BackupsEndpoint {
             "backup.restore",
             id,
             asked.as().orElseGet(() -> SavedStack.stackOf(id).orElse(id)),
-            progress ->
-                RestoreResult.of(
-                    id,
-                    apps.backups()
-                        .restore(
-                            id,
-                            asked.as(),
-                            asked.replace(),
-                            asked.overwriteShared(),
-                            takeOver,
-                            allow,
-                            by,
-                            progress)));
+            progress -> {
+              List<String> notes = new ArrayList<>();
+              Restored restored =
+                  apps.backups()
+                      .restore(
+                          id,
+                          asked.as(),
+                          asked.replace(),
+                          asked.overwriteShared(),
+                          takeOver,
+                          allow,
+                          by,
+                          StacksEndpoint.noting(progress, notes));
+              return RestoreResult.of(id, restored, notes);
+            });
   }
 
   CompletableFuture<Reply> delete(Call call) {

@@ -55,14 +55,15 @@ public final class StackWords {
         .asks(StackUploadEndpoint.StackPiece.class);
     api.does("importStack", "Makes a new stack, with its data, of that upload.")
         .asks(StackImportEndpoint.StackImport.class);
-    api.does("upStack", "Brings a stack up, and keeps it so.").asks(StacksEndpoint.StackUp.class);
+    api.does("upStack", "Brings a stack up, and keeps it so; newer images make that an update.")
+        .asks(StacksEndpoint.StackUp.class);
     api.does("downStack", "Takes a stack down, and keeps it so; its volumes stay.");
     api.does("restartStack", "Stops and starts a stack's containers.");
     api.does("moveStack", "Moves a stack's volumes to another disk; it stands still meanwhile.")
         .asks(StacksEndpoint.StackMove.class);
     api.does("handOverStack", "Moves a stack to another node, with its names and who may open it.")
         .asks(StacksEndpoint.HandOver.class);
-    api.does("pullStack", "Gets a stack's images anew.");
+    api.does("pullStack", "Gets a stack's images anew.").asks(StacksEndpoint.StackPull.class);
     api.does("applyStack", "Applies what was changed by hand in a stack's folder.")
         .asks(StacksEndpoint.StackApply.class);
     api.does("rollbackStack", "Brings an earlier version of a stack back.")

@@ -73,6 +73,13 @@ final class StacksEndpoint {
                   + " when it last ran.")
           boolean withoutDisk) {}
 
+  record StackPull(
+      @Doc(
+              value =
+                  "Whether a stack that is up is then updated to newer images, with a backup and a rollback.",
+              fallback = "false")
+          boolean update) {}
+
   record StackApply(@Doc(value = StackBody.BACKUP, fallback = "true") boolean backup) {}
 
   record StackRollback(
@@ -247,7 +254,24 @@ final class StacksEndpoint {
 
   CompletableFuture<Reply> up(Call call) {
     boolean withoutDisk = call.body().as(StackUp.class).withoutDisk();
-    return job(call, "stack.up", name(call), (stacks, p) -> stacks.up(name(call), withoutDisk, p));
+    return job(
+        call,
+        "stack.up",
+        name(call),
+        (stacks, p) -> {
+          if (withoutDisk) {
+            stacks.up(name(call), true, p);
+          } else {
+            upOrUpdate(call, stacks, p);
+          }
+        });
+  }
+
+  private void upOrUpdate(Call call, Stacks stacks, Progress progress) {
+    String name = name(call);
+    stacks
+        .pinnedImages()
+        .up(name, call.caller().signature(), saving(name, true, progress), progress);
   }
 
   CompletableFuture<Reply> down(Call call) {
@@ -300,7 +324,7 @@ final class StacksEndpoint {
   }
 
   CompletableFuture<Reply> pull(Call call) {
-    call.body().end();
+    boolean update = call.body().as(StackPull.class).update();
     return job(
         call,
         "stack.pull",
@@ -308,6 +332,9 @@ final class StacksEndpoint {
         (stacks, p) -> {
           engine.host().apps().checkRoom(Message.of("action-get-images-of", name(call)).toString());
           stacks.pull(name(call), p);
+          if (update && stacks.get(name(call)).up()) {
+            upOrUpdate(call, stacks, p);
+          }
         });
   }
 
