@@ -6,7 +6,7 @@ import { common } from './common.lang';
 import { plural } from './i18n';
 import { taskName } from './jobs.lang';
 import { readNewest, useEvents, useNewest } from './live';
-import { evidence } from './plain';
+import { evidence, plain } from './plain';
 import { link } from './router';
 import { said } from './said';
 import { useMay, usePerson } from './session';
