@@ -11,7 +11,9 @@ folder=$1 holes=$2
     ln --symbolic --no-target-directory -- "$2" "$0.link"
     chown --no-dereference "$(stat --format=%u:%g "$link")" "$0.link"
     touch --no-dereference --reference="$link" "$0.link"
+    touch --reference="${link%/*}" "$0.time"
     mv --no-target-directory "$0.link" "$link"
+    touch --reference="$0.time" "${link%/*}"
   fi' "$folder"
 [ ! -s "$folder$holes" ] || xargs --null --arg-file="$folder$holes" sh -uc '
   for path; do
