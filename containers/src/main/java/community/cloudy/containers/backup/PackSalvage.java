@@ -4,19 +4,10 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import community.cloudy.base.SafeFile;
-import community.cloudy.gossip.discovery.store.Sha256;
-import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -32,7 +23,6 @@ import org.slf4j.LoggerFactory;
 record PackSalvage(Restic restic) {
   private static final Logger LOG = LoggerFactory.getLogger(PackSalvage.class);
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final int LONGEST_ENTRY = 41;
 
   /**
    * Does it while nobody uses the repository. The packs may be gone afterwards; the index must be
@@ -84,34 +74,17 @@ record PackSalvage(Restic restic) {
   }
 
   private void copy(Path pack, JsonNode blobs, ResticCipher cipher) throws IOException {
-    Path made = restic.work().resolve("salvaged");
-    ByteBuffer header =
-        ByteBuffer.allocate(LONGEST_ENTRY * blobs.size()).order(ByteOrder.LITTLE_ENDIAN);
     try (RandomAccessFile in = new RandomAccessFile(pack.toFile(), "r");
-        FileOutputStream out = new FileOutputStream(made.toFile())) {
+        PackWriter out = new PackWriter(restic, cipher, restic.work().resolve("salvaged"))) {
       for (JsonNode blob : blobs) {
         byte[] sealed = read(in, blob);
         if (cipher.isAuthentic(sealed)) {
-          out.write(sealed);
-          describe(blob, header);
+          out.add(blob, sealed);
         }
       }
-      byte[] sealed = cipher.seal(Arrays.copyOf(header.array(), header.position()));
-      out.write(sealed);
-      out.write(
-          ByteBuffer.allocate(Integer.BYTES)
-              .order(ByteOrder.LITTLE_ENDIAN)
-              .putInt(sealed.length)
-              .array());
-      out.getFD().sync();
-      if (header.position() > 0) {
-        Path target = Packs.pack(restic.repository(), Sha256.of(made));
-        Files.setPosixFilePermissions(made, PosixFilePermissions.fromString(Origin.SHARED));
-        Files.move(made, target, StandardCopyOption.ATOMIC_MOVE);
-        SafeFile.sync(target.resolveSibling("."));
+      if (out.blobs() > 0) {
+        JsonNode unused = out.finish();
       }
-    } finally {
-      Files.deleteIfExists(made);
     }
   }
 
@@ -125,15 +98,5 @@ record PackSalvage(Restic restic) {
       // A bad sector, or the pack was cut short.
       return new byte[0];
     }
-  }
-
-  private static void describe(JsonNode blob, ByteBuffer header) {
-    int uncompressed = blob.path("uncompressed_length").asInt();
-    int type = (blob.path("type").asText().equals("tree") ? 1 : 0) + (uncompressed > 0 ? 2 : 0);
-    header.put((byte) type).putInt(blob.path("length").asInt());
-    if (uncompressed > 0) {
-      header.putInt(uncompressed);
-    }
-    header.put(HexFormat.of().parseHex(blob.path("id").asText()));
   }
 }
