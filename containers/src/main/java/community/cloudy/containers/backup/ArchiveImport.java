@@ -103,7 +103,7 @@ public record ArchiveImport(Engine engine, Stacks stacks, DiskFloor floor) {
               }
               archive.verify(progress);
               new Restoring(engine, stacks, floor, archive, stack, true, progress)
-                  .create(false, by, left -> {});
+                  .create(false, by, left -> Optional.empty());
               return true;
             });
   }

@@ -59,6 +59,7 @@ public final class Backups {
   private final BackupDisk disk;
   private final Coverage coverage;
   private final Integrity integrity;
+  private final UpdateUndo undo;
   private final Engine engine;
   private final Stacks stacks;
   private final DiskFloor floor;
@@ -88,7 +89,8 @@ public final class Backups {
     coverage = new Coverage(engine, stacks, folder);
     integrity = new Integrity(folder, repository, shelf);
     disk = new BackupDisk(folder, stacks.work().resolveSibling("backups.disk"));
-    stacks.undoBy(new UpdateUndo(this, stacks));
+    undo = new UpdateUndo(this, engine, stacks);
+    stacks.undoBy(undo);
   }
 
   /** Returns all backups, the newest first. Reads little more than their names. */
@@ -136,6 +138,10 @@ public final class Backups {
     return new ArchiveImport(engine, stacks, floor);
   }
 
+  Opened open(String id) {
+    return shelf.open(id);
+  }
+
   Eviction eviction() {
     return new Eviction(shelf, repository, stacks.work().resolveSibling("backups.evicted"), clock);
   }
@@ -155,6 +161,12 @@ public final class Backups {
 
   /** Deletes a backup. What it alone had in the repository is freed soon after. */
   public void delete(String id) {
+    for (String stack : stacks.names()) {
+      if (id.startsWith(stack + "_") && stacks.storage().needsBackup(stack, id)) {
+        throw new BackupException(
+            RefusedException.Code.CONFLICT, Message.of("backup-needed-for-undo", id, stack));
+      }
+    }
     shelf.delete(id);
     DaemonThreads.start("backup-tidying", () -> repository.tidy(true));
   }
@@ -194,6 +206,7 @@ public final class Backups {
       @Override
       public void before() {
         saved = saveBeforeUpdate(stack, progress);
+        undo.checkAhead(stack, backup(), progress);
       }
 
       @Override
@@ -203,28 +216,10 @@ public final class Backups {
 
       @Override
       public boolean putBack() {
-        saved.ifPresent(backup -> putBackData(stack, backup.id(), progress));
+        saved.ifPresent(backup -> undo.putBack(stack, backup.id(), progress));
         return saved.isPresent();
       }
     };
-  }
-
-  void putBackData(String stack, String id, Progress progress) {
-    List<String> damaged = new ArrayList<>();
-    try (Opened archive = integrity.open(id)) {
-      archive.verify(progress);
-      Restoring restoring = restoring(stack, archive, false, progress).passingOver(damaged);
-      restoring.plan(stacks.storage().lastRun(stack));
-      restoring.exchange();
-      restoring
-          .result()
-          .kept()
-          .forEach(place -> progress.note(place + " is shared, and was not put back."));
-      LOG.info("data put back stack={} id={}", stack, id);
-    }
-    if (!damaged.isEmpty()) {
-      progress.note(integrity.notRestored(id, damaged).toString());
-    }
   }
 
   /**
@@ -287,7 +282,7 @@ public final class Backups {
 
   private Optional<SavedStack> saveBeforeUpdate(String stack, Progress progress) {
     StackFiles files = stacks.appliedFiles(stack);
-    if (stacks.get(stack).applied() == 0 || places(stack, App.among(files.content())).isEmpty()) {
+    if (stacks.get(stack).applied() == 0 || survey().wanted(stack, files).isEmpty()) {
       return Optional.empty();
     }
     SavedStack saved;
@@ -354,13 +349,10 @@ public final class Backups {
   }
 
   /** Saves volumes that a removed stack left; there are no files of it. */
-  void saveLeft(String name, List<Place> left, Progress progress) {
+  Manifest saveLeft(String name, List<Place> left, Progress progress) {
     StackFiles none = new StackFiles(new TreeMap<>());
-    SavedStack unused =
-        write(
-            new Content(name, Manifest.BEFORE_RESTORE, "", none, left, false),
-            new Quiesce.Stop(false),
-            progress);
+    Content what = new Content(name, Manifest.BEFORE_RESTORE, "", none, left, false);
+    return manifest(write(what, new Quiesce.Stop(false), progress).id());
   }
 
   SavedStack write(Content what, Quiesce how, Progress progress) {
@@ -372,8 +364,11 @@ public final class Backups {
       if (floor.warning(folder, 0).isPresent()) {
         repository.tidy(true);
       }
-      floor.check(Message.of("action-save", name), folder, 0);
-      Progress watched = watched(progress);
+      // The app is down until this backup is made, which is what the free space was kept for.
+      DiskFloor limit =
+          Manifest.ROLLED_BACK.contains(what.reason()) ? new DiskFloor(floor.bytes() / 4) : floor;
+      limit.check(Message.of("action-save", name), folder, 0);
+      Progress watched = watched(progress, limit);
       SavedStack made =
           isForRepository()
               ? store(what, silence, watched, progress)
@@ -428,9 +423,13 @@ public final class Backups {
 
   /** Returns what stops the saving when the disk is full. */
   CodedProgress watched(Progress progress) {
+    return watched(progress, floor);
+  }
+
+  private CodedProgress watched(Progress progress, DiskFloor limit) {
     return (step, done, total) -> {
       progress.report(step, done, total);
-      floor.check(step, folder, 0);
+      limit.check(step, folder, 0);
     };
   }
 
@@ -561,8 +560,9 @@ public final class Backups {
             if (!shared.isEmpty()
                 || !stacks.storage().awaitsData(stack)
                 || restoring.replacesFiles()) {
-              SavedStack unused = saveDiscarded(stack, Manifest.BEFORE_RESTORE, shared, progress);
+              return Optional.of(saveBeforeRestore(stack, shared, progress));
             }
+            return Optional.empty();
           });
       // The files are as somebody wanted them now, unless the lost ones were left as they are.
       Baseline.file(stacks, stack)
@@ -570,8 +570,22 @@ public final class Backups {
               it ->
                   Collections.disjoint(it.lost(), restoring.result().kept()) ? Baseline.NONE : it);
     } else {
-      restoring.create(replace, by, left -> saveLeft(stack, left, progress));
+      restoring.create(replace, by, left -> Optional.of(saveLeft(stack, left, progress)));
     }
+  }
+
+  /** Returns a backup that has the data exactly as the restore finds them. */
+  private Manifest saveBeforeRestore(String stack, List<Place> shared, Progress progress) {
+    SavedStack saved = saveDiscarded(stack, Manifest.BEFORE_RESTORE, shared, progress);
+    if (saved.form() == Form.REPOSITORY
+        && App.among(stacks.files(stack).content())
+            .flatMap(it -> it.backup().before())
+            .isPresent()) {
+      // An app with its own backup command has run on, and has taken writes since.
+      List<Place> all = Stream.concat(stacks.data(stack).own().stream(), shared.stream()).toList();
+      return manifest(undo.saveStopped(stack, Manifest.BEFORE_RESTORE, all, progress));
+    }
+    return manifest(saved.id());
   }
 
   /** Saves what is about to be replaced or removed, and leaves the stack stopped. */
@@ -583,10 +597,6 @@ public final class Backups {
             .distinct()
             .toList();
     return save(stack, reason, files, places, false, progress);
-  }
-
-  private Restoring restoring(String stack, Opened archive, boolean copy, Progress progress) {
-    return new Restoring(engine, stacks, floor, archive, stack, copy, progress);
   }
 
   /**

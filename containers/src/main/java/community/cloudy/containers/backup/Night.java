@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -169,6 +170,42 @@ final class Night implements Opened {
 
   @Override
   public Data data(Manifest.Data place, Optional<List<String>> damaged) {
+    return data(snapshot.name(), place, damaged);
+  }
+
+  Repository repository() {
+    return repository;
+  }
+
+  /** Returns restic's ID of it. */
+  String snapshot() {
+    return snapshot.name();
+  }
+
+  /** Writes a snapshot like this one that has only these places, and returns its ID. */
+  String excerpt(
+      ScratchSnapshots scratch, TreeReader reader, TreeWriter writer, List<TreeNode> places)
+      throws IOException {
+    TreeNode beside = reader.folder(snapshot.name(), beside(manifest.stack()));
+    String holes =
+        writer.tree(
+            tree -> {
+              try (TreeReader.Nodes nodes = reader.nodes(beside.subtree())) {
+                while (nodes.hasNext()) {
+                  TreeNode node = nodes.next();
+                  if (node.name().startsWith(HOLES)) {
+                    tree.add(node);
+                  }
+                }
+              }
+            });
+    List<TreeNode> entries = new ArrayList<>(places);
+    entries.add(beside.withSubtree(holes));
+    return scratch.write(writer, reader.walk(snapshot.name(), home()), entries);
+  }
+
+  /** Returns what brings the data of a place from {@code excerpt}, a snapshot with some of them. */
+  Data data(String excerpt, Manifest.Data place, Optional<List<String>> damaged) {
     String path = place(manifest.stack(), place.volume());
     String holes = beside(manifest.stack()) + "/" + HOLES;
     return new Data(
@@ -181,7 +218,7 @@ final class Night implements Opened {
                       "--no-lock",
                       "--quiet",
                       "restore",
-                      snapshot.name(),
+                      excerpt,
                       "--target=" + folder,
                       "--include=" + path,
                       "--include=" + holes + "*");

@@ -42,7 +42,7 @@ final class Passes implements AutoCloseable {
   private final String mark;
 
   /** What came of a pass. */
-  private record Pass(String snapshot, long added) {}
+  record Pass(String snapshot, long added) {}
 
   Passes(
       Repository repository,
@@ -79,7 +79,15 @@ final class Passes implements AutoCloseable {
       }
     }
     Pass made =
-        pass(Message.of("step-save-existing"), Passes::unlessAllFailed, "--tag", Notes.FIRST_PASS);
+        pass(
+            repository,
+            carrier,
+            what.stack(),
+            progress,
+            Message.of("step-save-existing"),
+            Passes::unlessAllFailed,
+            "--tag",
+            Notes.FIRST_PASS);
     Snapshot running = new Snapshot(made.snapshot(), what.stack(), made.added(), Optional.empty());
     repository.notes().add(running);
     return running;
@@ -102,6 +110,10 @@ final class Passes implements AutoCloseable {
     repository.notes().begin(id);
     Pass made =
         pass(
+            repository,
+            carrier,
+            what.stack(),
+            progress,
             Message.of("step-save-changes"),
             Passes::unlessUnread,
             "--parent",
@@ -123,13 +135,21 @@ final class Passes implements AutoCloseable {
     return carrier.run(argv.toArray(String[]::new));
   }
 
-  private Pass pass(Message step, UnaryOperator<ExecResult> judged, String... options)
+  /** Saves what a helper container sees at the paths of a stack. */
+  static Pass pass(
+      Repository repository,
+      Carrier carrier,
+      String stack,
+      Progress progress,
+      Message step,
+      UnaryOperator<ExecResult> judged,
+      String... options)
       throws IOException {
     List<String> argv = new ArrayList<>(repository.restic().runner().inContainer("--json"));
-    argv.addAll(List.of("backup", "--host", what.stack()));
-    argv.addAll(List.of("--exclude", Night.home(what.stack()) + "/*/" + Carrier.UNFINISHED));
+    argv.addAll(List.of("backup", "--host", stack));
+    argv.addAll(List.of("--exclude", Night.home(stack) + "/*/" + Carrier.UNFINISHED));
     argv.addAll(List.of(options));
-    argv.add(Night.home(what.stack()));
+    argv.add(Night.home(stack));
     progress.report(step, 0, Progress.UNKNOWN);
     Optional<Pass> made = Optional.empty();
     try (BufferedReader lines =
@@ -170,7 +190,7 @@ final class Passes implements AutoCloseable {
     return new ExecResult(0, "", "", false);
   }
 
-  private static ExecResult told(ExecResult result) {
+  static ExecResult told(ExecResult result) {
     return new ExecResult(result.exitCode(), "", Restic.reason(result.stderr()), false);
   }
 

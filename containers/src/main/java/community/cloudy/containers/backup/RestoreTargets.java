@@ -187,15 +187,48 @@ final class RestoreTargets {
   /** Returns the places of the backup that stay as they are, for people. */
   List<String> kept() {
     return Stream.concat(
-            unmounted.stream(),
-            all.stream()
-                .filter(it -> it.occupied() && !overwrite)
-                .map(it -> it.folder().map(Path::toString).orElse(it.place().source())))
+            unmounted.stream(), occupied().stream().filter(any -> !overwrite).map(this::label))
         .toList();
   }
 
-  /** Refuses unless each disk has space for what goes onto it. */
-  void checkSpace(Manifest manifest, DiskFloor floor) {
+  /** Has places count as occupied only if something else writes there too. */
+  void claimUnshared() {
+    OtherWriters others = new OtherWriters(engine, stacks, stack);
+    all.replaceAll(
+        it ->
+            new Target(
+                it.data(),
+                it.place(),
+                it.folder(),
+                it.occupied() && others.write(it.place(), it.folder())));
+  }
+
+  List<Place> occupied() {
+    return all.stream().filter(Target::occupied).map(Target::place).toList();
+  }
+
+  /** Returns the folder of a place, or else its volume's name. */
+  String label(Place place) {
+    return all.stream()
+        .filter(it -> it.place().equals(place))
+        .flatMap(it -> it.folder().stream())
+        .findFirst()
+        .map(Path::toString)
+        .orElse(place.source());
+  }
+
+  static BackupException noSpace(Manifest manifest, String where, long needed, long room) {
+    return new BackupException(
+        RefusedException.Code.FULL,
+        Message.of(
+            "no-room-to-restore",
+            SavedStack.idOf(manifest.stack(), manifest.made()) + " (" + where + ")",
+            needed >> 20,
+            room >> 20));
+  }
+
+  /** Refuses unless each disk has space for the images, and for all data of {@code unpacked}. */
+  void checkSpace(Manifest manifest, DiskFloor floor, List<Target> unpacked) {
     Path root = Path.of(engine.info().root());
     Map<Object, Long> needed = new HashMap<>();
     BiConsumer<Path, Long> add =
@@ -209,23 +242,16 @@ final class RestoreTargets {
                       : floor)
                   .room(path);
           if (sum > room || sum < 0) {
-            throw new BackupException(
-                RefusedException.Code.FULL,
-                Message.of(
-                    "no-room-to-restore",
-                    SavedStack.idOf(manifest.stack(), manifest.made()) + " (" + path + ")",
-                    sum >> 20,
-                    room >> 20));
+            throw noSpace(manifest, path.toString(), sum, room);
           }
         };
     manifest.savedImages().stream()
         .filter(image -> !engine.images().isHere(image.name()))
         .forEach(image -> add.accept(root, image.part().size()));
-    written()
-        .forEach(
-            it ->
-                add.accept(
-                    it.folder().map(HostWrites::existing).orElse(root), it.data().part().size()));
+    unpacked.forEach(
+        it ->
+            add.accept(
+                it.folder().map(HostWrites::existing).orElse(root), it.data().part().size()));
   }
 
   private static Object disk(Path path) {

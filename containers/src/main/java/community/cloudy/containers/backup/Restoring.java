@@ -26,7 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -50,6 +50,7 @@ final class Restoring {
   private final DiskFloor floor;
   private boolean overwrite;
   private boolean trial;
+  private boolean replaces;
   private Optional<List<String>> damaged = Optional.empty();
   private Optional<RestoreTargets> targets = Optional.empty();
   private OwnImages.Loaded loaded = OwnImages.Loaded.NONE;
@@ -112,9 +113,11 @@ final class Restoring {
   /**
    * Restores over a stack that is there.
    *
-   * @param save saves it as it is, with the shared places that it is given, and leaves it stopped
+   * @param save saves it as it is, with the shared places that it is given, and leaves it stopped;
+   *     returns that backup
    */
-  void replace(boolean mayReplace, String by, Consumer<List<Place>> save) {
+  void replace(boolean mayReplace, String by, Function<List<Place>, Optional<Manifest>> save) {
+    replaces = true;
     if (!mayReplace) {
       throw conflict(Message.of("restore-name-taken"));
     }
@@ -161,17 +164,18 @@ final class Restoring {
    *
    * @param save saves volumes that one of that name left when it was removed
    */
-  void create(boolean mayReplace, String by, Consumer<List<Place>> save) {
+  void create(boolean mayReplace, String by, Function<List<Place>, Optional<Manifest>> save) {
+    replaces = mayReplace;
     String composeFile = archive.manifest().composeFile();
     if (composeFile.isEmpty()) {
       throw conflict(Message.of("backup-only-data-create"));
     }
     List<Place> left = left(mayReplace);
-    Consumer<List<Place>> first =
+    Function<List<Place>, Optional<Manifest>> first =
         shared ->
             Optional.of(Stream.concat(left.stream(), shared.stream()).distinct().toList())
                 .filter(it -> !it.isEmpty())
-                .ifPresent(save);
+                .flatMap(save);
     Optional<IntPredicate> free = copy ? Optional.of(free()) : Optional.empty();
     try {
       boolean swarm = archive.manifest().swarm() && !copy;
@@ -199,7 +203,8 @@ final class Restoring {
       throw conflict(Message.of("backup-only-data"));
     }
     try {
-      stacks.tryOut(stack, composeFile, files(), shown, by, saving(shared -> {}), progress);
+      stacks.tryOut(
+          stack, composeFile, files(), shown, by, saving(shared -> Optional.empty()), progress);
     } catch (RuntimeException e) {
       if (!stacks.isTrial(stack)) {
         forget();
@@ -247,8 +252,8 @@ final class Restoring {
     return left;
   }
 
-  /** Finds where the data go by what will be executed, and checks that they fit there. */
-  void plan(Yaml.Fields run) {
+  /** Finds where the data go by what will be executed. */
+  RestoreTargets find(Yaml.Fields run) {
     TenantSandbox.of(engine, stacks.tenancy(), stack).ifPresent(TenantSandbox::mount);
     RestoreTargets found = new RestoreTargets(engine, stacks, stack, run, copy, overwrite);
     targets = Optional.of(found);
@@ -257,13 +262,22 @@ final class Restoring {
           archive.manifest().data().stream()
               .filter(it -> !trial || it.shared().isEmpty())
               .toList());
-      found.checkSpace(archive.manifest(), floor);
+      return found;
     } catch (IOException e) {
       throw failed(e);
     }
   }
 
-  private Saving saving(Consumer<List<Place>> first) {
+  /** How much space a restore by difference takes is known only once the stack is stopped. */
+  private void plan(Yaml.Fields run) {
+    RestoreTargets found = find(run);
+    found.checkSpace(
+        archive.manifest(),
+        floor,
+        replaces && archive instanceof Night ? List.of() : found.written());
+  }
+
+  private Saving saving(Function<List<Place>, Optional<Manifest>> first) {
     return new Saving() {
       @Override
       public void judged(Yaml.Fields run) {
@@ -283,8 +297,7 @@ final class Restoring {
       @Override
       public void before() {
         prepare();
-        first.accept(targets.orElseThrow().overwritten());
-        exchange();
+        exchange(DataRestore.Purpose.RESTORE, first.apply(targets.orElseThrow().overwritten()));
       }
 
       @Override
@@ -317,8 +330,10 @@ final class Restoring {
     images.forget(loaded.names());
   }
 
-  /** Exchanges the data that are there for those of the archive. */
-  void exchange() {
+  /**
+   * Exchanges the data that are there for those of the archive, as {@link DataRestore#run} does.
+   */
+  void exchange(DataRestore.Purpose purpose, Optional<Manifest> fallback) {
     List<RestoreTargets.Target> written = targets.orElseThrow().written();
     if (written.isEmpty()) {
       return;
@@ -327,17 +342,13 @@ final class Restoring {
     List<Place> places = written.stream().map(RestoreTargets.Target::place).toList();
     Exchanges made = stacks.exchange(stack, places, archive.tools(), progress);
     try {
-      List<String> roots = new ArrayList<>();
-      long done = 0;
-      for (int i = 0; i < data.size(); i++) {
-        progress.report(
-            Message.of("step-restore", data.get(i).volume()), done, archive.manifest().size());
-        Opened.Data one = archive.data(data.get(i), damaged);
-        made.prepare(i, one.filling());
-        roots.add(one.root());
-        done += data.get(i).part().size();
-      }
-      made.change(roots, files().content().keySet());
+      new DataRestore(engine, stacks.work(), archive, data, places, damaged, progress)
+          .run(
+              made,
+              purpose,
+              fallback,
+              () -> targets.orElseThrow().checkSpace(archive.manifest(), floor, written),
+              files().content().keySet());
       if (places.stream().anyMatch(it -> it.key().equals(Place.STACK_FOLDER))
           && !Files.isWritable(stacks.home(stack))) {
         stacks.storage().writeAdopted(stack, files());

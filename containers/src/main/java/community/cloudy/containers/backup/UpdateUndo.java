@@ -1,21 +1,36 @@
 package community.cloudy.containers.backup;
 
+import community.cloudy.base.Message;
+import community.cloudy.base.RefusedException;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.apps.App;
+import community.cloudy.containers.data.Exchanges;
 import community.cloudy.containers.data.Place;
+import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.stacks.Quiesce;
+import community.cloudy.containers.stacks.StackException;
 import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.Stacks;
 import community.cloudy.containers.stacks.UpdateBackups;
+import java.io.IOException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Lends the node's backups to controllers that undo an update or a restore. */
-record UpdateUndo(Backups backups, Stacks stacks) implements UpdateBackups {
+record UpdateUndo(Backups backups, Engine engine, Stacks stacks) implements UpdateBackups {
+  private static final Logger LOG = LoggerFactory.getLogger(UpdateUndo.class);
+
+  /** A rollback only brings back what was on the disk before. */
+  private static final DiskFloor ALL_SPACE = new DiskFloor(0);
+
   @Override
   public Optional<String> find(String stack, Instant since) {
     try {
@@ -33,14 +48,19 @@ record UpdateUndo(Backups backups, Stacks stacks) implements UpdateBackups {
   }
 
   @Override
-  public String saveFailedUpdate(String stack, Progress progress) {
+  public String saveFailedUpdate(String stack, String before, Progress progress) {
     // The rollback replaces the volumes that the old version lists; the new one may list others.
-    return save(stack, Manifest.FAILED_UPDATE, listed(stack, stacks.appliedFiles(stack)), progress);
+    List<Place> replaced = new ArrayList<>(listed(stack, stacks.appliedFiles(stack)));
+    List<Place> shared = stacks.data(stack).others().stream().map(Coverage::keyed).toList();
+    if (!shared.isEmpty()) {
+      replaced.addAll(DataRestore.saved(shared, backups.manifest(before)));
+    }
+    return saveStopped(stack, Manifest.FAILED_UPDATE, replaced, progress);
   }
 
   @Override
   public String saveFailedRestore(String stack, List<Place> restored, Progress progress) {
-    return save(stack, Manifest.FAILED_RESTORE, restored, progress);
+    return saveStopped(stack, Manifest.FAILED_RESTORE, restored, progress);
   }
 
   private List<Place> listed(String stack, StackFiles files) {
@@ -48,7 +68,7 @@ record UpdateUndo(Backups backups, Stacks stacks) implements UpdateBackups {
   }
 
   /** Leaves the baseline and the coverage alone: these data are about to be replaced. */
-  private String save(String stack, String reason, List<Place> replaced, Progress progress) {
+  String saveStopped(String stack, String reason, List<Place> replaced, Progress progress) {
     StackFiles files = stacks.files(stack);
     Map<String, Place> places = new LinkedHashMap<>();
     Stream.concat(replaced.stream(), listed(stack, files).stream())
@@ -64,8 +84,102 @@ record UpdateUndo(Backups backups, Stacks stacks) implements UpdateBackups {
     return backups.write(what, new Quiesce.Stop(false), progress).id();
   }
 
+  /** Says what a rollback to the backup {@code id} would leave, and refuses if none is possible. */
+  void checkAhead(String stack, Optional<String> id, Progress progress) {
+    Coverage.State coverage = backups.coverage().of(stack);
+    Stream.concat(coverage.declined().stream(), coverage.missing().keySet().stream())
+        .forEach(place -> progress.note(Message.of("rollback-leaves-unsaved", place).toString()));
+    if (id.isEmpty()) {
+      return;
+    }
+    try (Opened backup = backups.open(id.get())) {
+      RestoreTargets targets = targets(stack, restoring(stack, backup, progress));
+      targets
+          .occupied()
+          .forEach(
+              place ->
+                  progress.note(
+                      Message.of("rollback-leaves-shared", targets.label(place)).toString()));
+      if (backup instanceof Archive) {
+        targets.checkSpace(backup.manifest(), ALL_SPACE, targets.written());
+      }
+    } catch (BackupException e) {
+      throw e.reason() == RefusedException.Code.FULL
+          ? new BackupException(e.reason(), Message.of("rollback-needs-space", stack), e)
+          : e;
+    }
+  }
+
+  private Restoring restoring(String stack, Opened backup, Progress progress) {
+    return new Restoring(engine, stacks, ALL_SPACE, backup, stack, false, progress);
+  }
+
+  private RestoreTargets targets(String stack, Restoring restoring) {
+    RestoreTargets targets = restoring.find(stacks.storage().lastRun(stack));
+    targets.claimUnshared();
+    return targets;
+  }
+
   @Override
   public void putBack(String stack, String id, Progress progress) {
-    backups.putBackData(stack, id, progress);
+    read(
+        id,
+        progress,
+        (backup, damaged) -> {
+          Restoring restoring = restoring(stack, backup, progress).passingOver(damaged);
+          RestoreTargets targets = targets(stack, restoring);
+          for (Place shared : targets.occupied()) {
+            if (!DataRestore.of(
+                    engine, stacks.work(), backup, List.of(shared), Optional.empty(), progress)
+                .isUnchanged()) {
+              throw new StackException(
+                  RefusedException.Code.CONFLICT,
+                  Message.of("rollback-shared-data", targets.label(shared), id, id));
+            }
+          }
+          restoring.exchange(DataRestore.Purpose.ROLLBACK, Optional.of(backup.manifest()));
+        });
+    LOG.info("data put back stack={} id={}", stack, id);
+  }
+
+  @Override
+  public void recover(String stack, Exchanges.Partial exchange, Progress progress) {
+    read(
+        exchange.backup(),
+        progress,
+        (backup, damaged) -> {
+          DataRestore restore =
+              DataRestore.of(
+                  engine, stacks.work(), backup, exchange.places(), Optional.of(damaged), progress);
+          // The stack's record keeps its note until this has ended, so a crash leads here again.
+          Exchanges again =
+              Exchanges.begin(
+                  stacks.work(), engine, stack, restore.places(), backup.tools(), note -> {});
+          try {
+            restore.run(
+                again,
+                DataRestore.Purpose.RECOVERY,
+                Optional.of(backup.manifest()),
+                () -> {},
+                List.of());
+            again.confirm();
+          } catch (IOException e) {
+            throw Shelf.failed(Message.of("action-put-back-data", stack), e);
+          } finally {
+            again.close();
+          }
+        });
+  }
+
+  /** Hands a backup to {@code restore}, and reports the damaged files that this lists. */
+  private void read(String id, Progress progress, BiConsumer<Opened, List<String>> restore) {
+    List<String> damaged = new ArrayList<>();
+    try (Opened backup = backups.integrity().open(id)) {
+      backup.verify(progress);
+      restore.accept(backup, damaged);
+    }
+    if (!damaged.isEmpty()) {
+      progress.note(backups.integrity().notRestored(id, damaged).toString());
+    }
   }
 }

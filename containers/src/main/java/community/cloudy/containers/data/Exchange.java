@@ -3,6 +3,8 @@ package community.cloudy.containers.data;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Exchanges what is in a place for what a tar holds, so that it can be taken back until it is
@@ -34,6 +36,29 @@ final class Exchange {
    */
   void change(String root) throws IOException {
     run("change", root);
+  }
+
+  /** Does the same for only the paths in {@code lists}. */
+  void merge(String root, String lists) throws IOException {
+    run("merge", root, lists);
+  }
+
+  /** Deletes the paths in {@code lists}. */
+  void discard(String lists) throws IOException {
+    run("discard", lists);
+  }
+
+  Exchanges.Space space(Optional<String> lists) throws IOException {
+    String paths = lists.map(it -> it + "/paths").orElse("/dev/null");
+    long[] said =
+        Stream.of(
+                carrier
+                    .run(Script.EXCHANGE.argv("space", carrier.within(place, ""), paths))
+                    .strip()
+                    .split(" ", -1))
+            .mapToLong(Long::parseLong)
+            .toArray();
+    return new Exchanges.Space(said[0], said[1] * said[2], said[3]);
   }
 
   /** Puts back what was there before, however far the change was. */

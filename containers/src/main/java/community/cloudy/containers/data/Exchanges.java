@@ -1,6 +1,7 @@
 package community.cloudy.containers.data;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import community.cloudy.base.Message;
 import community.cloudy.base.SafeFile;
@@ -43,14 +44,41 @@ public final class Exchanges {
    *
    * @param made names of volumes that were not there before
    * @param confirmed whether there is no way back any more
+   * @param partial set if only the files that differ are exchanged
    */
   @JsonIgnoreProperties(ignoreUnknown = true)
-  public record Note(String stack, List<Place> places, Set<String> made, boolean confirmed) {
+  public record Note(
+      String stack,
+      List<Place> places,
+      Set<String> made,
+      boolean confirmed,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Partial partial) {
+    /** Makes one for an exchange of whole places. */
+    public Note(String stack, List<Place> places, Set<String> made, boolean confirmed) {
+      this(stack, places, made, confirmed, null);
+    }
+
     /** Returns this with no way back. */
     public Note confirm() {
-      return new Note(stack, places, made, true);
+      return new Note(stack, places, made, true, partial);
     }
   }
+
+  /**
+   * Moving files back undoes an exchange of differences only until an app has changed the others,
+   * or if none was deleted. Otherwise the places are restored from a backup.
+   *
+   * @param deleted whether the old files were deleted, for lack of space
+   */
+  public record Partial(String backup, List<Place> places, boolean deleted) {}
+
+  /**
+   * The disk of a place.
+   *
+   * @param free bytes
+   * @param replaced bytes of the files that are to be replaced
+   */
+  public record Space(long disk, long free, long replaced) {}
 
   private Exchanges(Consumer<Optional<Note>> ledger, Engine engine, Note note) {
     this.ledger = ledger;
@@ -138,6 +166,22 @@ public final class Exchanges {
     return note.confirmed();
   }
 
+  /** Records that only differences are exchanged. */
+  public void limit(Partial partial) {
+    note = new Note(note.stack(), note.places(), note.made(), false, partial);
+    write();
+  }
+
+  /** Measures a place, and the paths in {@code lists}, a folder of the helper container. */
+  public Space space(int index, Optional<String> lists) throws IOException {
+    return new Exchange(carrier(), index).space(lists);
+  }
+
+  /** Deletes these paths, once {@link #limit} has recorded that. */
+  public void discard(int index, String lists) throws IOException {
+    new Exchange(carrier(), index).discard(lists);
+  }
+
   /** Lays new data beside what is in a place. */
   public void prepare(int index, Filling filling) throws IOException {
     new Exchange(carrier(), index).prepare(filling);
@@ -151,16 +195,30 @@ public final class Exchanges {
    */
   public void change(List<String> roots, Collection<String> files) throws IOException {
     for (int i = 0; i < roots.size(); i++) {
-      Place place = note.places().get(i);
-      if (place.key().equals(Place.STACK_FOLDER)) {
-        Path folder = Path.of(place.source());
-        int user = (int) Files.getAttribute(folder, "unix:uid");
-        int group = (int) Files.getAttribute(folder, "unix:gid");
-        new Exchange(carrier(), i).change(roots.get(i));
-        carrier().makeWay(i, files, folders(files), user, group);
-      } else {
-        new Exchange(carrier(), i).change(roots.get(i));
-      }
+      change(i, roots.get(i), Optional.empty(), files);
+    }
+  }
+
+  /** Does the same for one place, or for only the paths in {@code lists}. */
+  public void change(int index, String root, Optional<String> lists, Collection<String> files)
+      throws IOException {
+    Place place = note.places().get(index);
+    if (place.key().equals(Place.STACK_FOLDER)) {
+      Path folder = Path.of(place.source());
+      int user = (int) Files.getAttribute(folder, "unix:uid");
+      int group = (int) Files.getAttribute(folder, "unix:gid");
+      change(index, root, lists);
+      carrier().makeWay(index, files, folders(files), user, group);
+    } else {
+      change(index, root, lists);
+    }
+  }
+
+  private void change(int index, String root, Optional<String> lists) throws IOException {
+    if (lists.isPresent()) {
+      new Exchange(carrier(), index).merge(root, lists.get());
+    } else {
+      new Exchange(carrier(), index).change(root);
     }
   }
 
@@ -177,12 +235,20 @@ public final class Exchanges {
 
   /** Puts everything back as it was. Nothing of the stack may run. */
   public void undo() {
+    undo(List.of());
+  }
+
+  /**
+   * Does the same before the places {@code restored} get a backup's data. A failure in these is
+   * ignored: the app may have changed anything there.
+   */
+  public void undo(List<Place> restored) {
     // What has failed may have been the engine, and the carrier with it.
     close();
     try {
       for (int i = 0; i < note.places().size(); i++) {
         if (!note.made().contains(note.places().get(i).source())) {
-          new Exchange(carrier(), i).undo();
+          undo(i, restored.contains(note.places().get(i)));
         }
       }
       Exchange.confirm(carrier());
@@ -193,6 +259,16 @@ public final class Exchanges {
     }
     note.made().forEach(this::remove);
     forget();
+  }
+
+  private void undo(int index, boolean mayFail) throws IOException {
+    try {
+      new Exchange(carrier(), index).undo();
+    } catch (IOException e) {
+      if (!mayFail) {
+        throw e;
+      }
+    }
   }
 
   /** Deletes what was there before. */

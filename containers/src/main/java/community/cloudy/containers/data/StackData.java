@@ -111,7 +111,8 @@ public record StackData(List<Place> own, List<Place> others) {
         EngineException.Code.FAILED, Message.of("data-not-removed", places, e), e);
   }
 
-  private static List<Mount> mounts(Engine engine, Container container) {
+  /** Returns the mounts of a container; none if it is gone. */
+  public static List<Mount> mounts(Engine engine, Container container) {
     try {
       return engine.containers().inspect(container.id()).mounts();
     } catch (EngineException e) {

@@ -57,6 +57,25 @@ public record StackRecord(
     return undo.exchange() != null && !undo.exchange().confirmed();
   }
 
+  /** Tells whether undoing what is unfinished may take that backup. */
+  public boolean needs(String backup) {
+    return operation.backup().equals(backup)
+        || partial().filter(it -> it.backup().equals(backup)).isPresent();
+  }
+
+  /** Returns what a backup must supply to undo the exchange, if moving files back is not enough. */
+  public Optional<Exchanges.Partial> recovery() {
+    boolean hasRun =
+        operation.kind() == Operation.Kind.RESTORE && operation.has(Operation.Flag.SET_ASIDE);
+    return partial().filter(it -> it.deleted() || hasRun);
+  }
+
+  private Optional<Exchanges.Partial> partial() {
+    return Optional.ofNullable(undo.exchange())
+        .filter(it -> !it.confirmed())
+        .map(Exchanges.Note::partial);
+  }
+
   /** Tells whether an action is still to be done. */
   public boolean owes(Action action) {
     return undo.owed().contains(action);

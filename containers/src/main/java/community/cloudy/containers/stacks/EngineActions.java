@@ -108,7 +108,7 @@ final class EngineActions implements StackActions {
       case RESUME -> runtime.resume(context.starting(), progress);
       case RECREATE -> runtime.bringUp(record.applied(), false, context.starting(), progress);
       case RUN_HOOK -> runtime.run(Objects.requireNonNull(record.undo().hook()));
-      case UNDO_EXCHANGE -> exchange(record).undo();
+      case UNDO_EXCHANGE -> undoExchange(record, progress);
       case CONFIRM_EXCHANGE -> exchange(record).confirm();
       case REVERT -> revert(record);
       case SWITCH_VOLUMES -> switchVolumes(record.operation());
@@ -124,7 +124,7 @@ final class EngineActions implements StackActions {
   public String setAside(StackRecord record, Progress progress) {
     UpdateBackups backups = store.backups().orElseThrow();
     return record.operation().kind() == Operation.Kind.UPDATE
-        ? backups.saveFailedUpdate(name, progress)
+        ? backups.saveFailedUpdate(name, record.operation().backup(), progress)
         : backups.saveFailedRestore(
             name, Objects.requireNonNull(record.undo().exchange()).places(), progress);
   }
@@ -167,6 +167,12 @@ final class EngineActions implements StackActions {
       store.backups().orElseThrow().putBack(name, backup, progress);
     }
     return !backup.isEmpty();
+  }
+
+  private void undoExchange(StackRecord record, Progress progress) {
+    Optional<Exchanges.Partial> recovery = record.recovery();
+    exchange(record).undo(recovery.map(Exchanges.Partial::places).orElse(List.of()));
+    recovery.ifPresent(it -> store.backups().orElseThrow().recover(name, it, progress));
   }
 
   private Exchanges exchange(StackRecord record) {

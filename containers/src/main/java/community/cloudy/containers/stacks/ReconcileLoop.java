@@ -95,6 +95,13 @@ final class ReconcileLoop {
       perform(action, record, seen);
       return true;
     } catch (RuntimeException e) {
+      if (action == Action.PUT_BACK && Message.from(e).has(UpdateBackups.SHARED_DATA_CHANGED)) {
+        abandon(
+            record,
+            Message.join(
+                " ", List.of(Message.uncoded(record.operation().failure()), Message.from(e))));
+        return true;
+      }
       failed(action, e);
       return !(cancelled && STARTS.contains(action));
     }
@@ -159,8 +166,12 @@ final class ReconcileLoop {
             before,
             name,
             before);
+    abandon(record, why);
+  }
+
+  private void abandon(StackRecord record, Message why) {
     stack.update(it -> Transitions.abandoned(it, why.toString()));
-    outcome = Optional.of(why).filter(any -> before != 0);
+    outcome = Optional.of(why).filter(any -> record.previous() != 0);
     startDue = false;
   }
 
@@ -212,10 +223,13 @@ final class ReconcileLoop {
     if (outcome.isPresent()) {
       throw new StackException(Code.FAILED, outcome.get(), first);
     }
-    RuntimeException unsaved = failures.get(Action.SET_ASIDE);
-    if (unsaved != null) {
-      throw new StackException(Code.FAILED, Message.of("stack-undo-failed", first, unsaved), first)
-          .unwell(started);
+    for (Action undo : List.of(Action.SET_ASIDE, Action.PUT_BACK, Action.UNDO_EXCHANGE)) {
+      RuntimeException stuck = failures.get(undo);
+      if (stuck != null && !stuck.equals(first)) {
+        throw new StackException(
+                Code.FAILED, withBackup(Message.of("stack-undo-failed", first, stuck)), first)
+            .unwell(started);
+      }
     }
     if (failures.containsKey(Action.APPLY)
         && begun.previous() != 0

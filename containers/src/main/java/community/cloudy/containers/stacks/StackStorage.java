@@ -81,6 +81,11 @@ public final class StackStorage {
     return store.state(name).resolve(file);
   }
 
+  /** Tells whether an unfinished operation is undone by that backup. */
+  public boolean needsBackup(String name, String id) {
+    return store.unlessGone(name, () -> store.journal(name).state().needs(id)).orElse(false);
+  }
+
   /** Returns what a stack's containers were last made of. */
   public Yaml.Fields lastRun(String name) {
     return store.lastRun(name);

@@ -1,11 +1,12 @@
 #!/bin/sh
-# exchange.sh STEP PLACE [ROOT]: one step of exchanging the data in a place. Steps are scripts,
+# exchange.sh STEP PLACE [ROOT] [LISTS]: one step of exchanging the data in a place. Steps are scripts,
 # since Docker takes longer to start a program than any of them to end.
 set -eu
 step=$1
 shift
 place=$1 folder=$1/.cloudy-restore
 before=$folder/before after=$folder/after switched=$folder/switched
+replaced=$folder/replaced merged=$folder/merged
 likeness() {
   chown --reference="$1" "$2"
   chmod --reference="$1" "$2"
@@ -14,6 +15,23 @@ likeness() {
 }
 move() {
   find "$1" -mindepth 1 -maxdepth 1 ! -name .cloudy-restore -exec mv --target-directory="$2" -- {} +
+}
+
+# Renames each listed path that exists from $1 to $2. A folder that ends in "#" has them by number.
+# Every Debian has Perl, and mv would be started once for each path.
+move_listed() {
+  perl -0 -ne '
+    BEGIN { @ends = splice @ARGV, 0, 2 }
+    chomp($path = $_);
+    ($from, $to) = map { /#$/ ? "$_$." : "$_/$path" } @ends;
+    rename $from, $to or $!{ENOENT} or $!{ENOTDIR} or die "$path: $!\n"' "$1" "$2" "$folder/paths"
+}
+save_folders() {
+  tar --create --no-recursion --format=posix --numeric-owner --xattrs --acls --file="$3" \
+    --directory="$1" --null --files-from="$2"
+}
+set_folders() {
+  tar --extract --numeric-owner --xattrs --xattrs-include='*' --acls --directory="$place" --file="$1"
 }
 
 case $step in
@@ -32,7 +50,42 @@ case $step in
     likeness "$after/$2" "$place"
     sync --file-system "$place"
     ;;
+  space)
+    # Prints the disk, its free blocks, their size, and the bytes that "discard" would free.
+    cd "$place"
+    stat --printf='%d ' .
+    stat --file-system --printf='%a %S ' .
+    du --summarize --total --block-size=1 --files0-from="$2" 2>/dev/null | tail --lines=1 | cut --fields=1
+    ;;
+  discard)
+    cd "$place"
+    xargs --null --arg-file="$2/paths" rm --recursive --force --one-file-system --
+    sync --file-system .
+    ;;
+  merge)
+    # Like "change", for only the paths that are listed in $3.
+    cp "$3/paths" "$folder/paths"
+    save_folders "$place" "$3/folders" "$folder/before.tar"
+    save_folders "$after/$2" "$3/folders" "$folder/after.tar"
+    sync "$folder/paths" "$folder/before.tar"
+    mkdir "$replaced"
+    move_listed "$place" "$replaced/#"
+    mkdir "$merged"
+    move_listed "$after/$2" "$place"
+    set_folders "$folder/after.tar"
+    sync --file-system "$place"
+    ;;
   undo)
+    if [ -e "$merged" ]; then
+      move_listed "$place" "$after/#"
+      rmdir "$merged"
+    fi
+    if [ -e "$replaced" ]; then
+      move_listed "$replaced/#" "$place"
+      set_folders "$folder/before.tar"
+      rmdir "$replaced"
+      sync --file-system "$place"
+    fi
     if [ -e "$switched" ]; then
       mkdir --parents "$after/undone"
       move "$place" "$after/undone"

@@ -1,0 +1,339 @@
+package community.cloudy.containers.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import community.cloudy.containers.Dockerd;
+import community.cloudy.containers.Exec;
+import community.cloudy.containers.Progress;
+import community.cloudy.containers.engine.ComposeLabels;
+import community.cloudy.containers.policy.Grant;
+import community.cloudy.containers.stacks.Saving;
+import community.cloudy.containers.stacks.StackFiles;
+import community.cloudy.containers.stacks.Stacks;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Going back on a full disk and in host folders, with real Docker and restic. */
+final class RollbackIT {
+  @TempDir static Path temp;
+  private static SavingNode node;
+  private static int count;
+
+  private String stack;
+  private Path disk;
+  private Path data;
+
+  @BeforeAll
+  static void start() throws Exception {
+    node = SavingNode.withRepository(temp);
+  }
+
+  @AfterAll
+  static void stop() throws IOException {
+    if (node != null) {
+      node.close();
+    }
+  }
+
+  @BeforeEach
+  void mountDisk() throws Exception {
+    stack = "app" + ++count;
+    disk = Files.createDirectories(temp.resolve(stack));
+    Exec.run("mount", "-t", "tmpfs", "-o", "size=20m", stack, disk.toString());
+    data = Files.createDirectory(disk.resolve("data"));
+    node.stacks().grant(stack, new Grant(Grant.Kind.BIND, disk.toString()), "ana");
+    node.stacks().create(stack, app("true"), "ana", Progress.NONE);
+  }
+
+  @AfterEach
+  void unmountDisk() throws Exception {
+    node.stacks().remove(stack, false, Progress.NONE);
+    Exec.run("umount", "--lazy", disk.toString());
+  }
+
+  /** An app that first runs {@code script}, and ends if that fails. */
+  private StackFiles app(String script) {
+    return StackFiles.of(
+        """
+        services:
+          app:
+            image: %s
+            network_mode: none
+            restart: "no"
+            working_dir: /data
+            entrypoint: [sh, -ec, "trap 'exit 0' TERM; %s; touch /dev/shm/up; sleep 10000 & wait"]
+            healthcheck: {test: [CMD, test, -e, /dev/shm/up], interval: 1s, retries: 60}
+            volumes: ["%s:/data"]
+        """
+            .formatted(Dockerd.BUSYBOX, script, data));
+  }
+
+  private void update(String script, Progress progress) {
+    node.stacks()
+        .update(
+            stack,
+            app(script),
+            Optional.empty(),
+            "ana",
+            node.backups().saving(stack, progress),
+            progress);
+  }
+
+  private void change(String script) {
+    node.stacks().update(stack, app(script), Optional.empty(), "ana", Saving.NONE, Progress.NONE);
+  }
+
+  private String save() {
+    return node.backups().create(stack, "asked", Progress.NONE).id();
+  }
+
+  private void restore(String id, Progress progress) {
+    node.backups().restore(id, Optional.empty(), true, true, List.of(), "ana", progress);
+  }
+
+  private String shell(String script) throws Exception {
+    return Exec.run("sh", "-ec", "cd \"$0\"; " + script, data.toString());
+  }
+
+  private List<String> content() throws Exception {
+    return shell(
+            "{ find . -mindepth 1 -printf '%p %M %U %n %T@ %l\\n'; find . -type f -exec sha256sum {} +; } | cat -v | sort")
+        .lines()
+        .toList();
+  }
+
+  /** Dies like the agent would, when the files that differ are deleted and none is restored. */
+  private static Progress crashing() {
+    return (step, done, total) -> {
+      if (step.startsWith("restore shared")) {
+        throw new UnknownError();
+      }
+    };
+  }
+
+  private void startNextAgent() {
+    Stacks next = node.stacksAnew(temp);
+    new Backups(
+            node.saved(),
+            SavingNode.repository(temp),
+            node.engine(),
+            next,
+            new DiskFloor(1),
+            InstantSource.system())
+        .sweep();
+    next.restore();
+    assertThat(node.engine().containers().list(Map.of(ComposeLabels.PROJECT, stack)))
+        .singleElement()
+        .matches(it -> it.state().isUp());
+  }
+
+  @Test
+  void aRollbackOnAFullDiskPutsBackOnlyWhatDiffers() throws Exception {
+    shell("head -c 18M /dev/urandom >photo; echo 1 >version; mkdir old; touch old/file");
+    List<String> before = content();
+    String photo = shell("stat -c %i photo");
+
+    assertThatThrownBy(() -> update("echo 2 >version; mv old new; false", Progress.NONE))
+        .hasMessageContaining("Version 1 is back");
+
+    assertThat(content()).isEqualTo(before);
+    assertThat(shell("stat -c %i photo")).isEqualTo(photo);
+    node.backups()
+        .writeFile(
+            node.backups().rolledBack().get(0).id(), "new/file", OutputStream.nullOutputStream());
+  }
+
+  /** Returns a script that makes, changes, links, moves and deletes files at random. */
+  private static String randomChanges(Random random, int count) {
+    List<String> names =
+        List.of(
+            "a",
+            "b",
+            "c",
+            "-x y",
+            "caf\\351",
+            "caf\\303\\251",
+            "l\\nf",
+            "*[\\\\",
+            "\\357\\273\\277\"");
+    List<String> changes =
+        List.of(
+            "echo $n >\"$a\"",
+            "echo $n >\"$a\"",
+            "echo $n >>\"$a\"",
+            "mkdir \"$a\"",
+            "rm -r \"$a\"",
+            "mv -T \"$a\" \"$b\"",
+            "ln -T \"$a\" \"$b\"",
+            "ln -T \"$a\" \"$b\"",
+            "ln -sT \"nowhere/$b\" \"$a\"",
+            "chmod 2750 \"$a\"",
+            "chown -h $n \"$a\"",
+            "touch -hd @$n \"$a\"",
+            "truncate -s 100K \"$a\"",
+            "t=$(stat -c %y \"$a\"); echo $n >\"$a\"; touch -cd \"$t\" \"$a\"");
+    Supplier<String> path =
+        () ->
+            "."
+                + "/a/b".substring(0, 2 * random.nextInt(3))
+                + "/"
+                + names.get(random.nextInt(names.size()));
+    StringBuilder script = new StringBuilder("set +e; exec 2>/dev/null\n");
+    for (int i = 0; i < count; i++) {
+      script.append(
+          "n=%d a=$(printf '%s') b=$(printf '%s'); mkdir -p a/b; %s\n"
+              .formatted(
+                  1000 + random.nextInt(9000),
+                  path.get(),
+                  path.get(),
+                  changes.get(random.nextInt(changes.size()))));
+    }
+    return script + "true";
+  }
+
+  @Test
+  void aRestoreByDifferenceGivesExactlyWhatWasSaved() throws Exception {
+    shell(
+        "head -c 12M /dev/urandom >photo; mkdir many in out; echo film >in/film; ln in/film out/; seq -f many/%g 3000 | xargs touch");
+    String photo = shell("stat -c %i photo");
+    for (int seed = 0; seed < Integer.getInteger("restore.runs", 2); seed++) {
+      Random random = new Random(seed);
+      shell(randomChanges(random, 80));
+      String id = save();
+      List<String> saved = content();
+      shell("mv out moved; rm many/*7; " + randomChanges(random, 40));
+
+      restore(id, Progress.NONE);
+
+      assertThat(content()).as("seed %d", seed).containsExactlyElementsOf(saved);
+    }
+    assertThat(shell("stat -c %i photo")).isEqualTo(photo);
+    Keeping keeping = SavingNode.repository(temp);
+    Restic restic =
+        new Restic(
+            keeping.restic(), node.saved().resolve("repository/restic"), keeping.key(), temp);
+    assertThat(restic.run("check", "--read-data", "--no-lock")).contains("no errors");
+    assertThat(restic.run("snapshots", "--no-lock")).doesNotContain("scratch");
+  }
+
+  @Test
+  void aRollbackOfAFileThatFillsTheDiskIsFinishedAfterACrash() throws Exception {
+    shell("head -c 18M /dev/urandom >database");
+    List<String> before = content();
+
+    assertThatThrownBy(() -> update("cat /dev/zero >>database", crashing()))
+        .isInstanceOf(UnknownError.class);
+    assertThat(data.resolve("database")).doesNotExist();
+    startNextAgent();
+
+    assertThat(content()).isEqualTo(before);
+  }
+
+  @Test
+  void aRestoreOnAFullDiskIsUndoneAfterACrashAndItsBackupCannotBeDeleted() throws Exception {
+    shell("head -c 18M /dev/urandom >database");
+    String id = save();
+    shell("echo row >>database");
+    List<String> before = content();
+
+    assertThatThrownBy(() -> restore(id, crashing())).isInstanceOf(UnknownError.class);
+    assertThatThrownBy(() -> node.backups().delete(node.backups().list().get(0).id()))
+        .hasMessageContaining("needs it");
+    startNextAgent();
+
+    assertThat(content()).isEqualTo(before);
+  }
+
+  @Test
+  void aFailedRestoreIsUndoneAlsoInFilesThatOnlyTheRestoredAppChanged() throws Exception {
+    change("if [ -e old ]; then echo spoilt >same; rm -r new-* .cloudy-restore; fi");
+    node.stacks().down(stack, Progress.NONE);
+    shell("head -c 18M /dev/urandom >photo; echo same >same; touch old");
+    String id = save();
+    shell("rm old; echo row >new-row");
+    List<String> before = content();
+
+    assertThatThrownBy(() -> restore(id, Progress.NONE)).hasMessageContaining("is back");
+
+    assertThat(content()).isEqualTo(before);
+  }
+
+  @Test
+  void aRestoreThatCannotFitDeletesNothing() throws Exception {
+    shell("head -c 12M /dev/urandom >database");
+    String id = save();
+    shell("truncate -s 1M database; head -c 12M /dev/zero >../other");
+    List<String> before = content();
+
+    assertThatThrownBy(() -> restore(id, Progress.NONE)).hasMessageContaining("Make room");
+
+    assertThat(content()).isEqualTo(before);
+  }
+
+  @Test
+  void aFolderThatOthersWriteIsNotPutBackAndTheOldVersionMeetsNoNewerData() throws Exception {
+    shell("echo 1 >version");
+    node.dockerd().docker("create", "-v", disk + ":/all", Dockerd.BUSYBOX, "true");
+    List<String> notes = new ArrayList<>();
+    Progress noting =
+        new Progress() {
+          @Override
+          public void report(String step, long done, long total) {}
+
+          @Override
+          public void note(String note) {
+            notes.add(note);
+          }
+        };
+
+    assertThatThrownBy(() -> update("false", noting)).hasMessageContaining("Version 1 is back");
+    assertThat(notes).anyMatch(it -> it.contains(data + " will not be put back"));
+    assertThatThrownBy(() -> update("echo 2 >version; false", Progress.NONE))
+        .hasMessageContainingAll("stays stopped", "--replace --overwrite-shared");
+
+    assertThat(data.resolve("version")).hasContent("2");
+    assertThat(node.stacks().get(stack).applied()).isEqualTo(3);
+  }
+
+  @Test
+  void anUpdateThatAnArchiveCouldNotUndoIsRefusedBeforeItStarts() throws Exception {
+    shell("head -c 12M /dev/zero >database");
+    Stacks stacks = node.stacksAnew(temp);
+    Backups archives =
+        new Backups(
+            temp.resolve("archives"),
+            node.engine(),
+            stacks,
+            new DiskFloor(1),
+            InstantSource.system());
+
+    assertThatThrownBy(
+            () ->
+                stacks.update(
+                    stack,
+                    app("touch ran"),
+                    Optional.empty(),
+                    "ana",
+                    archives.saving(stack, Progress.NONE),
+                    Progress.NONE))
+        .hasMessageContaining("could not be undone");
+
+    assertThat(data.resolve("ran")).doesNotExist();
+  }
+}
