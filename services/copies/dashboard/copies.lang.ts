@@ -33,6 +33,7 @@ const rest = texts(
     trialsHow:
       'Each month every app is started from its copy, cut off from all networks, and removed again.',
     started: (seconds: string) => `Started in ${seconds} s`,
+    onlyRead: 'Readable',
     failed: 'Did not start',
     impossible: 'Cannot be tried',
     never: 'Never tried',
@@ -94,6 +95,7 @@ const rest = texts(
     trialsHow:
       'Cada mes s’arrenca cada aplicació des de la còpia, aïllada de tota xarxa, i es torna a treure.',
     started: (seconds) => `Arrencada en ${seconds} s`,
+    onlyRead: 'Llegible',
     failed: 'No ha arrencat',
     impossible: 'No es pot provar',
     never: 'Mai provada',
@@ -156,6 +158,7 @@ const rest = texts(
     trialsHow:
       'Cada mes se arranca cada aplicación desde su copia, aislada de toda red, y se vuelve a quitar.',
     started: (seconds) => `Arrancada en ${seconds} s`,
+    onlyRead: 'Legible',
     failed: 'No arrancó',
     impossible: 'No se puede probar',
     never: 'Nunca probada',

@@ -43,6 +43,9 @@ interface Trial {
   problem: string;
   problem_said?: Said;
   possible: boolean;
+  only_read: boolean;
+  limits: string;
+  limits_said?: Said;
 }
 
 export interface View {
@@ -203,6 +206,7 @@ function Trials({ view }: { view: View }) {
   );
   if (stacks.size === 0) return null;
   const seconds = (trial: Trial) => number(Number.parseInt(trial.took, 10) / 1000);
+  const passed = (trial: Trial) => (trial.only_read ? t.onlyRead : t.started(seconds(trial)));
   return (
     <Card title={t.trials}>
       <p class="dim">{t.trialsHow}</p>
@@ -222,10 +226,13 @@ function Trials({ view }: { view: View }) {
                 {trial?.problem && (
                   <span class="line">{plain(evidence(trial.problem, trial.problem_said))}</span>
                 )}
+                {trial?.limits && (
+                  <span class="line">{plain(evidence(trial.limits, trial.limits_said))}</span>
+                )}
               </span>
               <State
                 state={trial ? (trial.problem ? 'failing' : 'ok') : 'unknown'}
-                word={trial ? (trial.problem ? bad : t.started(seconds(trial))) : t.never}
+                word={trial ? (trial.problem ? bad : passed(trial)) : t.never}
               />
               <Button onClick={() => work('/trials', { stack })}>{t.try}</Button>
             </li>

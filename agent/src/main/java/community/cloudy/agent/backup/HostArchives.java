@@ -17,6 +17,7 @@ import community.cloudy.containers.stacks.Stack;
 import community.cloudy.services.spi.Archives;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
+import community.cloudy.services.spi.restore.RestoreProof;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -168,27 +169,67 @@ public final class HostArchives implements Archives {
 
   @Override
   public Duration tryOut(InputStream in) throws IOException {
-    return tryOut(
-        trials -> {
-          SavedStack copy = new PlainBackups(tried, floor).read(in);
-          return trials.run(tried.resolve(copy.id() + ".zip"), Progress.NONE);
-        });
+    return test(in).took();
   }
 
   @Override
   public Duration tryOut(String id, ResticBackups.Coming coming) throws IOException {
-    return tryOut(
+    return testFetched(id, coming).took();
+  }
+
+  @Override
+  public RestoreProof test(InputStream in) throws IOException {
+    return run(
         trials -> {
-          ResticBackups copies = host().apps().backups().restic().in(tried);
-          return trials.run(copies, copies.take(id, coming).id(), Progress.NONE);
+          SavedStack copy = new PlainBackups(tried, floor).read(in);
+          return proof(trials.test(tried.resolve(copy.id() + ".zip"), Progress.NONE), false);
         });
   }
 
-  private interface Trial {
-    Duration run(Trials trials) throws IOException;
+  @Override
+  public RestoreProof test(String id, ResticBackups.Coming coming, Reading reading)
+      throws IOException {
+    // It is fetched and then unpacked, often on one disk.
+    long room = floor.room(folder(config)) / 2;
+    if (!lend(id, local -> local.bytes() > room).orElse(false)) {
+      return testFetched(id, coming);
+    }
+    // The start comes first: retention may delete the local backup during days of reading.
+    RestoreProof proof =
+        run(
+            trials ->
+                proof(trials.test(host().apps().backups().restic(), id, Progress.NONE), true));
+    reading.readAll();
+    return proof;
   }
 
-  private Duration tryOut(Trial trial) throws IOException {
+  private RestoreProof testFetched(String id, ResticBackups.Coming coming) throws IOException {
+    return run(
+        trials -> {
+          ResticBackups copies = host().apps().backups().restic().in(tried);
+          return proof(trials.test(copies, copies.take(id, coming).id(), Progress.NONE), false);
+        });
+  }
+
+  private static RestoreProof proof(Trials.Passed passed, boolean local) {
+    Optional<Message> limits =
+        switch (passed.proof()) {
+          case READ -> Optional.of(Message.of("test-only-read"));
+          case STARTED_WITHOUT_MEDIA ->
+              Optional.of(
+                  local
+                      ? Message.of("test-from-local-without-media")
+                      : Message.of("test-without-media"));
+          case STARTED -> local ? Optional.of(Message.of("test-from-local")) : Optional.empty();
+        };
+    return new RestoreProof(passed.took(), passed.proof() != Trials.Proof.READ, limits);
+  }
+
+  private interface Trial {
+    RestoreProof run(Trials trials) throws IOException;
+  }
+
+  private RestoreProof run(Trial trial) throws IOException {
     ContainerHost host = host();
     SafeFile.deleteTree(tried);
     try {

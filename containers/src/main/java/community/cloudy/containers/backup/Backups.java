@@ -607,7 +607,7 @@ public final class Backups {
    * @throws RuntimeException the reason, if it did not become well
    */
   public Duration tryOut(String id, Progress progress) {
-    return new Trials(engine, stacks, floor).run(() -> shelf.open(id), progress);
+    return new Trials(engine, stacks, floor).test(() -> shelf.open(id), progress).took();
   }
 
   /**

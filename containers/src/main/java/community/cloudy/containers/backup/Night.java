@@ -13,6 +13,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -36,14 +37,24 @@ final class Night implements Opened {
   private final Repository repository;
   private final Snapshot snapshot;
   private final Manifest manifest;
+
+  /** The snapshot from which data are restored. */
+  private final String source;
+
   private Optional<StackFiles> files = Optional.empty();
   private boolean listed;
 
   /** Opens one: the thread that does must close it. */
   Night(Repository repository, Snapshot snapshot) throws IOException {
+    this(repository, snapshot, snapshot.manifest().orElseThrow(), snapshot.name());
+  }
+
+  private Night(Repository repository, Snapshot snapshot, Manifest manifest, String source)
+      throws IOException {
     this.repository = repository;
     this.snapshot = snapshot;
-    manifest = snapshot.manifest().orElseThrow();
+    this.manifest = manifest;
+    this.source = source;
     repository.hold(snapshot);
   }
 
@@ -170,7 +181,12 @@ final class Night implements Opened {
 
   @Override
   public Data data(Manifest.Data place, Optional<List<String>> damaged) {
-    return data(snapshot.name(), place, damaged);
+    return data(source, place, damaged);
+  }
+
+  /** Opens it again with the data of {@code excerpt}, whose sizes {@code parts} has. */
+  Night reduced(String excerpt, Map<String, Manifest.Part> parts) throws IOException {
+    return new Night(repository, snapshot, manifest.with(parts), excerpt);
   }
 
   Repository repository() {

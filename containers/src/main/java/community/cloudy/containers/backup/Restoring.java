@@ -204,7 +204,13 @@ final class Restoring {
     }
     try {
       stacks.tryOut(
-          stack, composeFile, files(), shown, by, saving(shared -> Optional.empty()), progress);
+          stack,
+          composeFile,
+          scratch().places().addTo(files()),
+          shown,
+          by,
+          saving(shared -> Optional.empty()),
+          progress);
     } catch (RuntimeException e) {
       if (!stacks.isTrial(stack)) {
         forget();
@@ -271,10 +277,23 @@ final class Restoring {
   /** How much space a restore by difference takes is known only once the stack is stopped. */
   private void plan(Yaml.Fields run) {
     RestoreTargets found = find(run);
-    found.checkSpace(
-        archive.manifest(),
-        floor,
-        replaces && archive instanceof Night ? List.of() : found.written());
+    List<RestoreTargets.Target> unpacked = new ArrayList<>(trial ? scratch().targets() : List.of());
+    if (!replaces || archive instanceof Archive) {
+      unpacked.addAll(found.written());
+    }
+    found.checkSpace(archive.manifest(), floor, unpacked);
+  }
+
+  private ScratchData scratch() {
+    return new ScratchData(engine, archive, stacks.home(stack));
+  }
+
+  private void fillScratch() {
+    try {
+      scratch().fill(stacks.work(), progress);
+    } catch (IOException e) {
+      throw failed(e);
+    }
   }
 
   private Saving saving(Function<List<Place>, Optional<Manifest>> first) {
@@ -298,6 +317,9 @@ final class Restoring {
       public void before() {
         prepare();
         exchange(DataRestore.Purpose.RESTORE, first.apply(targets.orElseThrow().overwritten()));
+        if (trial) {
+          fillScratch();
+        }
       }
 
       @Override

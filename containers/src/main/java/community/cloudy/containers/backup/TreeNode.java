@@ -70,6 +70,13 @@ record TreeNode(String name, ObjectNode json) {
     return new TreeNode(name, json.deepCopy().put("subtree", id));
   }
 
+  /** Returns the same file without content, and without other names that might have some. */
+  TreeNode emptied() {
+    ObjectNode empty = json.deepCopy().put("size", 0).put("links", 1);
+    empty.putArray("content");
+    return new TreeNode(name, empty);
+  }
+
   /** Returns about how many bytes it takes on a disk, without what is in a folder. */
   long diskSize() {
     return isFolder() ? BLOCK : (json.path("size").asLong() + BLOCK - 1) / BLOCK * BLOCK;

@@ -1,10 +1,14 @@
 package community.cloudy.containers.backup;
 
+import community.cloudy.base.Message;
+import community.cloudy.base.RefusedException;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.policy.Exceptions.Granted;
 import community.cloudy.containers.policy.Grant;
+import community.cloudy.containers.stacks.StackException;
 import community.cloudy.containers.stacks.Stacks;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -35,11 +39,27 @@ public final class Trials {
           Grant.Kind.SUBNET,
           Grant.Kind.NETWORK);
 
+  /** From this many bytes on, media files are not unpacked even where they would fit. */
+  private static final long LARGE = 2L << 30;
+
   private static final AtomicBoolean RUNNING = new AtomicBoolean();
 
   private final Engine engine;
   private final Stacks stacks;
   private final DiskFloor floor;
+
+  /** What a test that passed has proved. All of the backup was read in each case. */
+  public enum Proof {
+    /** The app became healthy on all its data. */
+    STARTED,
+    /** It became healthy with empty files in the place of media and documents. */
+    STARTED_WITHOUT_MEDIA,
+    /** It is a tenant's, and was not started. */
+    READ
+  }
+
+  /** A test that passed. */
+  public record Passed(Duration took, Proof proof) {}
 
   /** Will try backups on this engine. */
   public Trials(Engine engine, Stacks stacks, DiskFloor floor) {
@@ -56,33 +76,93 @@ public final class Trials {
    * @throws RuntimeException the reason, if it did not become well
    */
   public Duration run(Path file, Progress progress) {
-    return run(() -> Archive.open(file), progress);
+    return test(file, progress).took();
   }
 
   /** Tries one in the same way that lies in a repository. */
   public Duration run(ResticBackups backups, String id, Progress progress) {
-    return run(() -> backups.open(id), progress);
+    return test(backups, id, progress).took();
   }
 
-  /** Tries one in the same way, in whatever form it is. */
-  Duration run(Supplier<Opened> backup, Progress progress) {
-    return stacks.asJob("backup.test", NAME, progress, job -> test(backup, job));
+  /** Tries an archive in the same way, and says what that proved. */
+  public Passed test(Path file, Progress progress) {
+    return test(() -> Archive.open(file), progress);
   }
 
-  private Duration test(Supplier<Opened> backup, Progress progress) {
-    sweep();
-    RUNNING.set(true);
-    long begin = System.nanoTime();
-    Runnable tidy = () -> {};
-    try (Opened archive = backup.get()) {
-      if (new Ownership(stacks).mayBeTenants(archive.manifest())) {
-        // A trial would run a tenant's programs outside their quota, so their backup is only read.
-        archive.check(progress);
-        return Duration.ofNanos(System.nanoTime() - begin);
+  /** Does the same for a backup in a repository. */
+  public Passed test(ResticBackups backups, String id, Progress progress) {
+    return test(() -> backups.open(id), progress);
+  }
+
+  Passed test(Supplier<Opened> backup, Progress progress) {
+    return stacks.asJob(
+        "backup.test",
+        NAME,
+        progress,
+        job -> {
+          long begin = System.nanoTime();
+          try (Opened archive = backup.get()) {
+            Proof proof = prove(archive, job);
+            return new Passed(Duration.ofNanos(System.nanoTime() - begin), proof);
+          }
+        });
+  }
+
+  private Proof prove(Opened archive, Progress progress) {
+    if (new Ownership(stacks).mayBeTenants(archive.manifest())) {
+      // A trial would run a tenant's programs outside their quota, so their backup is only read.
+      archive.check(progress);
+      return Proof.READ;
+    }
+    new OwnImages(engine, stacks).needAll(archive.manifest());
+    if (!(archive instanceof Night night)) {
+      start(archive, progress);
+      return Proof.STARTED;
+    }
+    return night.manifest().size() < LARGE && startIfItFits(night, progress)
+        ? Proof.STARTED
+        : proveLarge(night, progress);
+  }
+
+  private Proof proveLarge(Night night, Progress progress) {
+    try (ScratchSnapshots scratch = new ScratchSnapshots(night.repository());
+        Night reduced = WithoutMedia.of(night, scratch)) {
+      start(reduced, progress);
+    } catch (IOException e) {
+      LOG.warn(
+          "media not left out of the test stack={} reason={}",
+          night.manifest().stack(),
+          e.getMessage());
+      start(night, progress);
+      return Proof.STARTED;
+    } catch (StackException e) {
+      // It may need one of those files.
+      if (!Thread.currentThread().isInterrupted() && startIfItFits(night, progress)) {
+        return Proof.STARTED;
       }
-      new OwnImages(engine, stacks).needAll(archive.manifest());
-      Restoring restoring = new Restoring(engine, stacks, floor, archive, NAME, true, progress);
-      tidy = restoring::forgetImages;
+      throw new StackException(e.reason(), Message.of("test-failed-without-media", e), e);
+    }
+    night.check(progress);
+    return Proof.STARTED_WITHOUT_MEDIA;
+  }
+
+  private boolean startIfItFits(Opened archive, Progress progress) {
+    try {
+      start(archive, progress);
+      return true;
+    } catch (BackupException e) {
+      if (e.reason() != RefusedException.Code.FULL) {
+        throw e;
+      }
+      return false;
+    }
+  }
+
+  private void start(Opened archive, Progress progress) {
+    sweep();
+    Restoring restoring = new Restoring(engine, stacks, floor, archive, NAME, true, progress);
+    RUNNING.set(true);
+    try {
       stacks.alone(
           NAME,
           () -> {
@@ -91,11 +171,10 @@ public final class Trials {
             stacks.allowing(NAME, allowed, BY, () -> restoring.tryOut(BY, false));
             return NAME;
           });
-      return Duration.ofNanos(System.nanoTime() - begin);
     } finally {
       RUNNING.set(false);
       sweep();
-      tidy.run();
+      restoring.forgetImages();
     }
   }
 
@@ -111,6 +190,13 @@ public final class Trials {
     if (!RUNNING.get() && stacks.isTrial(NAME)) {
       stacks.remove(NAME, false, Progress.NONE);
       LOG.info("trial removed");
+    }
+    if (!RUNNING.get() && !stacks.keeps(NAME)) {
+      try {
+        ScratchData.remove(engine, stacks.home(NAME));
+      } catch (IOException e) {
+        LOG.warn("data of a trial left behind reason={}", e.getMessage());
+      }
     }
   }
 }

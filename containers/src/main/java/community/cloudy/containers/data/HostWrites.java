@@ -27,6 +27,13 @@ public final class HostWrites {
     }
   }
 
+  /** Deletes an entry of a folder, with all that is in it. */
+  public static void delete(Engine engine, Path folder, String name) throws IOException {
+    try (Carrier carrier = Carrier.at(engine, List.of(Place.folder("", folder.toString())))) {
+      carrier.run("rm", "--recursive", "--force", "--one-file-system", carrier.within(0, name));
+    }
+  }
+
   /** Copies files from one folder into another, with their owners and modes. */
   public static void copy(Engine engine, Path from, Collection<String> files, Path to)
       throws IOException {

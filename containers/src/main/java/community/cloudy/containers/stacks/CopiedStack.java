@@ -6,7 +6,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -27,9 +29,12 @@ final class CopiedStack {
    *
    * @param folder where the stack's own files are, by the model
    */
-  static Yaml.Fields adapted(Yaml.Fields model, Journal journal, Path folder) {
+  static Yaml.Fields adapted(
+      Yaml.Fields model, Journal journal, Path folder, Function<String, Optional<byte[]>> files) {
     Yaml.Fields copied = journal.copy() ? of(model, journal.ports()) : model;
-    return journal.trial() ? TriedStack.of(copied, folder, journal.shown()) : copied;
+    return journal.trial()
+        ? TriedStack.of(copied, folder, journal.shown(), ScratchPlaces.among(files))
+        : copied;
   }
 
   /** Returns the resolved model with names and ports of its own. */

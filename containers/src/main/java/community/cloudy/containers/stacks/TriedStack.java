@@ -2,17 +2,18 @@ package community.cloudy.containers.stacks;
 
 import community.cloudy.containers.policy.Yaml;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 
 /**
  * A stack that only shows whether it can run: its services reach each other and nobody else, nobody
- * reaches them, and data that are not its own they can only read.
+ * reaches them, and of data that are not its own they get a copy, or can only read them.
  */
 final class TriedStack {
   private static final String DEFAULT = "default";
@@ -54,11 +55,12 @@ final class TriedStack {
    * @param shown whether the node has an address in each network, by which a proxy there reaches
    *     it; nothing is led on from it, and no name of the stack's own leads to the node
    */
-  static Yaml.Fields of(Yaml.Fields model, Path folder, boolean shown) {
+  static Yaml.Fields of(Yaml.Fields model, Path folder, boolean shown, ScratchPlaces scratch) {
     Yaml.Fields services = model.object("services");
     Map<String, Yaml.Field> tried = new LinkedHashMap<>();
     for (String name : services.fields().keySet()) {
-      Map<String, Yaml.Field> service = service(services.object(name), folder, others(model));
+      Map<String, Yaml.Field> service =
+          service(services.object(name), mount -> mount(mount, folder, others(model), scratch));
       if (shown) {
         service.remove("extra_hosts");
       }
@@ -92,16 +94,20 @@ final class TriedStack {
     return field(all);
   }
 
-  /** Returns the volumes that are not the stack's. */
-  private static Set<String> others(Yaml.Fields model) {
-    Yaml.Fields volumes = model.object("volumes");
-    Set<String> others = new TreeSet<>(volumes.fields().keySet());
-    others.removeIf(name -> !volumes.object(name).fields().containsKey("external"));
+  /** Returns the engine's names of the volumes that are not the stack's, by their keys. */
+  private static Map<String, String> others(Yaml.Fields model) {
+    Map<String, String> others = new TreeMap<>();
+    for (String key : model.object("volumes").fields().keySet()) {
+      Yaml.Fields volume = model.object("volumes").object(key);
+      if (volume.fields().containsKey("external")) {
+        others.put(
+            key, volume.text("name").or(() -> volume.object("external").text("name")).orElse(key));
+      }
+    }
     return others;
   }
 
-  private static Map<String, Yaml.Field> service(
-      Yaml.Fields service, Path folder, Set<String> others) {
+  private static Map<String, Yaml.Field> service(Yaml.Fields service, UnaryOperator<Yaml> mount) {
     Map<String, Yaml.Field> fields = new LinkedHashMap<>(service.fields());
     fields.keySet().removeAll(LEFT_OUT);
     // Another service's network is as cut off as that service; a container's or the node's is not.
@@ -112,8 +118,7 @@ final class TriedStack {
       fields.put("networks", new Yaml.Field(0, joined(service)));
     }
     if (service.get("volumes").orElse(null) instanceof Yaml.Items items) {
-      List<Yaml> mounts = new ArrayList<>();
-      items.items().forEach(mount -> mounts.add(mount(mount, folder, others)));
+      List<Yaml> mounts = items.items().stream().map(mount).toList();
       fields.put("volumes", new Yaml.Field(0, new Yaml.Items(0, mounts)));
     }
     return fields;
@@ -134,21 +139,32 @@ final class TriedStack {
     return new Yaml.Fields(0, joined);
   }
 
-  private static Yaml mount(Yaml mount, Path folder, Set<String> others) {
+  private static Yaml mount(
+      Yaml mount, Path folder, Map<String, String> others, ScratchPlaces scratch) {
+    String text = Yaml.text(mount).orElse("");
+    String[] parts = text.split(":", 3);
+    String source =
+        mount instanceof Yaml.Fields fields
+            ? fields.text("source").orElse("")
+            : parts.length > 1 ? parts[0] : "";
+    if (source.startsWith("/") ? Path.of(source).startsWith(folder) : !others.containsKey(source)) {
+      return mount;
+    }
+    Optional<Path> copy = scratch.copy(folder, others.getOrDefault(source, source));
     if (mount instanceof Yaml.Fields fields) {
       Map<String, Yaml.Field> changed = new LinkedHashMap<>(fields.fields());
-      if (isOthers(fields.text("source").orElse(""), folder, others)) {
+      if (copy.isEmpty()) {
         changed.put("read_only", YES);
+        return new Yaml.Fields(0, changed);
       }
-      return new Yaml.Fields(0, changed);
+      changed.keySet().retainAll(Set.of("target", "read_only"));
+      return new Yaml.Fields(0, changed)
+          .with("type", Yaml.plain("bind"))
+          .with("source", Yaml.quoted(copy.get().toString()));
     }
-    String[] parts = Yaml.text(mount).orElse("").split(":", 3);
-    return parts.length > 1 && isOthers(parts[0], folder, others)
-        ? Yaml.quoted(parts[0] + ":" + parts[1] + ":ro")
-        : mount;
-  }
-
-  private static boolean isOthers(String source, Path folder, Set<String> others) {
-    return source.startsWith("/") ? !Path.of(source).startsWith(folder) : others.contains(source);
+    boolean readOnly =
+        copy.isEmpty() || (parts.length > 2 && List.of(parts[2].split(",", -1)).contains("ro"));
+    return Yaml.quoted(
+        copy.map(Path::toString).orElse(source) + ":" + parts[1] + (readOnly ? ":ro" : ":rw"));
   }
 }

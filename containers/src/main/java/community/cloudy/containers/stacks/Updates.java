@@ -98,7 +98,7 @@ final class Updates {
                   store.noVariables(),
                   model ->
                       new IssuerRoute(engine, name, journal, reader)
-                          .addTo(CopiedStack.adapted(model, journal, staging.path())));
+                          .addTo(CopiedStack.adapted(model, journal, staging.path(), reader)));
       return stacks
           .sandbox(name)
           .map(it -> forTenant(it, journal, files, resolved))

@@ -188,4 +188,36 @@ final class PlacesIT {
       Exec.run("umount", "--lazy", big.toString());
     }
   }
+
+  @Test
+  void aLibraryThatFillsItsDiskIsTestedWithEmptyMediaFiles() throws Exception {
+    Path disk = Files.createDirectories(temp.resolve("small"));
+    Exec.run("mount", "-t", "tmpfs", "-o", "size=20m", "small", disk.toString());
+    try {
+      node.createIdle("library", "'pics:/pics'", "pics: {}");
+      node.stacks().move("library", disk, "anna", Progress.NONE);
+      Path pics = Moved.folder(node.engine().volumes().inspect("library_pics")).orElseThrow();
+      Files.write(pics.resolve("roof.JPG"), new byte[17 << 20]);
+      Files.write(pics.resolve("index.db"), new byte[1 << 20]);
+      Path tested = pics.resolveSibling("cloudy-trial_pics");
+      Trials trials = new Trials(node.engine(), node.stacks(), new DiskFloor(1));
+      Progress looking =
+          (step, done, total) -> {
+            if (step.equals("wait until it is well")) {
+              assertThat(tested.resolve("roof.JPG")).isEmptyFile();
+              assertThat(tested.resolve("index.db")).hasSize(1 << 20);
+            }
+          };
+
+      assertThat(trials.test(node.backups().restic(), save("library"), looking).proof())
+          .isEqualTo(Trials.Proof.STARTED_WITHOUT_MEDIA);
+
+      Files.move(pics.resolve("roof.JPG"), pics.resolve("large.db"));
+      assertThatThrownBy(() -> trials.test(node.backups().restic(), save("library"), Progress.NONE))
+          .hasMessageContaining("Make room");
+      node.stacks().remove("library", false, Progress.NONE);
+    } finally {
+      Exec.run("umount", "--lazy", disk.toString());
+    }
+  }
 }

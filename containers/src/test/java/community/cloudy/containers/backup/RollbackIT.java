@@ -9,6 +9,7 @@ import community.cloudy.containers.Progress;
 import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.containers.policy.Grant;
 import community.cloudy.containers.stacks.Saving;
+import community.cloudy.containers.stacks.StackException;
 import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.Stacks;
 import java.io.IOException;
@@ -335,5 +336,22 @@ final class RollbackIT {
         .hasMessageContaining("could not be undone");
 
     assertThat(data.resolve("ran")).doesNotExist();
+  }
+
+  @Test
+  void theRestoreTestRunsOnTheSavedFolderAndLeavesTheLiveOneAlone() throws Exception {
+    shell("echo row >database");
+    change("test -s database; echo pid >lock");
+    String good = save();
+    shell("rm database lock");
+
+    node.backups().tryOut(good, Progress.NONE);
+    assertThat(data).isEmptyDirectory();
+
+    node.stacks().down(stack, Progress.NONE);
+    String empty = save();
+    shell("echo row >database");
+    assertThatThrownBy(() -> node.backups().tryOut(empty, Progress.NONE))
+        .isInstanceOf(StackException.class);
   }
 }

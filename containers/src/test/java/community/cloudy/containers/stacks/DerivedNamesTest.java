@@ -75,7 +75,8 @@ final class DerivedNamesTest {
             volumes: {shared: {external: true}, own: {}}
             """);
 
-    Yaml.Fields tried = TriedStack.of(run, Path.of("/staging"), false);
+    Yaml.Fields tried =
+        TriedStack.of(run, Path.of("/staging"), false, new ScratchPlaces(List.of()));
 
     assertThat(YamlWriter.write(tried))
         .contains("/staging/site:/site:rw", "/srv/films:/films:ro", "store", "service:web")
@@ -99,5 +100,35 @@ final class DerivedNamesTest {
 
     assertThat(journal).isEqualTo(Journal.NEW.with(StackRecord.NEW.withUp(true).withApplied(3)));
     assertThat(journal.ended(Set.of("job")).with(StackRecord.NEW).ended()).containsExactly("job");
+  }
+
+  @Test
+  void aRestoreTestMountsCopiesOfWhatWasSavedAndOnlyReadsTheRest() {
+    Yaml.Fields model =
+        YamlReader.read(
+            "model",
+            """
+            services:
+              app:
+                volumes:
+                  - /srv/app/db:/db:rw
+                  - /srv/app/app.conf:/app.conf:ro,z
+                  - /srv/apples:/apples:rw
+                  - {type: volume, source: old, target: /old, volume: {nocopy: true}}
+            volumes:
+              old: {external: true, name: archive}
+            """);
+
+    Yaml.Fields tried =
+        TriedStack.of(
+            model, Path.of("/test"), false, new ScratchPlaces(List.of("/srv/app", "archive")));
+
+    assertThat(YamlWriter.write(tried))
+        .contains(
+            "/test/.cloudy-scratch/0/db:/db:rw",
+            "/test/.cloudy-scratch/0/app.conf:/app.conf:ro",
+            "/srv/apples:/apples:ro",
+            "/test/.cloudy-scratch/1")
+        .doesNotContain("nocopy");
   }
 }

@@ -3,6 +3,7 @@ package community.cloudy.services.spi;
 import community.cloudy.base.Message;
 import community.cloudy.containers.backup.ResticBackups;
 import community.cloudy.containers.backup.SavedStack;
+import community.cloudy.services.spi.restore.RestoreProof;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -98,6 +99,27 @@ public interface Archives {
   default Duration tryOut(String id, ResticBackups.Coming coming) throws IOException {
     throw new ServiceException(
         ServiceException.Code.UNAVAILABLE, Message.of("no-backup-repository"));
+  }
+
+  /** Reads all of an off-site backup where it is. */
+  @FunctionalInterface
+  interface Reading {
+    /** Throws if anything is missing or damaged. */
+    void readAll() throws IOException;
+  }
+
+  /** Does what {@link #tryOut(InputStream)} does, and says what that proved. */
+  default RestoreProof test(InputStream in) throws IOException {
+    return new RestoreProof(tryOut(in), true, Optional.empty());
+  }
+
+  /**
+   * Does the same for a backup in a repository. If this node has it too, and no space for another
+   * copy, it is read by {@code reading} and the local one is started.
+   */
+  default RestoreProof test(String id, ResticBackups.Coming coming, Reading reading)
+      throws IOException {
+    return new RestoreProof(tryOut(id, coming), true, Optional.empty());
   }
 
   /** Returns the IDs of backups that the disk has damaged; {@link #take} replaces them. */

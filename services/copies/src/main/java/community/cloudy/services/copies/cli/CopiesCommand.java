@@ -141,9 +141,10 @@ public final class CopiesCommand implements Runnable {
       tried.add(stack);
       cloudy.say(
           problem.isEmpty()
-              ? "%s: started from its copy of %s at %s in %s, tried %s"
+              ? "%s: %s its copy of %s at %s in %s, tried %s"
                   .formatted(
                       stack,
+                      trial.path("only_read").asBoolean() ? "read" : "started from",
                       trial.path("made").asText(),
                       trial.path("neighbour").asText(),
                       seconds(trial.path("took").asText()),
@@ -153,6 +154,9 @@ public final class CopiesCommand implements Runnable {
                       stack,
                       trial.path("possible").asBoolean() ? "did not start" : "cannot be tried",
                       problem));
+      if (!trial.path("limits").asText().isEmpty()) {
+        cloudy.say("  " + trial.path("limits").asText());
+      }
     }
     for (JsonNode neighbour : answer.path("neighbours")) {
       for (JsonNode copy : neighbour.path("copies")) {

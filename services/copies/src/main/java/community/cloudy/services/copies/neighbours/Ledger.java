@@ -38,11 +38,27 @@ record Ledger(List<Neighbour> neighbours, Map<String, Trial> trials) {
    * @param millis how long it took until the stack was well
    * @param problem why it did not become well; empty if it did
    * @param possible whether this node can try it at all
+   * @param onlyRead whether the stack was not started
+   * @param limits how it differed from a whole restore; empty if it did not
    */
   record Trial(
-      String neighbour, Instant made, Instant at, long millis, String problem, boolean possible) {
+      String neighbour,
+      Instant made,
+      Instant at,
+      long millis,
+      String problem,
+      boolean possible,
+      boolean onlyRead,
+      String limits) {
+    static Trial failed(
+        String neighbour, Instant made, Instant at, Exception why, boolean possible) {
+      return new Trial(
+          neighbour, made, at, 0, String.valueOf(why.getMessage()), possible, false, "");
+    }
+
     private Trial notAheadOf(Instant now) {
-      return new Trial(neighbour, made, earlier(at, now), millis, problem, possible);
+      return new Trial(
+          neighbour, made, earlier(at, now), millis, problem, possible, onlyRead, limits);
     }
   }
 

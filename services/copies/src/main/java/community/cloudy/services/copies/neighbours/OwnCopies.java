@@ -510,6 +510,15 @@ public final class OwnCopies implements AutoCloseable {
             throw new IOException("it could not be read");
           } else if (!trial.problem().isEmpty()) {
             throw new IOException(trial.problem());
+          } else if (!trial.limits().isEmpty()) {
+            return Outcome.of(
+                Message.of(
+                        "copy-tested-in-part",
+                        stack,
+                        trial.made(),
+                        trial.neighbour(),
+                        Message.uncoded(trial.limits()))
+                    .toString());
           }
           return Outcome.of(
               Message.of(

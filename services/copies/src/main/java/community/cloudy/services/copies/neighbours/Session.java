@@ -15,6 +15,7 @@ import community.cloudy.services.spi.peer.Peers;
 import community.cloudy.services.spi.restore.Copies;
 import community.cloudy.services.spi.restore.Copy;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.Reader;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -307,6 +308,14 @@ public final class Session implements Copies {
   @Override
   public ResticBackups.Coming coming(Copy copy) {
     return (to, watch) -> run(restic -> restic.take(to, watch, "copy", "--no-lock", copy.id()));
+  }
+
+  /** Reads all files of a copy, and keeps none. */
+  void readAll(Snapshot copy) throws IOException {
+    // A dump passes over a folder that it cannot list.
+    long unused = unpacked(copy);
+    List<String> dump = List.of("dump", "--no-lock", copy.id(), "/");
+    call(restic -> restic.fetch(dump, in -> in.transferTo(OutputStream.nullOutputStream())));
   }
 
   /** Tells whether somebody has ended it. */

@@ -91,7 +91,10 @@ public record View(
       Instant at,
       @Doc("How long it took until the stack was well.") Duration took,
       @Doc("Why it did not become well; empty if it did.") @Sentence String problem,
-      @Doc("Whether this node can try it at all.") boolean possible) {}
+      @Doc("Whether this node can try it at all.") boolean possible,
+      @Doc("Whether the backup was only read, and the stack not started.") boolean onlyRead,
+      @Doc("How the test differed from a whole restore; empty if it did not.") @Sentence
+          String limits) {}
 
   static View of(Ledger ledger, String doing, List<String> unsaved) {
     return new View(
@@ -107,7 +110,9 @@ public record View(
                         it.getValue().at(),
                         Duration.ofMillis(it.getValue().millis()),
                         it.getValue().problem(),
-                        it.getValue().possible()))
+                        it.getValue().possible(),
+                        it.getValue().onlyRead(),
+                        it.getValue().limits()))
             .toList(),
         unsaved);
   }
@@ -183,7 +188,7 @@ public record View(
             .count();
     List<String> started =
         ledger.trials().entrySet().stream()
-            .filter(it -> it.getValue().problem().isEmpty())
+            .filter(it -> it.getValue().problem().isEmpty() && !it.getValue().onlyRead())
             .map(Map.Entry::getKey)
             .toList();
     return Message.of(

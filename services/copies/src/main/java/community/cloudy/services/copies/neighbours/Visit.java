@@ -4,6 +4,7 @@ import community.cloudy.base.Message;
 import community.cloudy.containers.backup.SavedStack;
 import community.cloudy.services.copies.neighbours.Ledger.Trial;
 import community.cloudy.services.spi.ServiceException;
+import community.cloudy.services.spi.restore.RestoreProof;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -150,11 +151,13 @@ final class Visit {
     proving.readAll();
   }
 
-  private Duration tryOut(Snapshot copy) throws IOException {
+  private RestoreProof test(Snapshot copy) throws IOException {
     Session session = errand.session();
     return copy.backup().isPresent()
-        ? errand.archives().tryOut(copy.backup().get(), session.coming(copy))
-        : session.read(copy, errand.archives()::tryOut);
+        ? errand
+            .archives()
+            .test(copy.backup().get(), session.coming(copy), () -> session.readAll(copy))
+        : session.read(copy, errand.archives()::test);
   }
 
   /** Brings a stack up from its newest copy there, cut off from every network. */
@@ -166,13 +169,22 @@ final class Visit {
       String node = errand.node();
       Trial trial;
       try {
-        Duration took = tryOut(copy.get());
-        trial = new Trial(node, made, errand.now(), took.toMillis(), "", true);
+        RestoreProof proof = test(copy.get());
+        trial =
+            new Trial(
+                node,
+                made,
+                errand.now(),
+                proof.took().toMillis(),
+                "",
+                true,
+                !proof.started(),
+                proof.limits().map(Message::toString).orElse(""));
       } catch (ResticException | NoMoreException | ServiceException e) {
         // Of a copy that did not come whole nobody knows whether it starts.
-        trial = new Trial(node, made, errand.now(), 0, String.valueOf(e.getMessage()), false);
+        trial = Trial.failed(node, made, errand.now(), e, false);
       } catch (IOException e) {
-        trial = new Trial(node, made, errand.now(), 0, String.valueOf(e.getMessage()), true);
+        trial = Trial.failed(node, made, errand.now(), e, true);
       }
       if (!trial.problem().isEmpty() && errand.session().isStopped()) {
         // The hours have ended, or the agent: that says nothing of the copy.
@@ -185,7 +197,7 @@ final class Visit {
           .tell(
               "tried the copy of %s at %s: %s"
                   .formatted(
-                      stack, node, trial.problem().isEmpty() ? "it started" : trial.problem()));
+                      stack, node, trial.problem().isEmpty() ? "it passed" : trial.problem()));
     }
   }
 }

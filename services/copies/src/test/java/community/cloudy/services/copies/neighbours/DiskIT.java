@@ -12,8 +12,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -132,6 +134,22 @@ final class DiskIT extends AtticAndCellar {
     assertThat(done(copies.now())).contains("is not there");
 
     assertThat(done(copies.trial("wiki"))).contains("at cellar");
+  }
+
+  @Test
+  void aCopyThatCannotBeFetchedForItsTestIsReadWhereItIs() throws Exception {
+    archives.save(new KeptRepository(folder.resolve("attic-backups")), "album", FIRST, photos(MIB));
+    archives.full = true;
+    copies.add("backpack", disk.toString());
+    done(copies.now());
+
+    assertThat(done(copies.trial("album"))).contains("was read completely");
+
+    try (Stream<Path> files = Files.walk(disk)) {
+      Path pack = files.max(Comparator.comparing(it -> it.toFile().length())).orElseThrow();
+      Files.write(pack, new byte[(int) Files.size(pack)]);
+    }
+    assertThatThrownBy(() -> done(copies.trial("album"))).hasMessageContaining("decrypting blob");
   }
 
   @Test

@@ -1,8 +1,10 @@
 package community.cloudy.services.copies.neighbours;
 
+import community.cloudy.base.Message;
 import community.cloudy.containers.backup.ResticBackups;
 import community.cloudy.containers.backup.SavedStack;
 import community.cloudy.services.spi.Archives;
+import community.cloudy.services.spi.restore.RestoreProof;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -24,6 +26,9 @@ final class KeptArchives implements Archives {
   private volatile Optional<KeptRepository> kept = Optional.empty();
   private volatile Optional<String> cannotStart = Optional.empty();
   private volatile Optional<Instant> nodeChanged = Optional.empty();
+
+  /** Whether this node has no space to fetch a copy. */
+  volatile boolean full;
 
   /** Makes a backup of a stack. */
   void save(String stack, Instant made, byte[] content) {
@@ -65,6 +70,17 @@ final class KeptArchives implements Archives {
   public Duration tryOut(String id, ResticBackups.Coming coming) throws IOException {
     SavedStack unused = take(id, coming);
     return Duration.ofSeconds(4);
+  }
+
+  @Override
+  public RestoreProof test(String id, ResticBackups.Coming coming, Reading reading)
+      throws IOException {
+    if (!full) {
+      return Archives.super.test(id, coming, reading);
+    }
+    reading.readAll();
+    return new RestoreProof(
+        Duration.ofSeconds(5), true, Optional.of(Message.of("test-from-local")));
   }
 
   /** Notes a change that the node's copy must not lack for long. */
