@@ -179,11 +179,45 @@ final class AppContractIT {
         .contains("reports version 1.1 instead of 3.0");
     assertThat(List.of(node.cloudy("updates"), node.tries("doctor").output()))
         .allMatch(it -> it.contains("steps 2.0 is past its end of life"));
+    assertThat(node.tries("doctor").output())
+        .contains("has stopped at version 2.0", "before its first step is steps_");
 
     publish("steps", "3.0", "3.0", more);
     assertThat(node.cloudy("app update steps")).contains("Its program reports 3.0.");
     assertThat(node.exec("steps", "web", "uniq /data/versions | xargs")).isEqualTo("1.0 2.0 3.0");
     assertThat(node.cloudy("updates")).doesNotContain("end of life");
+    assertThat(node.tries("doctor").output()).doesNotContain("has stopped at");
+  }
+
+  @Test
+  void anUpdateOfFourStepsFetchesFirstGoesOnAfterACrashAndKeepsItsFirstBackup() throws Exception {
+    install("far", "");
+    String last = "127.0.0.1:5000/pad:4.0-rc1";
+    node.engine.docker("rmi", last);
+    publish(
+        "far",
+        "4.0",
+        "4.0-rc1",
+        """
+        upgrades:
+          - {version: "1.1", images: {web: "127.0.0.1:5000/pad:1.1"}}
+          - {version: "2.0", images: {web: "127.0.0.1:5000/pad:2.0"}}
+          - {version: "3.0", images: {web: "127.0.0.1:5000/pad:3.0"}}
+        """);
+    var unused = CompletableFuture.runAsync(() -> node.tries("app update far"));
+    eventually(() -> node.exec("far", "web", "grep 1.1 /data/versions"));
+    assertThat(node.engine.docker("images", "-q", last)).isNotEmpty();
+    String first = node.cloudy("backup ls").replaceFirst("(?s).*(far_\\w+).*", "$1");
+
+    node.crashAndStart();
+
+    for (String version : List.of("2.0", "3.0", "4.0")) {
+      eventually(() -> node.exec("far", "web", "grep " + version + " /data/versions"));
+    }
+    node.awaitOk("far");
+    assertThat(node.exec("far", "web", "uniq /data/versions | xargs"))
+        .isEqualTo("1.0 1.1 2.0 3.0 4.0-rc1");
+    assertThat(node.cloudy("backup ls")).contains(first);
   }
 
   @Test

@@ -45,8 +45,9 @@ public final class AppSupply implements AutoCloseable {
   private final InstantSource clock;
   private final MailRelay mail;
   private final AppWatch watch;
+  // A resumed update may take one thread for hours.
   private final ScheduledThreadPoolExecutor timer =
-      new ScheduledThreadPoolExecutor(1, new DaemonThreads("apps"));
+      new ScheduledThreadPoolExecutor(2, new DaemonThreads("apps"));
 
   private AppSupply(ContainerHost host, Community community, Courier courier, InstantSource clock) {
     this.host = host;
@@ -64,7 +65,13 @@ public final class AppSupply implements AutoCloseable {
     host.apps().issuesBy(supply::issues);
     var unused =
         Recurring.begin(supply.timer, LOOK, LOOK, supply.watch::look, log, "check the apps");
+    unused =
+        Recurring.begin(supply.timer, LOOK, LOOK, supply::resumeUpdates, log, "resume updates");
     return supply;
+  }
+
+  private void resumeUpdates() {
+    host.apps().installer().upgrades().resume((stack, job) -> host.apps().saving(stack, true, job));
   }
 
   private NodeValues.Facts facts(String stack) {
@@ -151,6 +158,15 @@ public final class AppSupply implements AutoCloseable {
                     issues.add(
                         Issue.warning("app " + stack, why, now)
                             .withFix(Message.of("app-update-advice", stack))));
+        host.apps()
+            .installer()
+            .upgrades()
+            .problem(stack)
+            .ifPresent(
+                why ->
+                    issues.add(
+                        Issue.warning("app " + stack, why, now)
+                            .withFix(Message.of("app-upgrade-go-on", stack))));
         if (AppClaim.isPending(host.stacks().appliedFiles(stack).content())) {
           issues.add(Issue.warning("app " + stack, Message.of("app-unclaimed", stack, stack), now));
         }

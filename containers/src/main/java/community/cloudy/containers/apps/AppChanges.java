@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -79,7 +80,10 @@ record AppChanges(
         now,
         files,
         new CheckedSaving(
-            request.savings().get(), true, () -> verify(request.stack(), app, changed)));
+            request.savings().get(),
+            true,
+            backup -> {},
+            () -> verify(request.stack(), app, changed)));
   }
 
   /** Opens an app that was closed until it had its admin. */
@@ -98,9 +102,8 @@ record AppChanges(
     }
   }
 
-  /** Walks the steps to {@code offer}. If one fails, the stack stays at the one before. */
-  void update(Request request, AppShelf.Offer offer) {
-    String stack = request.stack();
+  /** Returns the versions that a stack has to run before {@code offer}. */
+  List<AppShelf.Offer> stepsBefore(String stack, AppShelf.Offer offer) {
     List<AppContract.Step> steps =
         steps(
             installed(stack).app().version(),
@@ -110,17 +113,15 @@ record AppChanges(
       // A step migrates the data only by running.
       throw new StackException(Code.CONFLICT, Message.of("app-not-running", stack));
     }
-    for (AppContract.Step step : steps) {
-      request.progress().report(Message.of("app-step", stack, step.version()), 0, Progress.UNKNOWN);
-      step(
-          request,
-          new AppShelf.Offer(
-              offer.catalogue(),
-              offer.folder().at(step),
-              offer.app().atStep(step.version()),
-              offer.notes()));
-    }
-    step(request, offer);
+    return steps.stream()
+        .map(
+            step ->
+                new AppShelf.Offer(
+                    offer.catalogue(),
+                    offer.folder().at(step),
+                    offer.app().atStep(step.version()),
+                    offer.notes()))
+        .toList();
   }
 
   /**
@@ -136,11 +137,39 @@ record AppChanges(
         .toList();
   }
 
-  private void step(Request request, AppShelf.Offer offer) {
+  /** Pulls the images of a later {@link #step}, and throws what that would be refused for. */
+  void fetch(Request request, AppShelf.Offer offer) {
+    Wanted wanted =
+        wanted(refilled(request, offer, present(request.stack(), offer)), request.allow());
+    stacks.pinnedImages().fetch(request.stack(), wanted, request.by(), request.progress());
+  }
+
+  /** Updates to {@code offer}; {@code saved} hears the backup's id before anything changes. */
+  void step(Request request, AppShelf.Offer offer, Consumer<Optional<String>> saved) {
     String stack = request.stack();
     App app = offer.app();
     // First, so that what is changed meanwhile is found out.
     StackFiles before = stacks.files(stack);
+    Map<String, byte[]> now = present(stack, offer);
+    Map<String, byte[]> files = refilled(request, offer, now);
+    Set<String> changed = changed(app, now, request.values());
+    Runnable check =
+        () -> {
+          checkVersion(stack, app);
+          verify(stack, app, changed);
+        };
+    apply(
+        request,
+        app,
+        before,
+        files,
+        new CheckedSaving(request.savings().get(), false, saved, check));
+  }
+
+  private Map<String, byte[]> refilled(
+      Request request, AppShelf.Offer offer, Map<String, byte[]> now) {
+    String stack = request.stack();
+    App app = offer.app();
     InstalledApp installed = installed(stack);
     if (VersionOrder.isOlder(app.version(), installed.app().version())
         && !installed.app().contract().equals(AppContract.NONE)) {
@@ -148,23 +177,10 @@ record AppChanges(
           Code.CONFLICT,
           Message.of("app-downgrade", stack, installed.app().version(), app.version()));
     }
-    Map<String, byte[]> now = present(stack, offer);
     refuseEdited(stack, installed.edited(offer.folder(), now), now, request.force());
     Installation filled =
         Form.refill(offer.folder(), now, request.values(), free(installed, now), random);
-    Set<String> changed = changed(app, now, request.values());
-    apply(
-        request,
-        app,
-        before,
-        files(stack, offer, filled, now),
-        new CheckedSaving(
-            request.savings().get(),
-            false,
-            () -> {
-              checkVersion(stack, app);
-              verify(stack, app, changed);
-            }));
+    return files(stack, offer, filled, now);
   }
 
   /**

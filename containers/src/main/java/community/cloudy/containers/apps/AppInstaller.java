@@ -28,6 +28,7 @@ public final class AppInstaller {
   private final ObjLongConsumer<String> room;
   private final Supplier<FrontDoor> door;
   private final AppChanges changes;
+  private final AppUpgrades upgrades;
   private volatile BiConsumer<String, AppShelf.Offer> unwell = (stack, offer) -> {};
 
   /**
@@ -68,6 +69,12 @@ public final class AppInstaller {
     this.shelf = shelf;
     this.stacks = stacks;
     this.room = room;
+    upgrades = new AppUpgrades(changes, shelf);
+  }
+
+  /** Returns what looks after updates of several steps. */
+  public AppUpgrades upgrades() {
+    return upgrades;
   }
 
   /**
@@ -310,7 +317,7 @@ public final class AppInstaller {
     }
     checkMachine(Message.of("action-update", stack), offer.app());
     try {
-      changes.update(request, offer);
+      upgrades.update(request, offer);
     } catch (StackException e) {
       if (e.isUnwell()) {
         unwell.accept(stack, offer);

@@ -3,9 +3,15 @@ package community.cloudy.containers.apps;
 import community.cloudy.containers.policy.Yaml;
 import community.cloudy.containers.stacks.Saving;
 import java.util.Optional;
+import java.util.function.Consumer;
 
-/** A {@link Saving} that also takes a change back if {@code check} throws. */
-record CheckedSaving(Saving saving, boolean keepsImages, Runnable check) implements Saving {
+/**
+ * A {@link Saving} that also tells {@code saved} of its backup, and takes a change back if {@code
+ * check} throws.
+ */
+record CheckedSaving(
+    Saving saving, boolean keepsImages, Consumer<Optional<String>> saved, Runnable check)
+    implements Saving {
   /** For a change of settings alone: the version before can go on with the data as they are. */
   static final Saving SAME_DATA =
       new Saving() {
@@ -30,12 +36,13 @@ record CheckedSaving(Saving saving, boolean keepsImages, Runnable check) impleme
 
   /** Returns {@code saving} for a change that is not to bring another program. */
   static Saving sameImages(Saving saving) {
-    return new CheckedSaving(saving, true, () -> {});
+    return new CheckedSaving(saving, true, backup -> {}, () -> {});
   }
 
   @Override
   public void before() {
     saving.before();
+    saved.accept(saving.backup());
   }
 
   @Override

@@ -6,6 +6,7 @@ import community.cloudy.base.SafeFile;
 import community.cloudy.containers.CodedProgress;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.apps.App;
+import community.cloudy.containers.apps.UpgradeRecord;
 import community.cloudy.containers.data.Carrier;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.data.Sizes;
@@ -294,7 +295,7 @@ public final class Backups {
       throw new BackupException(code, Message.of("not-changed-without-backup", stack, e), e);
     }
     if (baseline(stack).pinned().isEmpty()) {
-      shelf.keepThree(stack, BEFORE_UPDATE);
+      shelf.keepThree(stack, BEFORE_UPDATE, UpgradeRecord.of(stacks, stack).backup());
     }
     return Optional.of(saved);
   }

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -171,10 +172,20 @@ final class Shelf {
 
   /** Removes all but the newest three of a stack that were made for {@code reason}. */
   void keepThree(String stack, String reason) {
+    keepThree(stack, reason, "");
+  }
+
+  /** Does the same, and also keeps the backup with the id {@code spared}. */
+  void keepThree(String stack, String reason, String spared) {
     thin(
         stack,
         reason,
-        made -> Set.copyOf(made.stream().sorted().limit(Math.max(0, made.size() - 3)).toList()));
+        made ->
+            made.stream()
+                .sorted()
+                .limit(Math.max(0, made.size() - 3))
+                .filter(time -> !SavedStack.idOf(stack, time).equals(spared))
+                .collect(Collectors.toSet()));
   }
 
   /** Removes what was being written when the node ended. */
