@@ -6,11 +6,11 @@ import { common } from './common.lang';
 import { plural } from './i18n';
 import { taskName } from './jobs.lang';
 import { readNewest, useEvents, useNewest } from './live';
-import { evidence, plain } from './plain';
+import { evidence } from './plain';
 import { link } from './router';
 import { said } from './said';
 import { useMay, usePerson } from './session';
-import type { Job } from './types';
+import type { Job, Said } from './types';
 import { Ago, Button, Icon, toast } from './ui';
 import { dismiss, trouble, useNotices } from './ui/notices';
 
@@ -150,7 +150,8 @@ export function ended({ id }: Job): Promise<Job> {
 
 /** Shows what a job that is over has noted for whoever began it. */
 export function tellNotes(job: Job): void {
-  (job.result as { notes?: string[] } | undefined)?.notes?.forEach((text) => toast(plain(text)));
+  const result = job.result as { notes_said?: Said['values'] } | undefined;
+  result?.notes_said?.forEach((one) => toast(said(one.text, one.said)));
 }
 
 /** One job, with how far it is; `ready` is called once what was asked for is there. */

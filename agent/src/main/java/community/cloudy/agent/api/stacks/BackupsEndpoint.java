@@ -113,7 +113,7 @@ final class BackupsEndpoint {
   private record Created(@Flat SavedStack saved, @Flat Held held, List<String> missing) {}
 
   private record RestoreResult(
-      String id, List<String> kept, List<BackupPlace> leftOut, List<String> notes) {
+      String id, List<String> kept, List<BackupPlace> leftOut, @Sentence List<String> notes) {
     static RestoreResult of(String id, Restored restored, List<String> notes) {
       return new RestoreResult(
           id,

@@ -26,6 +26,7 @@ import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.carry.Mover;
 import community.cloudy.services.spi.json.Doc;
 import community.cloudy.services.spi.json.Flat;
+import community.cloudy.services.spi.json.Sentence;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -473,7 +474,8 @@ final class StacksEndpoint {
             });
   }
 
-  private record Done(String name, Optional<List<String>> notes, Optional<Desired> desired) {}
+  private record Done(
+      String name, @Sentence Optional<List<String>> notes, Optional<Desired> desired) {}
 
   /** Keeps what a person should know of a job. */
   static Progress noting(Progress progress, List<String> notes) {
