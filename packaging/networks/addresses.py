@@ -6,6 +6,7 @@ import json
 
 from features import APP, all_alive, browse, opens
 from lab import Failure, until
+from lab.link import add_address, plug
 from street import Street
 
 CALLER = "#!/bin/sh\necho Content-Type: text/plain; echo; echo $HTTP_X_FORWARDED_FOR\n"
@@ -70,7 +71,7 @@ def second_lan(street: Street) -> None:
     """A home network on another interface, with no route to the community."""
     attic, laptop = street.attic, street.lab.host("laptop")
     attic.sh("ip link add br0 up type bridge; ip address add 192.168.7.1/24 dev br0")
-    laptop.plug(attic, "192.168.7.60")
+    plug(laptop, attic, "192.168.7.60")
     laptop.sh("echo nameserver 192.168.7.1 >/etc/resolv.conf")
     laptop.sh("cat >root.pem", street.visitor.sh("cat root.pem"))
     curl = "curl -fsS -m 10 --cacert root.pem"
@@ -86,7 +87,7 @@ def router_moves(street: Street) -> None:
     # Neighbours with a fresh ARP entry would still reach its forwarding rules by the old address.
     router.sh(f"iptables -t mangle -A PREROUTING -d {router.ip} -j DROP; ip -4 address flush dev eth0")
     moved = f"{street.prefix}111"
-    router.add_address(moved, "eth0")
+    add_address(router, moved, "eth0")
     if not street.has_tunnels:
         until("stock Serf has the new address", lambda: moved in street.visitor.sh("serf members"))
     query = "serf query -timeout 3s hello"

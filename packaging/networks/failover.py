@@ -12,13 +12,15 @@ import sys
 import tempfile
 from pathlib import Path
 
+sys.path.insert(1, str(Path(__file__).resolve().parents[1]))  # For the lab.
+
 import failover_upgrade
 import real_apps
 from features import COMPOSE, IMAGE, PUSH
 from household import NAMESAKES, PASSWORD, Household, becomes, found, standing, url
 from lab import Failure, Lab, until
+from lab.engine import start_docker
 from matrix import TREE
-from street import start_docker
 
 
 def prepare(home: Household, app: str) -> None:

@@ -4,10 +4,12 @@ from __future__ import annotations
 from pathlib import Path
 from typing import Any
 
-from features import COMPOSE, PUSH, start_registry
+from features import COMPOSE, PUSH
 from household import becomes, found, standing
 from lab import Host, Lab, until
-from street import Street, start_docker
+from lab.engine import Registry, start_docker
+from lab.link import plug
+from street import Street
 
 APP_OF = {"attic": "garden", "cellar": "orchard"}
 
@@ -27,7 +29,7 @@ class Pair(Street):
 
     def agree(self) -> None:
         attic, cellar = self.homes
-        start_registry(self)
+        Registry(self.visitor)
         until("the registry has an image", lambda: attic.sh(PUSH))
         self.visitor.sh("cat >root.pem", self.sign_homes())
         self.visitor.sh(f"echo nameserver {self.hubs[0].ip} >/etc/resolv.conf")
@@ -51,9 +53,8 @@ class Pair(Street):
                 becomes(box, app, "ready")
 
     def power_on(self, box: Host) -> None:
-        self.visitor.sh(f"ip link del {box.name} || true")
         box.power_on()
-        box.plug(self.visitor, box.ip)
+        plug(box, self.visitor, box.ip)
         box.sh(f"echo {self.visitor.ip} registry.test alerts.test >>/etc/hosts")
         start_docker(box)
         box.start_agent()

@@ -6,7 +6,10 @@ import re
 import time
 
 from lab import Failure, Host, until
-from street import REGISTRY, Street, agree, agreed, reached
+from lab.engine import REGISTRY, Registry
+from lab.link import limit
+from lab.router import live_behind
+from street import Street, agree, agreed, reached
 
 APP = "garden.attic.cloudy.internal"
 IMAGE = f"{REGISTRY}/street/app:1"
@@ -64,15 +67,8 @@ def steady(street: Street, seconds: float) -> None:
         raise Failure(f"stock Serf saw {flaps}")
 
 
-def start_registry(street: Street) -> None:
-    storage = {"filesystem": {"rootdirectory": "/root/registry"}}
-    config = {"version": "0.1", "storage": storage, "http": {"addr": ":5000"}}
-    street.visitor.sh("cat >registry.yml", json.dumps(config))
-    street.visitor.start("registry", "docker-registry serve registry.yml")
-
-
 def images(street: Street) -> None:
-    start_registry(street)
+    Registry(street.visitor)
     until("the registry has an image", lambda: street.attic.sh(PUSH))
     street.cellar.sh("cloudy module stop images")
     street.attic.sh(f"cloudy pull {IMAGE}")
@@ -99,7 +95,7 @@ def apps(street: Street) -> None:
     opens(street, "the app opens by name")
     if attic.router:
         laptop = street.lab.host("laptop")
-        laptop.live_behind(attic.router, "192.168.1.60")
+        live_behind(laptop, attic.router, "192.168.1.60")
         laptop.sh("cat >root.pem", root)
         until("the household finds other nodes", lambda: laptop.sh(f"host hub.cloudy.internal {attic.ip}"))
         attic.router.sh("iptables -A FORWARD -o eth0 -j DROP")
@@ -199,10 +195,8 @@ def throughput(street: Street, megabytes: int, mbit: int) -> str:
     attic, cellar = street.homes
     become_backup_neighbour(street)
     until("the first backup is made", lambda: "has copies of all" in attic.sh("cloudy copies now"))
-    shape = f"root tbf rate {mbit}mbit burst 256kb latency 50ms"
     for host in (*street.hubs, *(box.router or box for box in street.homes)):
-        host.sh(f"tc qdisc add dev eth0 {shape}")
-        street.visitor.sh(f"tc qdisc add dev {host.name} {shape}")
+        limit(host, street.visitor, mbit)
     attic.sh(f"head -c {megabytes}MB /dev/urandom >/etc/cloudy/photos")
     begun = time.monotonic()
     attic.sh("cloudy copies now")

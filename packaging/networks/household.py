@@ -11,9 +11,10 @@ import time
 from typing import Any
 from urllib.parse import urlencode, urljoin
 
-from features import start_registry
 from lab import Failure, Host, Lab, until
-from street import Street, agree, start_docker
+from lab.engine import Registry, start_docker
+from lab.router import live_behind
+from street import Street, agree
 
 APPS = "/v1/modules/standin/apps"
 PASSWORD = "maria-of-the-attic"
@@ -98,8 +99,8 @@ class Household(Street):
 
     def move_in(self) -> None:
         attic, cellar = self.homes
-        start_registry(self)
-        self.phone.host.live_behind(self.router, "192.168.1.60")
+        Registry(self.visitor)
+        live_behind(self.phone.host, self.router, "192.168.1.60")
         self.phone.host.sh("echo nameserver 192.168.1.1 >/etc/resolv.conf")
         # In this order: the neighbour knows only the router's outer address, and it has no hairpin NAT.
         servers = " ".join(f"--server=/cloudy.internal/{it}" for it in (attic.ip, f"{self.prefix}12"))
@@ -140,9 +141,8 @@ class Household(Street):
         print(f"{time.monotonic() - begun:5.0f} s  from the take-over to the first page of {app}", flush=True)
 
     def power_attic(self) -> None:
-        self.router.sh("ip link del attic || true")
         self.attic.power_on()
-        self.attic.live_behind(self.router, self.attic.ip)
+        live_behind(self.attic, self.router, self.attic.ip)
         self.attic.sh(f"echo {self.visitor.ip} registry.test alerts.test >>/etc/hosts")
         start_docker(self.attic)
         self.attic.start_agent()

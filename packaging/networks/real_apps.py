@@ -9,7 +9,7 @@ from pathlib import Path
 
 from household import Household, Phone, found, url
 from lab import Host, until
-from street import REGISTRY
+from lab.engine import REGISTRY
 
 SOURCE = Path(__file__).resolve().parents[2]
 SHIPPED = SOURCE / "containers/src/main/resources/community/cloudy/containers/apps/shipped"

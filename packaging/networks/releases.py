@@ -5,6 +5,7 @@ from __future__ import annotations
 from pathlib import Path
 
 from lab import Host, Lab, until
+from lab.link import make_switch, plug
 from street import agreed
 
 
@@ -14,10 +15,10 @@ def has(box: Host, module: str) -> bool:
 
 def join(lab: Lab, trees: list[Path]) -> list[Host]:
     switch = lab.host("switch")
-    switch.make_switch("10.138.0.254")
+    make_switch(switch, "10.138.0.254")
     boxes = [lab.host("today"), *(lab.host(f"release{i + 1}", tree) for i, tree in enumerate(trees))]
     for number, box in enumerate(boxes):
-        box.plug(switch, f"10.138.0.{number + 1}")
+        plug(box, switch, f"10.138.0.{number + 1}")
         if number:
             key = boxes[0].sh("cat /etc/cloudy/gossip.key")
             box.sh("install -m 600 -o cloudy /dev/stdin /etc/cloudy/gossip.key", key)

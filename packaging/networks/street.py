@@ -7,6 +7,9 @@ from pathlib import Path
 from typing import Any
 
 from lab import Failure, Host, Lab, until
+from lab.engine import REGISTRY, start_docker
+from lab.link import make_switch, plug
+from lab.router import forward, live_behind, make_router
 
 # The homes that are behind a router, by network.
 NETWORKS: dict[str, list[str]] = {
@@ -18,7 +21,6 @@ NETWORKS: dict[str, list[str]] = {
     "dual": [],
 }
 OLD_PORTS = "5481,5482,6180,7047,7048"
-REGISTRY = "registry.test:5000"
 POST = Path(__file__).resolve().parent.parent / "village/post.py"
 MINIUPNPD = """
 ext_ifname=eth0
@@ -55,12 +57,6 @@ def reached(box: Host, way: str) -> None:
     until(f"the way to {box.name} is {way}", lambda: box.api("/v1/network")["way"] == way)
 
 
-def start_docker(box: Host) -> None:
-    spaces = f"--containerd-namespace {box.name} --containerd-plugins-namespace {box.name}-p"
-    box.start("docker", f"dockerd --insecure-registry {REGISTRY} {spaces} --log-level warn")
-    until(f"Docker runs on {box.name}", lambda: box.sh("docker version"))
-
-
 class Street:
     """Sets its boxes up with `cloudy setup`, and runs their agents without root."""
 
@@ -69,7 +65,7 @@ class Street:
         # Debian 12's miniupnpd refuses a private outer address; amateur radio meshes use these.
         self.prefix = {"ipv6": "200:42::", "forwarded": "44.128.0."}.get(network, "10.138.0.")
         self.visitor = lab.host("visitor")
-        self.visitor.make_switch(f"{self.prefix}254")
+        make_switch(self.visitor, f"{self.prefix}254")
         if network == "dual":
             self.visitor.sh("ip address add fd42::254/64 nodad dev br0")
         self.has_tunnels = network in ("closed", "both")
@@ -83,10 +79,10 @@ class Street:
         box = self.lab.host(name, self.tree(name))
         if name in NETWORKS[self.network]:
             router = self.lab.host(f"{name}-router")
-            router.make_router(self.visitor, f"{self.prefix}{number}")
-            box.live_behind(router, "192.168.1.50")
+            make_router(router, self.visitor, f"{self.prefix}{number}")
+            live_behind(box, router, "192.168.1.50")
         else:
-            box.plug(self.visitor, f"{self.prefix}{number}")
+            plug(box, self.visitor, f"{self.prefix}{number}")
         if self.network == "dual":
             box.sh(f"ip address add fd42::{number}/64 nodad dev eth0")
         for program in () if self.older else ("iptables", "ip6tables"):
@@ -177,6 +173,6 @@ class Street:
         if self.modules and box is self.attic:
             until("others are not told that its closed services are ok", is_doubted)
         for port in ("53/tcp", "53/udp", "80/tcp", "443/tcp"):
-            router.forward(port, box.ip)
+            forward(router, port, box.ip)
         until("no port is closed", lambda: "closed" not in box.sh("cloudy network check"))
         until("and others hear so", lambda: not is_doubted())

@@ -1,0 +1,122 @@
+"""A box: a clean Debian on its own disk, with the package under real systemd."""
+from __future__ import annotations
+
+import fcntl
+import hashlib
+import os
+import shutil
+import tempfile
+from collections.abc import Callable
+from contextlib import closing
+from functools import cache
+from pathlib import Path
+
+from . import disk
+from .cgroup import ControlGroup
+from .commands import run, until
+from .host import Host, Lab
+from .link import make_switch, plug
+
+HERE = Path(__file__).resolve().parent
+PROJECT = HERE.parents[1]
+KEPT_IMAGES = 4
+# Servers that the install test's root has for other purposes, and what needs hardware.
+MASKED = """serf.service named.service ssh.service getty.target systemd-udevd.service systemd-logind.service
+systemd-binfmt.service e2scrub_reap.service""".split()
+# Each clone becomes a node of its own at its first start.
+FORGET_IDENTITY = """
+systemctl stop cloudy; find /var/lib/cloudy -mindepth 1 -delete
+rm -rf /var/log/journal/* /etc/docker/key.json; : >/etc/machine-id
+"""
+
+
+class Box(Host):
+    def __init__(self, name: str, folder: Path, connect: Callable[[Box], None]) -> None:
+        """`connect` gives it its network at each boot, before systemd starts."""
+        super().__init__(name, folder)
+        self.image, self.connect = self.folder / "system.img", connect
+        self.mounts: dict[str, Path] = {}  # More disk images, and folders of this machine, by mount point.
+        self.group: ControlGroup | None = None
+        self.core_seconds = 0.0
+
+    def disks(self) -> dict[str, Path]:
+        return {"/": self.image} | {place: it for place, it in self.mounts.items() if it.is_file()}
+
+    def power_on(self) -> None:
+        self.unshare(HERE / "boot", self.folder, *(f"{it}:{place}" for place, it in self.mounts.items()))
+        self.group = ControlGroup(f"cloudy-lab-{self.pid}", self.pid)
+        self.sh(f"""echo {self.name} >/etc/hostname; echo 127.0.0.1 localhost {self.name} >/etc/hosts
+            echo nameserver 127.0.0.1 >/etc/resolv.conf
+            for unit in {' '.join(MASKED)}; do ln -sf /dev/null /etc/systemd/system/$unit; done""")
+        self.connect(self)
+        self.sh("echo >/run/go")
+        has_booted = "systemctl is-system-running --wait | grep -E 'running|degraded'"
+        until(f"{self.name} has booted", lambda: self.sh(has_booted))
+
+    def shut_down(self) -> None:
+        self.sh("kill -s RTMIN+4 1")  # As `systemctl poweroff`, which may be killed before it exits.
+        until(f"{self.name} is off", lambda: not self.is_on)
+        self.cut_power()
+
+    def cut_power(self) -> None:
+        """Ends all at once. What was written and not synced is gone."""
+        if self.group is None:  # Off, or it did not get as far as its own root.
+            if self.first:
+                self.first.kill()
+                self.first.wait()
+            return
+        if self.is_on:
+            for place in self.disks():
+                disk.lose_unsynced(self.path(place))
+            self.group.thaw()
+        super().cut_power()
+        self.core_seconds += self.group.core_seconds()
+        self.group.remove()
+        self.group = None
+        for image in self.disks().values():
+            disk.await_release(image)
+
+    def install(self, package: Path) -> None:
+        """Installs or upgrades, by the script that owners run."""
+        self.sh("rm -rf release; mkdir release")
+        shutil.copy(package, self.path("/root/release/cloudy_lab_all.deb"))
+        shutil.copy(PROJECT / "install", self.path("/root/release"))
+        self.sh("sh release/install; rm -r release")
+
+    def log(self, name: str) -> str:
+        return self.sh(f"journalctl --no-pager -u {name}") if self.is_on else ""
+
+
+@cache
+def installed(package: Path, suite: str = "bookworm") -> Path:
+    """Returns the disk of a box with that package, to be cloned. The last few are kept in target/lab."""
+    root = Path(run(PROJECT / "packaging/install-root", suite).strip())
+    inputs = (package, root / "var/lib/dpkg/status", PROJECT / "install", Path(__file__))
+    key = hashlib.sha256(b"".join(it.read_bytes() for it in inputs)).hexdigest()[:16]
+    image = PROJECT / f"target/lab/{key}.img"
+    image.parent.mkdir(parents=True, exist_ok=True)
+    with open(image.with_name("lock"), "w") as lock:
+        fcntl.flock(lock, fcntl.LOCK_EX)
+        if not image.exists():
+            mirror = Path(run(PROJECT / "packaging/install-bare", suite).strip(), "mirror")
+            _install(package, root, mirror, image)
+        image.touch()
+        for old in sorted(image.parent.glob("*.img"), key=os.path.getmtime)[:-KEPT_IMAGES]:
+            old.unlink()
+    return image
+
+
+def _install(package: Path, root: Path, mirror: Path, image: Path) -> None:
+    with tempfile.TemporaryDirectory(dir=image.parent) as folder, closing(Lab(Path(folder))) as lab:
+        switch = lab.host("switch")
+        make_switch(switch, "10.138.0.254")
+        box = lab.add(Box("debian", lab.folder, lambda it: plug(it, switch, "10.138.0.1")))
+        disk.create(box.image, "5g", root)
+        box.mounts["/media/debian"] = mirror
+        box.power_on()
+        box.sh("""echo 'deb [trusted=yes] file:/media/debian ./' >/etc/apt/sources.list
+            echo force-unsafe-io >/etc/dpkg/dpkg.cfg.d/lab""")
+        box.install(package)
+        box.sh(FORGET_IDENTITY + ": >/etc/apt/sources.list; apt-get clean; sync -f /; fstrim / || true")
+        box.shut_down()
+        box.image.rename(image)
