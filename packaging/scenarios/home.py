@@ -1,0 +1,138 @@
+"""A home: the box attic with names, HTTPS and accounts, its neighbour cellar, and visitors outside."""
+from __future__ import annotations
+
+import json
+import re
+from dataclasses import dataclass
+from functools import cached_property
+from itertools import count
+from pathlib import Path
+from typing import Any
+
+from lab import Failure, Host, Lab, disk, link, until
+from lab.box import Box, installed
+from lab.browser import Browser, Device
+from lab.engine import Layer, Registry
+from lab.router import forward, live_behind, make_router
+
+from .plans import Plan
+
+NETWORK, BEHIND_ROUTER = "10.138.0", "192.168.1.50"
+NODE = "attic.cloudy.internal"
+SECOND_DISK = "/mnt/second"
+PASSWORD = "olives in the cellar"
+ROLES = {"joan": "guest", "pere": "guest", "maria": "tenant"}
+# Tenants may pull only from well-known registries. Both names are the lab's own, by /etc/hosts.
+REGISTRY, TENANTS_REGISTRY = "registry.test", "quay.io"
+FORWARDED = "53/udp 53/tcp 80/tcp 443/tcp 7945/tcp 7946/tcp 7946/udp 8000:8099/tcp".split()
+Json = dict[str, Any]
+
+
+@dataclass(frozen=True)
+class Software:
+    package: Path
+    released: Path | None
+    ledger: Layer
+
+
+def has_ended(job: Json) -> bool:
+    return job["state"] not in ("waiting", "running")
+
+
+def await_job(box: Host, job: Json) -> Json:
+    path = f"/v1/jobs/{job['id']}"
+    until(f"{job['action']} {job['object']} ends", lambda: has_ended(box.api(path)), 900)
+    return dict(box.api(path))
+
+
+def finish(box: Host, job: Json) -> Json:
+    """Awaits a job that must succeed."""
+    job = await_job(box, job)
+    if job["state"] != "done":
+        raise Failure(f"{job['action']} {job['object']}: {job.get('problem', job).get('detail', job)}")
+    return job
+
+
+class Home:
+    def __init__(self, lab: Lab, software: Software, plan: Plan) -> None:
+        self.lab, self.software, self.plan = lab, software, plan
+        self.street = lab.host("street")
+        link.make_switch(self.street, f"{NETWORK}.254")
+        self.registry = Registry(self.street, 80)
+        self.addresses = (f"{NETWORK}.{number}" for number in count(1))
+        self.members: list[Box] = []
+        self.device = Device(self.street, lambda: [self.address(it) for it in self.members if it.is_on])
+        self.people = {login: Browser(self.device, login, PASSWORD) for login in ("", *ROLES)}
+        if "nat" in plan.home:  # A node learns its router's address from one that it can reach.
+            self.join(self.new_box("hub"))
+        self.attic = self.new_box("attic", software.released if "upgraded" in plan.home else None)
+        self.join(self.attic)
+        self.attic.sh(f"echo {PASSWORD} >password; cloudy web root create root.p12 --password-file password")
+        self.sign(self.attic)
+        root = self.attic.sh("openssl pkcs12 -in root.p12 -passin file:password -nokeys")
+        self.device.tls.load_verify_locations(cadata=root)
+        for login, role in ROLES.items():
+            self.attic.sh(f"cloudy user add {login} --role {role} --password-file password")
+        if self.has_app("tenant"):
+            offer = "cloudy hosting offer --compose --memory 1g --cpus 2 --disk 768m"
+            total = "--total-memory 1g --total-cpus 2 --total-disk 768m"
+            until("attic offers hosting", lambda: self.attic.sh(f"{offer} {total}"))
+            until("the tenant logs in", lambda: self.people["maria"].api(f"https://{NODE}", "/v1/stacks"))
+
+    def has_app(self, value: str) -> bool:
+        return any(value in app for app in self.plan.apps)
+
+    @staticmethod
+    def address(box: Box) -> str:
+        return (box.router or box).ip
+
+    def new_box(self, name: str, package: Path | None = None) -> Box:
+        """Returns a box that is on, as the install script leaves it."""
+        box = self.lab.add(Box(name, self.lab.folder, self.connect))
+        disk.clone(installed(package or self.software.package), box.image)
+        if self.has_app("second-disk") and name in ("attic", "spare"):
+            box.mounts[SECOND_DISK] = disk.create(box.folder / "second.img", "2g")
+        if "nat" in self.plan.home and name != "hub":
+            box.router = self.lab.host(f"{name}-router")
+            make_router(box.router, self.street, next(self.addresses))
+            for port in FORWARDED:
+                forward(box.router, port, BEHIND_ROUTER)
+        box.power_on()
+        return box
+
+    def connect(self, box: Box) -> None:
+        if box.router:
+            live_behind(box, box.router, BEHIND_ROUTER)
+        else:
+            keeps_address = box.ip and "new-address" not in self.plan.home
+            link.plug(box, self.street, box.ip if keeps_address else next(self.addresses))
+            box.sh(f"ip route add default via {self.street.ip}")
+        if "lossy" in self.plan.home:
+            link.limit(box, self.street, 20)
+            link.lose_packets(box, 0.02)
+        box.sh(f"echo {self.street.ip} {REGISTRY} {TENANTS_REGISTRY} >>/etc/hosts")
+        docker = {"insecure-registries": [REGISTRY, TENANTS_REGISTRY]}
+        box.sh("mkdir -p /etc/docker; cat >/etc/docker/daemon.json", json.dumps(docker))
+
+    def join(self, box: Box) -> None:
+        how = "--community street"
+        if self.members:
+            how = re.findall("--invitation .*", self.members[0].sh("cloudy invite"))[0]
+        services = {"web": {"enabled": True, "trusted": True}, "bind": {"enabled": True, "recursion": False}}
+        box.sh(f"cloudy setup --yes --name {box.name} {how}")
+        box.sh("cat >/etc/cloudy/conf.d/00.yaml; systemctl reload cloudy", json.dumps({"services": services}))
+        self.members.append(box)
+
+    def sign(self, box: Box) -> None:
+        command = f"cloudy web sign {box.name} --root root.p12 --password-file password"
+        until(f"{box.name} is signed", lambda: self.attic.sh(command))
+
+    @cached_property
+    def cellar(self) -> Box:
+        """The neighbour who keeps attic's backups. It is set up when it is first needed."""
+        cellar = self.new_box("cellar")
+        self.join(cellar)
+        self.sign(cellar)
+        until("attic asks for space", lambda: self.attic.sh("cloudy agreements ask cellar backup --room 2g"))
+        until("cellar agrees", lambda: cellar.sh("cloudy agreements allow attic"))
+        return cellar

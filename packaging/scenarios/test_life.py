@@ -1,0 +1,36 @@
+"""One life story, in a fixed home or in generated ones."""
+import shlex
+
+import pytest
+from lab import Failure
+
+from .conftest import Begin
+from .plans import Plan, all_pairs
+from .story import STEPS
+
+FIXED_HOME = "new-address+stack-folder,sso,odd-files"
+
+
+def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
+    options = metafunc.config.option
+    plans = all_pairs(options.seed) if options.all_pairs else options.home or [Plan.parse(FIXED_HOME)]
+    metafunc.parametrize("plan", plans, ids=str)
+
+
+def replay_command(config: pytest.Config, plan: Plan) -> str:
+    words = ["pytest-3", "packaging/scenarios/test_life.py", "-s", f"--home={plan}"]
+    for option in ("--package", "--released-package"):
+        words += [f"{option}={config.getoption(option)}"] if config.getoption(option) else []
+    return shlex.join(words + (["--steps", *config.option.steps] if config.option.steps else []))
+
+
+def test_life(begin: Begin, plan: Plan, pytestconfig: pytest.Config) -> None:
+    faults: list[str] = []
+    try:
+        story = begin(plan)
+        faults = story.faults
+        story.tell("install", *(pytestconfig.option.steps or list(STEPS)[1:]))
+    except Failure as failure:
+        faults.append(f"The story could not go on: {failure}")
+    if faults:
+        pytest.fail("\n".join([*faults, f"Replay: {replay_command(pytestconfig, plan)}"]), pytrace=False)

@@ -1,0 +1,12 @@
+"""People write by name and by published port through a good, a failing, a cancelled and a killed update."""
+import pytest
+
+from .conftest import Begin
+from .plans import APP_FACTORS, Plan
+
+
+@pytest.mark.parametrize("place", APP_FACTORS["place"])
+def test_updates_lose_nothing(begin: Begin, place: str) -> None:
+    story = begin(Plan.parse(f"+{place}"))
+    story.tell("install", "update", "fail-update", "cancel-update", "kill-update")
+    assert not story.faults, "\n".join(story.faults)
