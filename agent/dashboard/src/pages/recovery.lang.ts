@@ -36,6 +36,12 @@ export const recovery = texts(
     exclude: 'Leave it out',
     intended: 'That was intended',
     intendedLoses: 'The backup from before will then be deleted in time, like any other.',
+    seeBackups: 'See its backups',
+    startEmpty: 'Start empty',
+    startEmptyLoses:
+      'The app starts without the data that are gone, and new backups will lack them.',
+    disposable: 'They may be lost',
+    disposableLoses: 'These data are deleted at the next update or stop, without another question.',
     readAll: 'Read all backups',
   },
   {
@@ -78,6 +84,13 @@ export const recovery = texts(
     exclude: 'Exclou-ho',
     intended: 'Era intencionat',
     intendedLoses: 'Aleshores la còpia anterior se suprimirà amb el temps, com qualsevol altra.',
+    seeBackups: 'Mostra’n les còpies',
+    startEmpty: 'Engega-la buida',
+    startEmptyLoses:
+      'L’aplicació s’engega sense les dades desaparegudes, i les còpies noves no les tindran.',
+    disposable: 'Es poden perdre',
+    disposableLoses:
+      'Aquestes dades se suprimiran en la propera actualització o aturada, sense cap més pregunta.',
     readAll: 'Llegeix totes les còpies',
   },
   {
@@ -120,6 +133,13 @@ export const recovery = texts(
     exclude: 'Excluirlo',
     intended: 'Fue intencionado',
     intendedLoses: 'Entonces la copia anterior se eliminará con el tiempo, como cualquier otra.',
+    seeBackups: 'Ver sus copias',
+    startEmpty: 'Iniciar vacía',
+    startEmptyLoses:
+      'La aplicación se inicia sin los datos desaparecidos, y las copias nuevas no los tendrán.',
+    disposable: 'Pueden perderse',
+    disposableLoses:
+      'Estos datos se eliminarán en la próxima actualización o parada, sin más preguntas.',
     readAll: 'Leer todas las copias',
   },
 );

@@ -57,6 +57,8 @@ export function pressFor(check: Check, again: () => Promise<void>): ComponentChi
   switch (code) {
     case 'disk-full':
     case 'disk-low':
+    case 'data-disk-full':
+    case 'data-disk-low':
       return <Way to={['space']} word={t.room} />;
     case 'agreement-asked':
       return <Way to={['neighbours']} word={details} />;

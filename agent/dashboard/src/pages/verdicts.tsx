@@ -23,6 +23,12 @@ export function backupPress({ code, seen }: Check, again: Again): ComponentChild
   const stack = seen.stack ?? '';
   const save = () => begin('POST', '/v1/backups', { stack });
   const accept = async () => (await ask(t.intended, t.intendedLoses, t.intended)) && save();
+  const startEmpty = async () =>
+    (await ask(t.startEmpty, t.startEmptyLoses, t.startEmpty)) &&
+    begin('POST', path`/v1/stacks/${stack}/start-empty`);
+  const dispose = async () =>
+    (await ask(t.disposable, t.disposableLoses, t.disposable)) &&
+    call('POST', path`/v1/stacks/${stack}/disposable`, {}).then(again);
   const places = seen.places?.split(', ');
   switch (code) {
     case 'backup-late':
@@ -45,6 +51,15 @@ export function backupPress({ code, seen }: Check, again: Again): ComponentChild
           <Button onClick={accept}>{t.intended}</Button>
         </div>
       );
+    case 'volume-missing':
+      return (
+        <div class="row">
+          <Way to={['apps', 'backups', stack]} word={t.seeBackups} />
+          <Button onClick={startEmpty}>{t.startEmpty}</Button>
+        </div>
+      );
+    case 'data-in-container':
+      return <Button onClick={dispose}>{t.disposable}</Button>;
     case 'backup-rolled-back':
       return <Way to={['apps', 'backups', stack, seen.backup!]} word={common().details} />;
     case 'backup-rot':

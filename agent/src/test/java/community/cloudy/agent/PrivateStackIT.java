@@ -122,6 +122,51 @@ final class PrivateStackIT {
     awaitPage("maria", "draft");
   }
 
+  @Test
+  void missingDataAreNoticed() throws Exception {
+    aVanishedVolumeHoldsTheStack();
+    aDatabaseInTheContainerIsNotDeletedUnasked();
+    aFullDataDiskIsNamed();
+  }
+
+  private void aVanishedVolumeHoldsTheStack() throws Exception {
+    run("stack create photos -f " + site("web", "127.0.0.1:18080:80"));
+    run("stack down photos");
+    engine.docker("volume", "rm", "photos_data");
+    assertThat(node.run("stack", "up", "photos").output()).contains("photos_data", "start-empty");
+    assertThat(api("/doctor")).contains("volume-missing");
+    run("stack start-empty photos");
+    assertThat(api("/doctor")).doesNotContain("volume-missing");
+  }
+
+  private void aDatabaseInTheContainerIsNotDeletedUnasked() throws Exception {
+    engine.docker(
+        "exec",
+        engine.container("photos", "web"),
+        "sh",
+        "-c",
+        "ln -sf /tmp/page /data/index.html; mkdir /db; echo 15 >/db/PG_VERSION");
+    run("backup create photos");
+    assertThat(api("/doctor")).contains("data-in-container");
+    assertThat(node.run("backup", "status").output()).contains("web:/db");
+    assertThat(node.run("stack", "down", "photos").output()).contains("web:/db", "disposable");
+    run("stack disposable photos");
+    assertThat(api("/doctor")).doesNotContain("data-in-container");
+  }
+
+  private void aFullDataDiskIsNamed() throws Exception {
+    Bash bash = new Bash(folder);
+    bash.said("mkdir two; mount -t tmpfs -o size=8m two two");
+    try {
+      run("stack move photos --to " + folder + "/two");
+      assertThat(api("/doctor")).doesNotContain("data-disk-");
+      bash.said("head -c 9M /dev/zero >two/filler || :");
+      assertThat(api("/doctor")).contains("data-disk-full", folder + "/two");
+    } finally {
+      bash.said("umount --lazy two");
+    }
+  }
+
   /** Returns the job of an update whose version serves, and is not healthy until it is told to. */
   private String beginUpdate() throws Exception {
     Path file = site("web", "127.0.0.1:18080:80");

@@ -248,6 +248,29 @@ final class StackCommand implements Runnable {
     act(name, "down", "The stack %s is down.");
   }
 
+  @Command(
+      name = "start-empty",
+      description = "Starts a stack whose volumes are gone, without their data.")
+  void startEmpty(@Parameters(paramLabel = "NAME") String name) {
+    act(name, "start-empty", "The stack %s is up.");
+  }
+
+  @Command(
+      name = "disposable",
+      description = "Confirms that the data found inside a stack's containers may be lost.")
+  void disposable(
+      @Parameters(paramLabel = "NAME") String name,
+      @Option(names = "--undo", description = "Protects such data again.") boolean undo) {
+    JsonNode answer =
+        cloudy.client().post(path(name) + "/disposable", Json.object().put("undo", undo));
+    List<String> services = answer.path("services").valueStream().map(JsonNode::asText).toList();
+    cloudy.print(
+        answer,
+        services.isEmpty()
+            ? "No service of " + name + " is marked as disposable."
+            : "Data outside the volumes of " + String.join(", ", services) + " may be lost.");
+  }
+
   @Command(name = "restart", description = "Stops and starts a stack's containers.")
   void restart(@Parameters(paramLabel = "NAME") String name) {
     act(name, "restart", "The stack %s was restarted, and is up.");

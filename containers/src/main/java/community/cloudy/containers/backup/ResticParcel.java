@@ -85,6 +85,7 @@ final class ResticParcel implements Parcel {
   }
 
   private Copy replicate(String stack, Progress progress) {
+    stacks.storage().requireVolumes(stack);
     try {
       make();
       Copy copy = store(stack, progress);

@@ -26,6 +26,10 @@ record Survey(
    */
   SavedStack around(
       String stack, String reason, StackFiles files, Function<List<Place>, SavedStack> save) {
+    stacks.storage().requireVolumes(stack);
+    if (!reason.equals(Backups.BEFORE_UPDATE)) {
+      stacks.storage().layers().check(stack);
+    }
     Map<Place, Census> census = census(stack, files);
     List<Place> places = List.copyOf(census.keySet());
     coverage.vanished(stack).forEach(place -> census.put(place, NOTHING));

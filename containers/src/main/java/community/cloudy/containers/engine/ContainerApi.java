@@ -11,10 +11,12 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * What can be done with containers. {@code container} is a name or an id. May be called from any
@@ -342,5 +344,34 @@ public final class ContainerApi {
     } finally {
       permit.run();
     }
+  }
+
+  /**
+   * Returns up to {@code most} of the {@code wanted} paths that were added or changed in its
+   * writable layer, with their folders. The engine walks the whole image for that.
+   */
+  public List<String> changedPaths(String container, Predicate<String> wanted, int most) {
+    Names.container(container);
+    return connection.askOn(
+        Message.of("action-inspect-container", container),
+        opened -> {
+          List<String> paths = new ArrayList<>();
+          new LayerReader(opened, container)
+              .changes(
+                  path -> {
+                    if (paths.size() < most && wanted.test(path)) {
+                      paths.add(path);
+                    }
+                  });
+          return paths;
+        });
+  }
+
+  /** Returns the bytes of a file in one; 0 if it is no regular file, or not there. */
+  public long fileSize(String container, String path) {
+    Names.container(container);
+    return connection.askOn(
+        Message.of("action-inspect-container", container),
+        opened -> new LayerReader(opened, container).size(path));
   }
 }

@@ -148,7 +148,7 @@ public final class Engine implements AutoCloseable {
     }
   }
 
-  private static ObjectMapper mapper() {
+  static ObjectMapper mapper() {
     ObjectMapper mapper = new ObjectMapper();
     mapper
         .getFactory()

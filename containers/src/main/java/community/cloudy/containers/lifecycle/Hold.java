@@ -16,7 +16,7 @@ public record Hold(Kind kind, Message reason) {
     SUSPENDED,
     /** A disk is not mounted, and an empty folder is in its place. */
     MISSING_DISK,
-    /** The folder of a moved volume is gone. A restore creates it again. */
+    /** A volume, or the folder of a moved one, is gone. A restore creates it again. */
     MISSING_FOLDER,
     /** The stack is on a new box, and its backup is not restored yet. */
     AWAITS_DATA,

@@ -36,6 +36,7 @@ final class AppliedStacks {
 
   private final Disks disks;
   private final Moves moves;
+  private final LayerData layers;
 
   private final Swarm swarm;
   private final Supplier<Optional<Compose>> compose;
@@ -55,6 +56,7 @@ final class AppliedStacks {
 
     disks = new Disks(store, Mounted::all);
     moves = new Moves(store, engine);
+    layers = new LayerData(store, engine);
 
     this.swarm = swarm;
     this.compose = compose;
@@ -232,6 +234,14 @@ final class AppliedStacks {
   /** Returns a version's model with the folders of its moved volumes. */
   Yaml.Fields placed(String name, int version) {
     return Moved.placed(engine, name, Deployment.model(store.versions(name).runText(version)));
+  }
+
+  KnownVolumes volumes() {
+    return new KnownVolumes(store, engine);
+  }
+
+  LayerData layers() {
+    return layers;
   }
 
   /** Returns what moves volumes. */

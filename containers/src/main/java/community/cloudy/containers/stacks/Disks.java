@@ -92,7 +92,11 @@ final class Disks {
         .map(Mounted::place)
         .findFirst()
         .filter(disk -> disk.getNameCount() > 0)
-        .filter(disk -> disk.startsWith(REMOVABLE) || SYSTEM.stream().noneMatch(disk::startsWith));
+        .filter(disk -> !isSystem(disk));
+  }
+
+  static boolean isSystem(Path path) {
+    return !path.startsWith(REMOVABLE) && SYSTEM.stream().anyMatch(path::startsWith);
   }
 
   /** Returns where a folder lies when its links are followed; it need not exist. */

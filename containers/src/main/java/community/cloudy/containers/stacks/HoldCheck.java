@@ -53,6 +53,10 @@ final class HoldCheck {
                 holds.add(
                     new Hold(
                         Hold.Kind.MISSING_FOLDER, Message.of("moved-data-missing", folder, name))));
+    applied
+        .volumes()
+        .loss(name, record)
+        .ifPresent(reason -> holds.add(new Hold(Hold.Kind.MISSING_FOLDER, reason)));
     if (awaitsData(name, record)) {
       holds.add(new Hold(Hold.Kind.AWAITS_DATA, Message.of("backup-awaited", name)));
     }

@@ -98,8 +98,13 @@ public final class Relief {
     boolean unused = answer(name, Optional.of(reason));
     if (stacks.keeps(name)
         && (controllers.of(name).record().up() || !applied.containers(name).isEmpty())) {
-      stacks.down(name, Progress.NONE);
+      stacks.forceDown(name, Progress.NONE);
     }
+  }
+
+  /** Tells whether a stack is held because another node runs it. */
+  public boolean runsElsewhere(String name) {
+    return controllers.of(name).record().holds().containsKey(Hold.Kind.RUNS_ELSEWHERE);
   }
 
   /** Lets it be started again. */

@@ -16,8 +16,12 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipal;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 
 /** The folders and disks of stacks, as backups and restores need them. */
@@ -67,12 +71,63 @@ public final class StackStorage {
       new StackStore(root)
           .change(name, true, journal -> journal.with(change.apply(journal.state())));
       Files.setOwner(file, owner);
+      // They were the old box's.
+      KnownVolumes.forget(file.resolveSibling(""));
     }
   }
 
   /** Tells whether a stack on a new box has not got its data back yet. */
   public boolean awaitsData(String name) {
     return store.exists(name) && holds.awaitsData(name, store.journal(name).state());
+  }
+
+  /** Returns the volumes that a stack had and that are gone, by name. */
+  public Set<String> missingVolumes(String name) {
+    return applied.volumes().missing(name);
+  }
+
+  /** Returns what people are told of them, if there are any and no restore is at work. */
+  public Optional<Message> volumeLoss(String name) {
+    return store
+        .unlessGone(name, () -> store.journal(name).state())
+        .flatMap(record -> applied.volumes().loss(name, record));
+  }
+
+  /**
+   * Refuses while volumes are gone, so that no backup or replica without them becomes the newest.
+   */
+  public void requireVolumes(String name) {
+    Optional<Message> loss = volumeLoss(name);
+    if (loss.isPresent()) {
+      throw new StackException(Code.CONFLICT, loss.get());
+    }
+  }
+
+  /** Returns what notices data that are in a container instead of a volume. */
+  public LayerData layers() {
+    return applied.layers();
+  }
+
+  /**
+   * Returns the stacks that may write to each disk, by its mount point. A tenant's own disk is a
+   * quota, and not among them.
+   */
+  public Map<Path, Set<String>> disks() {
+    List<Mounted> mounted = Mounted.all();
+    Path docker = Path.of(engine.info().root());
+    Map<Path, Set<String>> disks = new TreeMap<>();
+    for (String name : store.names()) {
+      Set<Path> folders = new TreeSet<>(Set.of(docker));
+      if (store.tenancy().owner(name).isEmpty()) {
+        store.unlessGone(name, () -> HostData.writable(lastRun(name))).ifPresent(folders::addAll);
+      }
+      folders.stream()
+          .map(Disks::real)
+          .filter(folder -> !Disks.isSystem(folder))
+          .map(folder -> Disks.disk(folder, mounted).orElse(Path.of("/")))
+          .forEach(disk -> disks.computeIfAbsent(disk, any -> new TreeSet<>()).add(name));
+    }
+    return disks;
   }
 
   /** Returns a file that the node's own backup holds, and that goes when the stack is removed. */

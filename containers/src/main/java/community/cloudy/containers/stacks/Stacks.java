@@ -91,6 +91,8 @@ public final class Stacks {
     relief = new Relief(this, applied, updates, controllers);
     allowances = new Allowances(store, controllers, clock);
     storage = new StackStorage(store, applied, controllers.holds(), engine);
+    store.hooks().listen(applied.volumes());
+    store.hooks().listen(applied.layers());
   }
 
   /** Returns who may open the stacks' web sites. */
@@ -414,12 +416,30 @@ public final class Stacks {
         });
   }
 
+  /** Brings it up although volumes are gone; Docker creates them empty. */
+  public void startEmpty(String name, Progress progress) {
+    change(
+        name,
+        progress,
+        stack -> {
+          KnownVolumes.forget(store.state(name));
+          updates.up(name, progress);
+          log.info("stack started without its data name={}", name);
+        });
+  }
+
   /**
    * Takes it down, and keeps it so; its data stay. Ends what is being done to bring it up or to
    * change it, if that goes on.
    */
   public void down(String name, Progress progress) {
     managed(name);
+    applied.layers().requireNone(name);
+    forceDown(name, progress);
+  }
+
+  /** Takes it down whatever is in its containers: two nodes must never both run it. */
+  void forceDown(String name, Progress progress) {
     controllers.inTurn(
         name,
         Turn.TAKE_DOWN,

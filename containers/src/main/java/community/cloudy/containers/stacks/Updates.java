@@ -212,6 +212,7 @@ final class Updates {
       String by,
       Saving saving,
       Progress progress) {
+    stacks.layers().requireNone(name);
     resolved.notes().forEach(progress::note);
     resolved.run().ifPresent(saving::judged);
     Journal known = withWhatOthersMade(name, journal, by);
@@ -235,6 +236,7 @@ final class Updates {
 
   /** Brings the applied files up with other images, as a new version. */
   void renew(String name, List<ImagePin> pins, String by, Saving saving, Progress progress) {
+    stacks.layers().requireNone(name);
     Journal journal = store.journal(name).up(true);
     Versions versions = store.versions(name);
     int version =
@@ -289,6 +291,8 @@ final class Updates {
   }
 
   void rollback(String name, int version, Saving saving, Progress progress) {
+    stacks.layers().requireNone(name);
+
     images(name).adopt();
     if (store.journal(name).up()) {
       controllers.runtime(name).fetch(version, progress);
@@ -338,6 +342,8 @@ final class Updates {
       throw Moves.refusal(name, Message.of("move-only-own"));
     }
     controllers.holds().requireDisks(name);
+    stacks.layers().requireNone(name);
+
     StackData data = stacks.data(name, journal);
     List<Place> volumes = stacks.moves().volumes(name, data, disk);
     Path folder = Moves.folder(disk, name, clock.instant());
@@ -360,6 +366,9 @@ final class Updates {
   /** Removes it after {@code first}, which may back it up. */
   void remove(String name, boolean keepData, Runnable first, Progress progress) {
     StackController stack = controllers.of(name);
+    if (keepData) {
+      stacks.layers().requireNone(name);
+    }
     stack.admitRemoval(keepData, progress);
     List<Place> own = stacks.data(name, store.journal(name)).own();
     stack.run(

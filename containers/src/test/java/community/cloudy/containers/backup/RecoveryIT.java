@@ -13,6 +13,7 @@ import community.cloudy.containers.data.Carrier;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.engine.EngineConfig;
 import community.cloudy.containers.stacks.JobRunner;
+import community.cloudy.containers.stacks.Saving;
 import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.StackKeeper;
 import community.cloudy.containers.stacks.StackStorage;
@@ -338,5 +339,60 @@ final class RecoveryIT {
     assertThat(Thread.interrupted()).isTrue();
     assertThat(inspect(".State.Status")).isEqualTo("running");
     assertThat(dockerd.docker("ps", "-q", "--filter", "label=" + Carrier.LABEL)).isEmpty();
+  }
+
+  @Test
+  void aVanishedVolumeHoldsTheStackUntilARestoreSucceeds() throws Exception {
+    create(KilledAgent.app("true", ""));
+    String good = backups.create("app", "asked", Progress.NONE).id();
+    stacks.down("app", Progress.NONE);
+    inVolumes("touch /a/migrated");
+    String bad = backups.create("app", "asked", Progress.NONE).id();
+    dockerd.docker("volume", "rm", "app_a");
+    startAgent();
+
+    assertHeld();
+    assertThat(engine.volumes().find("app_a")).isEmpty();
+    assertThatThrownBy(() -> backups.restore(bad, Optional.empty(), true, "ana", Progress.NONE))
+        .hasMessageContaining("unhealthy");
+    assertHeld();
+
+    backups.restore(good, Optional.empty(), true, "ana", Progress.NONE);
+    stacks.up("app", Progress.NONE);
+    assertThat(files()).isEqualTo("/a/first /b/first");
+  }
+
+  private void assertHeld() {
+    String gone = "are gone: app_a";
+    assertThatThrownBy(() -> stacks.up("app", Progress.NONE)).hasMessageContaining(gone);
+    assertThatThrownBy(() -> backups.create("app", "asked", Progress.NONE))
+        .hasMessageContaining(gone);
+    assertThatThrownBy(() -> backups.parcel("app", "secret").pack("app", Progress.NONE))
+        .hasMessageContaining(gone);
+  }
+
+  @Test
+  void filesBesideEmptyVolumesStopAnUpdateButCachesAndLogsDoNot() throws Exception {
+    stacks.create("app", KilledAgent.app("true", ""), "ana", Progress.NONE);
+    startAgent();
+    String fill = "for f in %s; do mkdir -p ${f%%/*}; dd if=/dev/zero of=$f bs=1k count=600; done";
+    inApp(
+        fill.formatted(
+            "/tmp/x /var/cache/x.sqlite /app/logs/x /app/out.log.1 /app/x.pyc /root/.npm/x"));
+    updateTo("echo 2");
+
+    inApp(fill.formatted("/srv/uploads/roof.jpg"));
+    assertThatThrownBy(() -> updateTo("echo 3")).hasMessageContaining("app:/srv/uploads");
+    assertThatThrownBy(() -> stacks.remove("app", true, Progress.NONE))
+        .hasMessageContaining("app:/srv/uploads");
+
+    inApp("cp /srv/uploads/* /a");
+    updateTo("echo 3");
+    assertThat(files()).isEqualTo("/a/roof.jpg");
+  }
+
+  private void updateTo(String script) {
+    stacks.update(
+        "app", KilledAgent.app(script, ""), Optional.empty(), "ana", Saving.NONE, Progress.NONE);
   }
 }

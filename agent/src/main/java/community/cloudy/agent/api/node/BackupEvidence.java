@@ -48,6 +48,7 @@ record BackupEvidence(Node node) {
               entries.stream().filter(it -> it.schedule().stack().equals(stack)).findFirst(),
               unsaved.stream().filter(it -> it.stack().equals(stack)).findFirst(),
               backups.coverage().of(stack),
+              host.stacks().storage().layers().problem(stack),
               schedules.loss(stack),
               saved.stream()
                   .filter(it -> it.stack().equals(stack))
@@ -78,6 +79,7 @@ record BackupEvidence(Node node) {
   private static boolean hasData(Verdict it) {
     return it.schedule().isPresent()
         || it.unsaved().isPresent()
+        || it.inContainer().isPresent()
         || !it.places().missing().isEmpty()
         || !it.places().declined().isEmpty();
   }

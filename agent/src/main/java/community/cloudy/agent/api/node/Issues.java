@@ -4,16 +4,21 @@ import community.cloudy.agent.api.call.Node;
 import community.cloudy.agent.api.hosting.Hosting;
 import community.cloudy.agent.box.BoxIssues;
 import community.cloudy.agent.box.RootService;
+import community.cloudy.agent.containers.DataDisks;
 import community.cloudy.agent.modules.ModuleState;
+import community.cloudy.base.Message;
 import community.cloudy.base.Printable;
 import community.cloudy.base.RefusedException;
+import community.cloudy.containers.engine.EngineException;
 import community.cloudy.containers.stacks.Stack;
+import community.cloudy.containers.stacks.Stacks;
 import community.cloudy.services.spi.Issue;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -115,11 +120,7 @@ public final class Issues {
                         "stack",
                         () -> {
                           stacks.addAll(host.stacks().list());
-                          // A suspended tenant's stacks are stopped on purpose.
-                          return OwnFindings.ofStacks(
-                              stacks.stream()
-                                  .filter(it -> host.stacks().tenancy().hold(it.name()).isEmpty())
-                                  .toList());
+                          return ofStacks(host.stacks(), stacks);
                         }))
             .orElse(List.of());
     Slow slow = slow(stacks.stream().map(Stack::name).toList(), maxAge);
@@ -138,6 +139,47 @@ public final class Issues {
     found.addAll(ofStacks);
     found.addAll(slow.findings());
     return new Report(found, modules, stacks, slow.verdicts());
+  }
+
+  /** A volume that is gone also concerns a stack that is down, and says more than that it fails. */
+  private List<Finding> ofStacks(Stacks all, List<Stack> stacks) {
+    List<Finding> found = new ArrayList<>();
+    List<Stack> others = new ArrayList<>();
+    for (Stack stack : stacks) {
+      String name = stack.name();
+      Optional<Message> loss =
+          stack.managed() && stack.services().isPresent()
+              ? all.storage().volumeLoss(name)
+              : Optional.empty();
+      if (loss.isPresent()) {
+        found.add(
+            Finding.of(
+                Issue.failing("stack " + name, loss.get(), node.clock().instant()),
+                Map.of("stack", name)));
+      } else if (all.tenancy().hold(name).isEmpty()) {
+        // A suspended tenant's stacks are stopped on purpose.
+        others.add(stack);
+      }
+    }
+    boolean isWhole = found.isEmpty();
+    OwnFindings.ofStacks(others).stream()
+        .filter(it -> isWhole || it.diagnosis() != Diagnosis.STACKS_WELL)
+        .forEach(found::add);
+    return found;
+  }
+
+  private List<Finding> dataDisks() {
+    long keepFree = node.config().containers().apps().keepFree();
+    try {
+      return node.containers().stream()
+          .map(host -> new DataDisks(host.stacks(), node.config().node().data(), keepFree))
+          .flatMap(it -> it.issues(node.clock().instant()).stream())
+          .map(Finding::of)
+          .toList();
+    } catch (EngineException e) {
+      // The check of the stacks reports the engine.
+      return List.of();
+    }
   }
 
   private List<Finding> box() {
@@ -159,6 +201,7 @@ public final class Issues {
     List<Verdict> verdicts = new ArrayList<>();
     List<Finding> found =
         new ArrayList<>(check("backup", () -> BackupFindings.of(node, verdicts::addAll)));
+    found.addAll(check("disk", this::dataDisks));
     found.addAll(check("config", doctor::setup));
     Slow made = new Slow(now, stacks, verdicts, found);
     last.updateAndGet(other -> other != null && other.begun().isAfter(now) ? other : made);

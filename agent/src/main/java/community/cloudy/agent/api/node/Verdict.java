@@ -1,8 +1,10 @@
 package community.cloudy.agent.api.node;
 
+import community.cloudy.base.Message;
 import community.cloudy.base.Printable;
 import community.cloudy.containers.backup.Coverage;
 import community.cloudy.containers.backup.Schedules;
+import community.cloudy.services.spi.Issue;
 import community.cloudy.services.spi.restore.OffSite;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,6 +21,7 @@ import java.util.stream.Stream;
  * @param schedule how it is backed up by itself
  * @param unsaved why it is not, if it has data
  * @param places what was decided of its host folders
+ * @param inContainer which of its data are in a container, and so in no backup
  * @param loss files that vanished or changed since a pinned backup
  * @param newest its newest backup on this box
  * @param copy its newest copy off the box
@@ -31,6 +34,7 @@ record Verdict(
     Optional<Schedules.Entry> schedule,
     Optional<Schedules.Unsaved> unsaved,
     Coverage.State places,
+    Optional<Message> inContainer,
     Optional<Schedules.Loss> loss,
     Optional<Local> newest,
     Optional<OffSite.Held> copy,
@@ -90,6 +94,11 @@ record Verdict(
    * lack: neither may hide the other.
    */
   List<Finding> findings() {
+    if (inContainer.isPresent()) {
+      Issue issue = Issue.failing("backup " + stack, inContainer.get(), now);
+      return Stream.concat(Stream.of(Finding.of(issue, Map.of("stack", stack))), failure().stream())
+          .toList();
+    }
     Optional<Finding> gap =
         failure().or(this::unscheduled).or(() -> schedule.flatMap(this::localGap));
     Optional<Finding> offSite =

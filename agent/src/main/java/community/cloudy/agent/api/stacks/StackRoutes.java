@@ -76,6 +76,18 @@ public final class StackRoutes {
         Route.post(
             "importStack", OPERATOR, one + "/import", Deed.of("backup.restore"), imports::restore),
         Route.post("upStack", OPERATOR, one + "/up", Deed.of("stack.up"), endpoint::up),
+        Route.post(
+            "startStackEmpty",
+            OPERATOR,
+            one + "/start-empty",
+            Deed.of("stack.start-empty"),
+            endpoint::startEmpty),
+        Route.post(
+            "chooseStackDisposable",
+            OPERATOR,
+            one + "/disposable",
+            new Deed("stack.disposable", "undo"),
+            endpoint::disposable),
         Route.post("downStack", OPERATOR, one + "/down", Deed.of("stack.down"), endpoint::down),
         Route.post(
             "restartStack",

@@ -57,6 +57,12 @@ public final class StackWords {
         .asks(StackImportEndpoint.StackImport.class);
     api.does("upStack", "Brings a stack up, and keeps it so; newer images make that an update.")
         .asks(StacksEndpoint.StackUp.class);
+    api.does("startStackEmpty", "Brings a stack up although volumes are gone; they begin empty.");
+    api.tells(
+            "chooseStackDisposable",
+            "Says that the data found inside a stack's containers may be lost.",
+            StacksEndpoint.StackDisposable.class)
+        .asks(StacksEndpoint.StackDisposableChoose.class);
     api.does("downStack", "Takes a stack down, and keeps it so; its volumes stay.");
     api.does("restartStack", "Stops and starts a stack's containers.");
     api.does("moveStack", "Moves a stack's volumes to another disk; it stands still meanwhile.")

@@ -285,6 +285,24 @@ final class StacksEndpoint {
     return job(call, "stack.restart", name(call), (stacks, p) -> stacks.restart(name(call), p));
   }
 
+  CompletableFuture<Reply> startEmpty(Call call) {
+    call.body().end();
+    return job(call, "stack.up", name(call), (stacks, p) -> stacks.startEmpty(name(call), p));
+  }
+
+  record StackDisposableChoose(@Doc("Takes it back for all its services.") boolean undo) {}
+
+  record StackDisposable(
+      @Doc("Those whose containers may be removed with the data in them.") List<String> services) {}
+
+  CompletableFuture<Reply> disposable(Call call) {
+    boolean undo = call.body().as(StackDisposableChoose.class).undo();
+    return engine.answer(
+        host ->
+            new StackDisposable(
+                List.copyOf(host.stacks().storage().layers().setDisposable(name(call), !undo))));
+  }
+
   record StackMove(
       @Doc(
               value = "A folder on the disk; the volumes go to cloudy-data in it.",

@@ -40,6 +40,7 @@ public final class TenantRules {
     open(
         Subject.STACK,
         "restartStack rollbackStack updateApp appLogin appSettings changeAppSettings runAppAction openApp createBackup");
+    open(Subject.STACK, "startStackEmpty chooseStackDisposable");
     open(Subject.NEW_STACK, "installApp createStack validateStack uploadImport importStack");
     open(Subject.CONTAINER, "container containerLogs containerStats containerTop");
     open(

@@ -2,6 +2,7 @@ package community.cloudy.agent.api.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import community.cloudy.base.Message;
 import community.cloudy.containers.backup.Coverage;
 import community.cloudy.containers.backup.Retention;
 import community.cloudy.containers.backup.Schedule;
@@ -31,6 +32,7 @@ final class BackupFindingsTest {
     Coverage.State places = new Coverage.State(false, Set.of(), Map.of());
     Optional<Schedules.Loss> loss = Optional.empty();
     Optional<Instant> made = Optional.of(NIGHT);
+    Optional<Message> inContainer = Optional.empty();
     boolean damaged;
     boolean exceedsCopy;
     List<String> images = List.of();
@@ -50,6 +52,7 @@ final class BackupFindingsTest {
         Optional.of(new Schedules.Entry(schedule, app.last, app.problem, true)),
         app.unsaved,
         app.places,
+        app.inContainer,
         app.loss,
         app.made.map(
             it -> new Verdict.Local(it, app.damaged, app.read, List.of(), app.exceedsCopy)),
@@ -81,6 +84,7 @@ final class BackupFindingsTest {
     lacks(
         "backup-loss",
         app -> app.loss = Optional.of(new Schedules.Loss(List.of("pics"), "id", NIGHT, false)));
+    lacks("reported-failure", app -> app.inContainer = Optional.of(Message.uncoded("db:/data")));
     lacks("backup-missed", app -> app.problem = "no room");
     lacks("backup-damaged", app -> app.damaged = true);
     lacks(
