@@ -143,7 +143,6 @@ class App(Part):
         if not self.node2.call("modules/copies/guests")["guests"]:
             until("node2 offers no storage", lambda: self.node1.cloudy("copies", "ask", "node2", "100m"))
         until("node2 is not asked", lambda: self.node2.cloudy("copies", "allow", "node1", "100m"))
-        # By itself the node may take an hour to schedule a new stack, and gives no verdict until then.
         self.node1.cloudy("backup", "schedule", STACK)
         self.node1.cloudy("backup", "create", STACK)
         until("the backup does not reach node2", lambda: self.node1.cloudy("copies", "now"))

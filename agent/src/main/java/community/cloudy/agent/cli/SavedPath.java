@@ -5,6 +5,7 @@ import community.cloudy.services.spi.cli.CliException;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Files of a stack, as people type them: {@code photos:/2026/roof.jpg}.
@@ -12,6 +13,9 @@ import java.util.Optional;
  * @param path empty for all of its data
  */
 record SavedPath(String stack, String path) {
+  /** The reasons of backups with the side of a split brain that did not go on. */
+  private static final Set<String> DIVERGED = Set.of("set aside", "for a neighbour");
+
   static SavedPath read(String text) {
     String stack = text.replaceFirst(":.*", "");
     return new SavedPath(stack, text.substring(Math.min(text.length(), stack.length() + 1)));
@@ -28,6 +32,7 @@ record SavedPath(String stack, String path) {
     Instant latest = asOf.map(when -> AsOf.read(when, now, ZoneId.systemDefault())).orElse(now);
     for (JsonNode saved : client.get("/v1/backups").path("backups")) {
       if (saved.path("stack").asText().equals(stack)
+          && !DIVERGED.contains(saved.path("reason").asText())
           && !Instant.parse(saved.path("made").asText()).isAfter(latest)) {
         return saved.path("id").asText();
       }

@@ -153,6 +153,7 @@ public final class AppsHost implements AutoCloseable {
       InstantSource clock,
       RandomGenerator random) {
     AppsHost host = new AppsHost(config.apps(), engine, stacks, state, address, clock, random);
+    host.schedules.followOperations();
     var unused =
         Recurring.begin(
             host.timer,

@@ -9,6 +9,7 @@ import community.cloudy.containers.access.ReadRules;
 import community.cloudy.containers.apps.AppFailover;
 import community.cloudy.containers.backup.Parcel;
 import community.cloudy.containers.data.Changes;
+import community.cloudy.containers.data.Place;
 import community.cloudy.containers.data.Sizes;
 import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.containers.engine.Container;
@@ -24,6 +25,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -83,7 +85,11 @@ record HostApps(ContainerHost host) implements Apps {
   @Override
   public Changes changes(String stack) {
     Stacks stacks = host.stacks();
-    try (var data = new Changes.Reader(host.engine(), stacks.data(stack).own(), stacks.work())) {
+    // Reading a volume that is gone would create it.
+    Set<String> gone = stacks.storage().missingVolumes(stack);
+    List<Place> places =
+        stacks.data(stack).own().stream().filter(it -> !gone.contains(it.source())).toList();
+    try (var data = new Changes.Reader(host.engine(), places, stacks.work())) {
       StackFiles files = stacks.appliedFiles(stack);
       return AppFailover.among(files.content()).changes(data, files.hash());
     } catch (IOException e) {
@@ -118,6 +124,11 @@ record HostApps(ContainerHost host) implements Apps {
   @Override
   public String setAside(String stack) {
     return host.apps().backups().setAside(stack).id();
+  }
+
+  @Override
+  public void backUpSoon(String stack) {
+    host.apps().schedules().backUpSoon(stack);
   }
 
   @Override

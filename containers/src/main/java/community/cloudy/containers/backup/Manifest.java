@@ -402,6 +402,7 @@ public record Manifest(
     return reason.equals(BEFORE_RESTORE)
         || reason.equals(BEFORE_REMOVAL)
         || reason.equals(SET_ASIDE)
+        || reason.equals(ResticParcel.REASON)
         || ROLLED_BACK.contains(reason);
   }
 

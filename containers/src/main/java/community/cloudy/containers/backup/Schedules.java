@@ -7,7 +7,9 @@ import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
 import community.cloudy.base.SafeFile;
 import community.cloudy.containers.engine.EngineException;
+import community.cloudy.containers.lifecycle.StackRecord;
 import community.cloudy.containers.stacks.StackException;
+import community.cloudy.containers.stacks.StackListener;
 import community.cloudy.containers.stacks.Stacks;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -61,6 +63,7 @@ public final class Schedules {
   private final Choices choices;
   private final Map<String, Entry> entries = new TreeMap<>();
   private final Map<String, Look> looks = new ConcurrentHashMap<>();
+  private final Map<String, Instant> layersChecked = new ConcurrentHashMap<>();
   private volatile String saving = "";
   private volatile boolean stopped;
 
@@ -352,9 +355,69 @@ public final class Schedules {
       if (holds
           && stacks.isRestored(schedule.stack())
           && !stopped
-          && (isDue(entry) || isNewlyDamaged(entry))) {
+          && (isDue(entry) || isNewlyDamaged(entry) || request(schedule.stack()).get().due())
+          && !hasDiverged(schedule.stack())) {
         run(entry);
       }
+    }
+  }
+
+  /** Whether a stack is to be backed up ahead of its schedule. */
+  record Request(boolean due) {}
+
+  private JsonFile<Request> request(String stack) {
+    return new JsonFile<>(
+        stacks.storage().stateFile(stack, "backup-due.json"), Request.class, new Request(false));
+  }
+
+  /** Has the next {@link #run} back up a stack with a schedule, also after a crash. */
+  public void backUpSoon(String stack) {
+    request(stack).change(any -> new Request(true));
+  }
+
+  /** Data that were set aside may yet be rejected, and must not come back as an ordinary backup. */
+  private boolean hasDiverged(String stack) {
+    return stacks.relief().runsElsewhere(stack)
+        && backups
+            .files()
+            .about(backups.list().stream().filter(it -> it.stack().equals(stack)).limit(1).toList())
+            .values()
+            .stream()
+            .anyMatch(it -> it.reason().equals(Manifest.SET_ASIDE));
+  }
+
+  /** Has each stack scheduled as soon as an operation gives it data. */
+  public void followOperations() {
+    Set<String> changed = ConcurrentHashMap.newKeySet();
+    stacks
+        .hooks()
+        .listen(
+            new StackListener() {
+              @Override
+              public void changing(String stack, StackRecord before, StackRecord after) {
+                if (before.applied() != after.applied() || before.up() != after.up()) {
+                  changed.add(stack);
+                }
+              }
+
+              @Override
+              public void turnEnded(String stack, StackRecord record) {
+                if (changed.remove(stack)
+                    && !stopped
+                    && record.applied() != 0
+                    && !stacks.isTrial(stack)) {
+                  operationEnded(stack);
+                }
+              }
+            });
+  }
+
+  /** Measures nothing, because the operation's caller waits. */
+  private void operationEnded(String stack) {
+    layersChecked.remove(stack);
+    looks.computeIfPresent(stack, (name, look) -> new Look(Instant.MIN, look.size()));
+    if (of(stack).isEmpty() && !backups.survey().wanted(stack, stacks.files(stack)).isEmpty()) {
+      chooseHour(stack);
     }
   }
 
@@ -382,6 +445,7 @@ public final class Schedules {
     // A run that was cut short is repeated, but not for ever: it may be what brings the box down.
     int attempt = attempts.getOrDefault(stack, 0) + 1;
     if (attempt > MOST_ATTEMPTS) {
+      request(stack).change(any -> new Request(false));
       attempts.remove(stack);
       mark(
           new Entry(
@@ -400,6 +464,7 @@ public final class Schedules {
     saving = stack;
     try {
       String problem = saver.save(entry.schedule(), yielding());
+      request(stack).change(it -> new Request(it.due() && stopped));
       boolean isGone = !stacks.keeps(entry.schedule().stack());
       mark(
           stopped && !problem.isEmpty()
@@ -429,6 +494,13 @@ public final class Schedules {
     }
     names.forEach(backups.coverage()::measureOpen);
     Instant before = clock.instant().minus(LOOK_AGAIN);
+    layersChecked.keySet().retainAll(names);
+    for (String stack : names) {
+      if (layersChecked.getOrDefault(stack, Instant.MIN).isBefore(before)) {
+        layersChecked.put(stack, clock.instant());
+        stacks.storage().layers().check(stack);
+      }
+    }
     for (String stack : bare) {
       Look look = looks.get(stack);
       if (look == null || look.at().isBefore(before)) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import community.cloudy.containers.Dockerd;
 import community.cloudy.containers.Progress;
+import community.cloudy.containers.stacks.Saving;
 import community.cloudy.containers.stacks.StackFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -265,5 +266,39 @@ final class EachNightIT {
                 "sh",
                 "-c",
                 command);
+  }
+
+  @Test
+  void aStackThatGetsDataIsScheduledWithoutWaitingAnHour() throws IOException {
+    Schedules schedules = ofNewNode();
+    pass(schedules, Duration.ZERO);
+    schedules.followOperations();
+    node.stacks()
+        .update(
+            "clock",
+            node.stacks().files("wiki"),
+            Optional.empty(),
+            "ana",
+            Saving.NONE,
+            Progress.NONE);
+    schedules.stop();
+    assertThat(schedules.of("clock")).isPresent();
+  }
+
+  @Test
+  void theDivergedSideIsNotBackedUpAgainAndAFailbackIsAtOnce() throws IOException {
+    Schedules schedules = ofNewNode();
+    pass(schedules, Duration.ZERO);
+    node.stacks().relief().hold("wiki", "It runs at cellar.");
+    SavedStack aside = backups().setAside("wiki");
+    pass(schedules, Duration.ofDays(1));
+    node.stacks().relief().release("wiki");
+    assertThat(backups().list()).extracting(SavedStack::id).containsExactly(aside.id());
+    pass(schedules, Duration.ofMinutes(1));
+
+    schedules.backUpSoon("wiki");
+    pass(open(), Duration.ofMinutes(1));
+    pass(open(), Duration.ofMinutes(1));
+    assertThat(backups().list().get(0).made()).isEqualTo(now.minusSeconds(60));
   }
 }

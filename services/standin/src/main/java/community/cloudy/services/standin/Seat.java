@@ -272,6 +272,10 @@ final class Seat {
       // They are the app's only data, whether it is well with them or not.
       attempts.now(Kind.RUN, () -> apps.up(stack()));
     }
+    if (isHome && !claim().isHome()) {
+      // The newest backup lacks what was written meanwhile, and may be of a rejected side.
+      apps.backUpSoon(stack());
+    }
     int number = claim().number() + (claim().isHome() == isHome ? 2 : 1);
     Claim mine =
         new Claim(

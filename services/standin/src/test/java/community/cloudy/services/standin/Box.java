@@ -37,6 +37,7 @@ final class Box implements Apps, Parcel {
   boolean isShown;
   boolean runs;
   boolean isFull;
+  Set<Integer> scheduledBackup = Set.of();
   boolean hasEngine = true;
 
   /** Stands for the stack's files; a copy of "broken" ones does not start. */
@@ -186,6 +187,11 @@ final class Box implements Apps, Parcel {
   @Override
   public void letGo(String stack) {
     isHeld = false;
+  }
+
+  @Override
+  public void backUpSoon(String stack) {
+    scheduledBackup = Set.copyOf(data);
   }
 
   @Override

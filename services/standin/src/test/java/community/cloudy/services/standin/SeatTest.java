@@ -161,6 +161,7 @@ final class SeatTest {
 
     assertThat(attic.takesChanges()).isTrue();
     assertThat(attic.data).isEqualTo(own ? Set.of(1, 3) : Set.of(1, 2, 4));
+    assertThat(attic.scheduledBackup).isEqualTo(attic.data);
     assertThat(Standing.of(attic.seat).kept().stream().map(attic.backups::get))
         .contains(own ? Set.of(1, 2, 4) : Set.of(1, 3));
   }

@@ -57,6 +57,9 @@ public interface Apps {
   /** Makes a backup of a stack that stays until somebody deletes it, and returns its ID. */
   String setAside(String stack);
 
+  /** Has a stack backed up ahead of its schedule, if it has one; returns at once. */
+  default void backUpSoon(String stack) {}
+
   /** Takes down what {@link Parcel#show} brought up, if it did; its images and its room stay. */
   void hide(String stack);
 
