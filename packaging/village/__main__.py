@@ -22,9 +22,11 @@ from collections.abc import Iterator
 from itertools import chain
 from pathlib import Path
 
+sys.path.insert(1, str(Path(__file__).resolve().parents[1]))  # For the lab.
+
 import people
-from box import until
 from first_day import settle, upgrade
+from lab.commands import within
 from standby import fail_over
 from troubles import TROUBLES
 from village import Complaint, Made, Village
@@ -115,7 +117,7 @@ class Life:
             return not first
 
         begun = time.monotonic()
-        if until(self.patience, is_well):
+        if within(self.patience, is_well):
             self.say(f"all is well, after {time.monotonic() - begun:.0f} s")
             return []
         return list(people.complaints(self.village)) or [f"it took {time.monotonic() - begun:.0f} s"]

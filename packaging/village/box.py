@@ -1,91 +1,38 @@
 """A box of the village: its own network, disk, clock and processes.
 
 The disk is a file system of its own in a file. `cut_power` ends it as a power cut does: what was not
-synced by then is lost, and the next start finds what a disk would have. The clock is moved by `clock.c`;
-programs written in Go do not see that, and go by the machine's.
+synced by then is lost, and the next start finds what a disk would have.
 """
 from __future__ import annotations
 
-import fcntl
-import http.client
 import json
 import os
 import signal
-import socket
-import struct
 import subprocess
-import time
-from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
+from lab import Failure, Lab, disk, link, rest, router
+from lab.clock import Clock
+from lab.commands import run, within
+
 HERE = Path(__file__).resolve().parent
-# What ext4 has for tests of exactly this: nothing more reaches the disk, not even its journal.
-SHUTDOWN, AND_LOSE_ALL = 0x8004587D, 2
-SIZE = "4g"
-
-
-class Trouble(Exception):
-    """Something of the rig itself did not work; no fault of the village."""
-
-
-def run(*command: str) -> str:
-    done = subprocess.run(command, capture_output=True, text=True)
-    if done.returncode:
-        raise Trouble(f"{' '.join(command)}: {done.stderr.strip() or done.stdout.strip()}")
-    return done.stdout
-
-
-def until(seconds: float, is_so: Callable[[], bool]) -> bool:
-    """Waits until something is so; tells whether it came."""
-    end = time.monotonic() + seconds
-    pause = 0.2
-    while not is_so():
-        if time.monotonic() > end:
-            return False
-        time.sleep(pause)
-        pause = min(2.0, pause * 1.3)  # Asking takes from the cores that the boxes need.
-    return True
-
-
-def lose_unsynced(disk: Path) -> None:
-    """Lets nothing more reach a disk."""
-    descriptor = os.open(disk, os.O_RDONLY)
-    fcntl.ioctl(descriptor, SHUTDOWN, struct.pack("I", AND_LOSE_ALL))
-    os.close(descriptor)
-
-
-class Local(http.client.HTTPConnection):
-    """A connection to an agent's socket."""
-
-    def __init__(self, path: str) -> None:
-        super().__init__("localhost", timeout=60)
-        self.path = path
-
-    def connect(self) -> None:
-        self.sock = socket.socket(socket.AF_UNIX)
-        self.sock.settimeout(self.timeout)
-        self.sock.connect(self.path)
+SIZE, BEHIND_ROUTER = "4g", "192.168.1.50"
 
 
 class Bridge:
     """What the boxes' links are plugged into, with a place from which people look."""
 
-    def __init__(self, name: str, network: str) -> None:
-        self.space, self.network = name, network
-        run("ip", "netns", "add", name)
-        run("ip", "-n", name, "link", "set", "lo", "up")
-        run("ip", "-n", name, "link", "add", "village", "type", "bridge")
-        run("ip", "-n", name, "address", "add", f"{network}.254/24", "dev", "village")
-        run("ip", "-n", name, "link", "set", "village", "up")
+    def __init__(self, folder: Path, network: str) -> None:
+        folder.mkdir()
+        self.lab, self.network = Lab(folder), network
+        self.switch = self.lab.host("switch")
+        link.make_switch(self.switch, f"{network}.254")
 
     def ask(self, *command: str, seconds: float = 20) -> subprocess.CompletedProcess[str]:
         """Runs a command where people are: on the community's network, on no box."""
-        words = ["ip", "netns", "exec", self.space, "timeout", str(seconds), *command]
+        words = self.switch.in_network("timeout", str(seconds), *command)
         return subprocess.run(words, capture_output=True, text=True, errors="replace")
-
-    def close(self) -> None:
-        subprocess.run(["ip", "netns", "del", self.space], check=False)
 
 
 class Box:
@@ -98,37 +45,16 @@ class Box:
         self.bridge, self.folder, self.name, self.number = bridge, folder / name, name, number
         self.tree, self.debian, self.newest = tree, debian, newest
         self.ip = f"{bridge.network}.{number}"
-        self.space, self.image = f"{bridge.space}{number}", folder / f"{name}.img"
-        self.edge = self.space  # What is plugged into the village: the box, or its router.
-        self.offset = 0
+        self.network = bridge.lab.host(name)  # It outlasts power cuts, and so do the faults of its link.
+        self.edge = self.network  # What is plugged into the village: the box, or its router.
         self.first: subprocess.Popen[bytes] | None = None
         self.programs: dict[str, list[str]] = {}
         self.disks: dict[str, Path] = {}  # Those beside its own, by where they are mounted.
         self.folder.mkdir(parents=True)
-        run("truncate", "-s", SIZE, str(self.image))
-        run("mkfs.ext4", "-q", "-m", "1", str(self.image))
-        run("ip", "netns", "add", self.space)
-        run("ip", "-n", self.space, "link", "set", "lo", "up")
-        run(
-            "ip",
-            "link",
-            "add",
-            "eth0",
-            "netns",
-            self.space,
-            "type",
-            "veth",
-            "peer",
-            "name",
-            f"to{number}",
-            "netns",
-            bridge.space,
-        )
-        run("ip", "-n", bridge.space, "link", "set", f"to{number}", "master", "village", "up")
-        run("ip", "-n", self.space, "address", "add", f"{self.ip}/24", "dev", "eth0")
-        run("ip", "-n", self.space, "link", "set", "eth0", "up")
-        run("ip", "-n", self.space, "route", "add", "default", "dev", "eth0")
-        self.set_clock(0)
+        self.image = disk.create(folder / f"{name}.img", SIZE)
+        self.clock = Clock(self.folder / "clock")
+        link.plug(self.network, bridge.switch, self.ip)
+        self.network.sh("ip route add default dev eth0")
 
     @property
     def is_on(self) -> bool:
@@ -154,9 +80,7 @@ class Box:
         with open(self.folder / "boot.log", "ab") as log:
             self.first = subprocess.Popen(
                 [
-                    "nsenter",
-                    f"--net=/run/netns/{self.space}",
-                    "unshare",
+                    *self.network.in_network("unshare"),
                     "--mount",
                     "--uts",
                     "--pid",
@@ -174,8 +98,8 @@ class Box:
                 stdout=log,
                 stderr=log,
             )
-        if not until(60, lambda: (self.folder / "up").exists()):
-            raise Trouble(f"{self.name} does not boot: see {self.folder}/boot.log")
+        if not within(60, lambda: (self.folder / "up").exists()):
+            raise Failure(f"{self.name} does not boot: see {self.folder}/boot.log")
         children = Path(f"/proc/{self.first.pid}/task/{self.first.pid}/children").read_text().split()
         self.pid = int(children[0])
         for place in self.disks:
@@ -185,8 +109,8 @@ class Box:
 
     def cut_power(self) -> None:
         """Ends all at once. What was written and not synced is gone."""
-        for disk in (self.disk, *map(self.path, self.disks)):
-            lose_unsynced(disk)
+        for mounted in (self.disk, *map(self.path, self.disks)):
+            disk.lose_unsynced(mounted)
         self.end(signal.SIGKILL)
 
     def turn_off(self) -> None:
@@ -227,21 +151,15 @@ class Box:
         """Returns what a command answers that must work."""
         done = self.cloudy(*words, seconds=seconds)
         if done.returncode:
-            raise Trouble(f"{self.name}: cloudy {' '.join(words)}: {(done.stderr or done.stdout).strip()}")
+            raise Failure(f"{self.name}: cloudy {' '.join(words)}: {(done.stderr or done.stdout).strip()}")
         return done.stdout
 
     def api(self, path: str) -> Any:
         """Returns what the agent answers; nothing if it does not."""
-        connection = Local(f"/proc/{self.pid}/root/run/cloudy.sock")
         try:
-            connection.request("GET", path)
-            answer = connection.getresponse()
-            content = answer.read()
-            return json.loads(content) if answer.status == 200 else {}
-        except (OSError, http.client.HTTPException):
+            return json.loads(rest.request(Path(f"/proc/{self.pid}/root/run/cloudy.sock"), path, seconds=60))
+        except Failure:
             return {}
-        finally:
-            connection.close()
 
     def run(self, name: str, *command: str) -> None:
         """Has a program run now and after each boot."""
@@ -263,62 +181,34 @@ class Box:
         number = self.process(name)
         if number:
             self.ask("kill", f"-{how}", number)
-            if not until(90, lambda: not self.process(name)):
-                raise Trouble(f"{name} of {self.name} does not end")
+            if not within(90, lambda: not self.process(name)):
+                raise Failure(f"{name} of {self.name} does not end")
 
     def log(self, name: str) -> str:
         return (self.folder / f"{name}.log").read_text(errors="replace")
-
-    # Clock.
-
-    def set_clock(self, seconds: float) -> None:
-        """Sets the clock so far from the machine's; running programs see it within a second."""
-        self.offset = int(seconds)
-        beside = self.folder / "clock.new"
-        beside.write_text(f"{self.offset}")
-        beside.rename(self.folder / "clock")
-
-    def now(self) -> float:
-        return time.time() + self.offset
 
     # Link.
 
     def get_router(self) -> None:
         """Moves behind a home router that has its address, forwards all ports and has no hairpin."""
-        box, router = self.space, f"{self.space}r"
-        run("ip", "netns", "add", router)
-        self.edge = router
-        for line in (
-            f"-n {box} link set eth0 netns {router}",
-            f"-n {router} address add {self.ip}/24 dev eth0",
-            f"-n {router} link set eth0 up",
-            f"-n {router} link add lan type veth peer name eth0 netns {box}",
-            f"-n {router} address add 192.168.1.1/24 dev lan",
-            f"-n {router} link set lan up",
-            f"-n {box} address add 192.168.1.50/24 dev eth0",
-            f"-n {box} link set eth0 up",
-            f"-n {box} route add default via 192.168.1.1",
-            f"netns exec {router} sysctl -qw net.ipv4.ip_forward=1",
-            f"netns exec {router} iptables -t nat -A POSTROUTING -o eth0 -j MASQUERADE",
-            f"netns exec {router} iptables -t nat -A PREROUTING -i eth0 -j DNAT --to 192.168.1.50",
-            # Otherwise its old address goes on working for those who have it in their ARP cache.
-            f"netns exec {router} iptables -t mangle -A PREROUTING -i eth0"
-            " -m addrtype --dst-type UNICAST -j DROP",
-        ):
-            run("ip", *line.split())
+        self.network.sh("ip link del eth0")
+        self.edge = self.bridge.lab.host(f"{self.name}-router")
+        router.make_router(self.edge, self.bridge.switch, self.ip, random_ports=False)
+        router.live_behind(self.network, self.edge, BEHIND_ROUTER)
+        self.edge.sh(f"iptables -t nat -A PREROUTING -i eth0 -j DNAT --to {BEHIND_ROUTER}")
+        # Otherwise its old address goes on working for those who have it in their ARP cache.
+        self.edge.sh("iptables -t mangle -A PREROUTING -i eth0 -m addrtype --dst-type UNICAST -j DROP")
 
     def move(self, ip: str) -> None:
         """Gets another address, as by a router that was changed."""
-        run("ip", "-n", self.edge, "address", "del", f"{self.ip}/24", "dev", "eth0")
+        self.edge.sh(f"ip address del {self.ip}/24 dev eth0")
         self.ip = ip
-        run("ip", "-n", self.edge, "address", "add", f"{ip}/24", "dev", "eth0")
-        run("ip", "-n", self.edge, "route", "replace", "default", "dev", "eth0")
+        link.add_address(self.edge, ip, "eth0")
+        self.edge.sh("ip route replace default dev eth0")
 
     def plug(self, is_in: bool) -> None:
-        run("ip", "-n", self.bridge.space, "link", "set", f"to{self.number}", "up" if is_in else "down")
+        self.bridge.switch.sh(f"ip link set dev {self.edge.name} {'up' if is_in else 'down'}")
 
     def close(self) -> None:
         self.end(signal.SIGKILL)
-        for space in {self.space, self.edge}:
-            subprocess.run(["ip", "netns", "del", space], check=False)
         self.image.unlink(missing_ok=True)

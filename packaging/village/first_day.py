@@ -5,7 +5,8 @@ import shutil
 import subprocess
 
 import usb
-from box import Box, Trouble, run, until
+from box import Box
+from lab.commands import Failure, run, within
 from village import NETWORK, SERVICES, Village
 
 IMAGE = "village/app:1"
@@ -103,8 +104,8 @@ def load_image(box: Box) -> None:
 
 def must(box: Box, *words: str) -> None:
     """Has a command succeed within some minutes: neighbours have to be found first."""
-    if not until(120, lambda: box.cloudy(*words).returncode == 0):
-        raise Trouble(f"{box.name}: cloudy {' '.join(words)}: {box.cloudy(*words).stderr}")
+    if not within(120, lambda: box.cloudy(*words).returncode == 0):
+        raise Failure(f"{box.name}: cloudy {' '.join(words)}: {box.cloudy(*words).stderr}")
 
 
 def start_agents(village: Village) -> None:
@@ -129,8 +130,8 @@ def settle(village: Village) -> None:
     attic, cellar, mill = village.boxes.values()
     began_older = attic.tree != attic.newest
     attic.run("dockerd", *ENGINE.split())
-    if not until(60, lambda: attic.ask("docker", "version").returncode == 0):
-        raise Trouble(f"the engine of attic does not start: {attic.log('dockerd')[-500:]}")
+    if not within(60, lambda: attic.ask("docker", "version").returncode == 0):
+        raise Failure(f"the engine of attic does not start: {attic.log('dockerd')[-500:]}")
     load_image(attic)
     start_agents(village)
     (attic.disk / "password").write_text(PASSWORD + "\n")
@@ -174,8 +175,8 @@ def share(one: Box, other: Box) -> None:
     """Two boxes have a folder of photos in common."""
     must(one, "sync", "with", other.name, "photos")
     must(other, "sync", "accept", one.name)
-    if not until(120, lambda: bool(other.api(OFFERS).get("folders"))):
-        raise Trouble(f"{other.name} is offered no folder")
+    if not within(120, lambda: bool(other.api(OFFERS).get("folders"))):
+        raise Failure(f"{other.name} is offered no folder")
     # The first release knows a folder by its ID alone.
     offered = other.api(OFFERS)["folders"][0]["folder"]
     must(other, "sync", "accept", "--folder", offered, "--path", f"/mnt/{PHOTOS}")

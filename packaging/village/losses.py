@@ -8,7 +8,9 @@ from concurrent.futures import ThreadPoolExecutor
 
 import people
 import usb
-from box import run, until
+from box import SIZE
+from lab import disk
+from lab.commands import within
 from village import DAY, Complaint, Village
 
 
@@ -44,7 +46,7 @@ def wiped_volume(village: Village, chance: random.Random) -> Iterator[str]:
     for page in pages:
         page.unlink()
     village.let_pass(DAY)
-    if not until(300, lambda: "vanished or changed" in village.troubled()["attic"].get("backup diary", "")):
+    if not within(300, lambda: "vanished or changed" in village.troubled()["attic"].get("backup diary", "")):
         raise Complaint("attic did not alert of a volume that was wiped")
     yield "the diary's volume was wiped a night ago"
     pinned = re.findall(r"diary_\w+Z", village.troubled()["attic"]["backup diary"])[0]
@@ -61,12 +63,9 @@ def dead_disk(village: Village, chance: random.Random) -> Iterator[str]:
         attic.told("backup", "create", stack["name"], seconds=300)
     attic.told("copies", "now", seconds=600)
     sheet.write_text(attic.told("backup", "sheet"))
-    until(300, lambda: not any(people.photos(village)))
+    within(300, lambda: not any(people.photos(village)))
     attic.cut_power()
-    size = attic.image.stat().st_size
-    attic.image.unlink()
-    run("truncate", "-s", str(size), str(attic.image))
-    run("mkfs.ext4", "-q", "-m", "1", str(attic.image))
+    disk.create(attic.image, SIZE)
     agent = attic.programs.pop("agent")
     attic.turn_on()
     place, log = chance.choice(["cellar", "mill", usb.NAME]), attic.disk / "restore.log"
@@ -77,7 +76,7 @@ def dead_disk(village: Village, chance: random.Random) -> Iterator[str]:
     )
     with ThreadPoolExecutor(1) as beside:
         restore = beside.submit(attic.ask, "sh", "-c", command, seconds=900)
-        until(900, lambda: restore.done() or "Start the agent now" in log.read_text())
+        within(900, lambda: restore.done() or "Start the agent now" in log.read_text())
         attic.run("agent", *agent)
         if restore.result().returncode:
             raise Complaint(f"attic did not come back from {place}: {log.read_text()[-800:]}")

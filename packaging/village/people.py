@@ -212,7 +212,7 @@ def hashed(box: Box, name: str) -> str:
 
 def age(box: Box, made: str) -> float:
     """Returns how many hours ago something was, by the clock of a box."""
-    return (box.now() - datetime.fromisoformat(made[:19] + "+00:00").timestamp()) / HOUR
+    return (box.clock.now() - datetime.fromisoformat(made[:19] + "+00:00").timestamp()) / HOUR
 
 
 def backups(village: Village) -> Iterator[str]:

@@ -6,13 +6,14 @@ import re
 from collections.abc import Callable, Iterator
 
 import people
-from box import Box, until
+from box import Box
 from first_day import ENGINE, must, upgrade
+from lab.commands import within
 from village import Complaint, Village
 
 
 def expect(what: str, is_so: Callable[[], bool]) -> str:
-    if not until(600, is_so):
+    if not within(600, is_so):
         raise Complaint(f"it never happened: {what}")
     return what
 

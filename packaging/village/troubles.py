@@ -10,8 +10,9 @@ from contextlib import contextmanager
 
 import people
 import usb
-from box import Box, run, until
+from box import Box
 from first_day import upgrade
+from lab.commands import run, within
 from losses import bit_rot, dead_disk, wiped_volume
 from village import DAY, ZONE, Complaint, Village
 
@@ -163,7 +164,7 @@ def full_disk(village: Village, chance: random.Random) -> Iterator[str]:
     most = max(1, (disk.f_bavail * disk.f_frsize >> 10) - 200)
     subprocess.run(["fallocate", "-l", f"{most}K", f"{box.disk}/filler"], check=False)
     yield f"the disk of {box.name} is full"
-    if not until(180, lambda: "disk" in str(village.troubled()[box.name])):
+    if not within(180, lambda: "disk" in str(village.troubled()[box.name])):
         raise Complaint(f"{box.name} did not alert of its full disk")
     if box.is_on:
         (box.disk / "filler").unlink(missing_ok=True)
@@ -175,10 +176,10 @@ def wrong_clock(village: Village, chance: random.Random) -> Iterator[str]:
     box, right = any_box(village, chance), village.ahead
     ahead = chance.choice([True, False])
     box.turn_off()
-    box.set_clock(right + 45 * DAY if ahead else right - box.now() + 60)
+    box.clock.set(right + 45 * DAY if ahead else right - box.clock.now() + 60)
     box.turn_on()
     yield f"{box.name} starts with a clock {'45 days ahead' if ahead else 'of 1970'}"
-    box.set_clock(village.ahead)
+    box.clock.set(village.ahead)
     yield f"the clock of {box.name} is put right"
 
 
@@ -186,7 +187,7 @@ def restart(village: Village, chance: random.Random) -> Iterator[str]:
     box = any_box(village, chance)
     box.stop("agent")
     # The others keep the name for three minutes, which take twelve seconds here.
-    if until(5, lambda: not people.find(village, f"{box.name}.{ZONE}")[1]):
+    if within(5, lambda: not people.find(village, f"{box.name}.{ZONE}")[1]):
         raise Complaint(f"{box.name} has no name while its agent starts anew")
     yield f"the agent of {box.name} is stopped"
     box.start("agent")
@@ -207,7 +208,7 @@ def read_only(village: Village, chance: random.Random) -> Iterator[str]:
     box.ask("sh", "-c", f"echo 1 >/sys/fs/ext4/{device}/trigger_fs_error")
     yield f"the disk of {box.name} takes no more changes"
     # Released ones believe the kernel, and newer kernels say that all is well.
-    if box.tree == box.newest and not until(90, lambda: bool(village.troubled()[box.name])):
+    if box.tree == box.newest and not within(90, lambda: bool(village.troubled()[box.name])):
         raise Complaint(f"{box.name} did not alert of a disk that takes no more changes")
     box.cut_power()
     box.turn_on()

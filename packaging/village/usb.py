@@ -3,7 +3,9 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from box import Box, Trouble, lose_unsynced, run, until
+from box import Box
+from lab import disk
+from lab.commands import run
 
 NAME, PLACE = "usb", "/media/usb"
 
@@ -13,21 +15,18 @@ def image(box: Box) -> Path:
 
 
 def buy(box: Box) -> None:
-    run("truncate", "-s", "2g", str(image(box)))
-    run("mkfs.ext4", "-q", str(image(box)))
+    disk.create(image(box), "2g")
     plug_in(box)
 
 
 def plug_in(box: Box) -> None:
-    # Else the kernel would mount the one that it has given up.
-    if not until(120, lambda: not run("losetup", "--associated", str(image(box)))):
-        raise Trouble(f"a program of {box.name} holds on to the disk that was pulled out")
+    disk.await_release(image(box))
     box.disks[PLACE] = image(box)
     box.mount(PLACE)
 
 
 def pull_out(box: Box) -> None:
     """What was not synced is lost, and an empty folder is in its place."""
-    lose_unsynced(box.path(PLACE))
+    disk.lose_unsynced(box.path(PLACE))
     run(*box.inside("umount", "--lazy", PLACE))
     del box.disks[PLACE]

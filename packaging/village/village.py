@@ -2,14 +2,14 @@
 from __future__ import annotations
 
 import json
-import os
 import random
 import subprocess
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
-from box import HERE, Box, Bridge, run
+from box import HERE, Box, Bridge
+from lab import clock
 
 NETWORK = "10.66.7"
 ZONE = "cloudy.internal"
@@ -61,8 +61,8 @@ class Village:
     @staticmethod
     def build(folder: Path, made: Made, chance: random.Random) -> Village:
         """Turns all boxes on; nothing of Cloudy runs there yet."""
-        run("cc", "-O2", "-shared", "-fPIC", "-o", f"{folder}/clock.so", str(HERE / "clock.c"))
-        village = Village(folder, Bridge(f"vil{os.getpid()}", NETWORK))
+        clock.build_library(folder / "clock.so")
+        village = Village(folder, Bridge(folder / "network", NETWORK))
         try:
             village.has("python3", str(HERE / "post.py"), f"{NETWORK}.254", str(folder / "alerts"))
             village.has_a_mast()
@@ -84,7 +84,7 @@ class Village:
 
     def has(self, *command: str) -> None:
         """Runs a program that is on no box."""
-        words = ["ip", "netns", "exec", self.bridge.space, *command]
+        words = self.bridge.switch.in_network(*command)
         with open(self.folder / "village.log", "ab") as log:
             self.programs.append(subprocess.Popen(words, stdin=subprocess.DEVNULL, stdout=log, stderr=log))
 
@@ -136,7 +136,7 @@ class Village:
     def let_pass(self, seconds: int) -> None:
         self.ahead += seconds
         for box in self.boxes.values():
-            box.set_clock(box.offset + seconds)
+            box.clock.set(box.clock.offset + seconds)
 
     def troubled(self) -> dict[str, dict[str, str]]:
         """Returns what each node told of that is not over."""
@@ -164,4 +164,4 @@ class Village:
             program.wait()
         for box in self.boxes.values():
             box.close()
-        self.bridge.close()
+        self.bridge.lab.close()
