@@ -799,6 +799,9 @@ export interface Job {
   /** What it brought, once it is done. */
   result?: Record<string, unknown>;
   problem?: Problem;
+  /** What it could not undo if it failed; empty if nothing. */
+  warning: string;
+  warning_said?: Said;
 }
 
 export type JobState = 'waiting' | 'running' | 'done' | 'failed' | 'cancelled';

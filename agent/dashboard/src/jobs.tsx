@@ -170,6 +170,9 @@ export function Running({ job, ready }: { job: Job; ready?: () => void }) {
         <span class="dim">
           <Ago time={newest.begun} />
         </span>
+        {newest.warning && (
+          <span class="line">{evidence(newest.warning, newest.warning_said)}</span>
+        )}
       </p>
       <progress
         aria-label={name}

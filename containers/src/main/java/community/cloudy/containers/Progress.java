@@ -33,4 +33,9 @@ public interface Progress {
 
   /** Is told what a person should know of it afterwards, a whole sentence. */
   default void note(String sentence) {}
+
+  /** Is told what a person should know at once, while they can still cancel. */
+  default void warn(Message sentence) {
+    note(sentence.toString());
+  }
 }

@@ -114,11 +114,13 @@ final class JobsTest {
         begin(
             progress -> {
               progress.report("layer \u001b[31m1", 5, 10);
+              progress.warn(Message.of("rollback-leaves", "/srv/films"));
               half.await();
               return new Digest("sha256:1");
             });
 
     JsonNode running = awaited(path, "running");
+    await().until(() -> look(path).path("warning").asText().contains("/srv/films"));
     half.countDown();
     JsonNode over = awaited(path, "done");
 

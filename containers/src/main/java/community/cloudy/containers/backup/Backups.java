@@ -207,7 +207,9 @@ public final class Backups {
       @Override
       public void before() {
         saved = saveBeforeUpdate(stack, progress);
-        undo.checkAhead(stack, backup(), progress);
+        saved
+            .filter(it -> it.form() == Form.ARCHIVE)
+            .ifPresent(it -> undo.requireSpace(stack, it.id()));
       }
 
       @Override
@@ -282,6 +284,7 @@ public final class Backups {
   }
 
   private Optional<SavedStack> saveBeforeUpdate(String stack, Progress progress) {
+    undo.warn(stack, progress);
     StackFiles files = stacks.appliedFiles(stack);
     if (stacks.get(stack).applied() == 0 || survey().wanted(stack, files).isEmpty()) {
       return Optional.empty();

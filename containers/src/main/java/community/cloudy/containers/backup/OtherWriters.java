@@ -19,11 +19,11 @@ record OtherWriters(Engine engine, Stacks stacks, String stack) {
   /** Syncthing's marker: a rollback there would be sent to every other device. */
   private static final String SYNCED = ".stfolder";
 
-  /**
-   * Tells whether another stack, any other container or Syncthing may write {@code place}, which
-   * lies in {@code folder}.
-   */
-  boolean write(Place place, Optional<Path> folder) {
+  /** Tells whether another stack, any other container or Syncthing may write {@code place}. */
+  boolean write(Place place) {
+    Optional<Path> folder =
+        (place.kind() == Place.Kind.FOLDER ? Optional.of(place.source()) : boundTo(place.source()))
+            .map(Path::of);
     return folder.filter(OtherWriters::isSynced).isPresent()
         || Stream.concat(ofStacks(), ofContainers())
             .anyMatch(
@@ -67,12 +67,18 @@ record OtherWriters(Engine engine, Stacks stacks, String stack) {
                     && !it.labels().containsKey(Carrier.LABEL))
         .flatMap(it -> StackData.mounts(engine, it).stream())
         .filter(mount -> !mount.readOnly())
-        .flatMap(mount -> Stream.concat(Stream.of(mount.source()), boundTo(mount).stream()));
+        .flatMap(
+            mount ->
+                mount.kind() == Mount.Kind.VOLUME
+                    ? Stream.concat(Stream.of(mount.source()), boundTo(mount.source()).stream())
+                    : Stream.of(mount.source()));
   }
 
-  private Optional<String> boundTo(Mount mount) {
-    return mount.kind() == Mount.Kind.VOLUME
-        ? engine.volumes().find(mount.source()).map(it -> it.options().get("device"))
-        : Optional.empty();
+  private Optional<String> boundTo(String volume) {
+    return engine
+        .volumes()
+        .find(volume)
+        .map(it -> it.options().get("device"))
+        .filter(it -> it.startsWith("/"));
   }
 }

@@ -197,10 +197,7 @@ final class RestoreTargets {
     all.replaceAll(
         it ->
             new Target(
-                it.data(),
-                it.place(),
-                it.folder(),
-                it.occupied() && others.write(it.place(), it.folder())));
+                it.data(), it.place(), it.folder(), it.occupied() && others.write(it.place())));
   }
 
   List<Place> occupied() {

@@ -19,6 +19,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -84,25 +86,25 @@ record UpdateUndo(Backups backups, Engine engine, Stacks stacks) implements Upda
     return backups.write(what, new Quiesce.Stop(false), progress).id();
   }
 
-  /** Says what a rollback to the backup {@code id} would leave, and refuses if none is possible. */
-  void checkAhead(String stack, Optional<String> id, Progress progress) {
+  /** Warns of the places that a rollback would leave as they are. */
+  void warn(String stack, Progress progress) {
     Coverage.State coverage = backups.coverage().of(stack);
-    Stream.concat(coverage.declined().stream(), coverage.missing().keySet().stream())
-        .forEach(place -> progress.note(Message.of("rollback-leaves-unsaved", place).toString()));
-    if (id.isEmpty()) {
-      return;
+    Set<String> left = new TreeSet<>(coverage.declined());
+    left.addAll(coverage.missing().keySet());
+    OtherWriters others = new OtherWriters(engine, stacks, stack);
+    backups.coverage().wanted(stack).stream()
+        .filter(others::write)
+        .forEach(it -> left.add(it.source()));
+    if (!left.isEmpty()) {
+      progress.warn(Message.of("rollback-leaves", String.join(", ", left)));
     }
-    try (Opened backup = backups.open(id.get())) {
-      RestoreTargets targets = targets(stack, restoring(stack, backup, progress));
-      targets
-          .occupied()
-          .forEach(
-              place ->
-                  progress.note(
-                      Message.of("rollback-leaves-shared", targets.label(place)).toString()));
-      if (backup instanceof Archive) {
-        targets.checkSpace(backup.manifest(), ALL_SPACE, targets.written());
-      }
+  }
+
+  /** Refuses an update unless the archive {@code id} could be unpacked beside the data. */
+  void requireSpace(String stack, String id) {
+    try (Opened backup = backups.open(id)) {
+      RestoreTargets targets = targets(stack, restoring(stack, backup, Progress.NONE));
+      targets.checkSpace(backup.manifest(), ALL_SPACE, targets.written());
     } catch (BackupException e) {
       throw e.reason() == RefusedException.Code.FULL
           ? new BackupException(e.reason(), Message.of("rollback-needs-space", stack), e)

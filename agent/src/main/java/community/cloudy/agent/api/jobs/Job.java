@@ -41,7 +41,8 @@ public record Job(
     Instant begun,
     Optional<Instant> ended,
     @Doc("What it brought, once it is done.") Optional<ObjectNode> result,
-    Optional<Problem.ProblemJson> problem) {
+    Optional<Problem.ProblemJson> problem,
+    @Doc("What it could not undo if it failed; empty if nothing.") @Sentence Message warning) {
   /** How far a job is. */
   @Doc(name = "JobState")
   public enum State {
@@ -74,7 +75,8 @@ public record Job(
         now,
         Optional.empty(),
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        Message.EMPTY);
   }
 
   public Job running() {
@@ -86,6 +88,12 @@ public record Job(
     return with(state, nextStep, nextDone, Optional.of(nextTotal).filter(all -> all >= 0), ready);
   }
 
+  Job warned(Message sentence) {
+    return new Job(
+        id, action, object, by, state, step, done, total, ready, begun, ended, result, problem,
+        sentence);
+  }
+
   public Job isReady() {
     return with(state, step, done, total, true);
   }
@@ -94,7 +102,7 @@ public record Job(
       State nextState, Message nextStep, long nextDone, Optional<Long> nextTotal, boolean isThere) {
     return new Job(
         id, action, object, by, nextState, nextStep, nextDone, nextTotal, isThere, begun, ended,
-        result, problem);
+        result, problem, warning);
   }
 
   public Job done(Record brought, Instant now) {
@@ -129,6 +137,7 @@ public record Job(
         begun,
         Optional.of(now),
         brought,
-        why);
+        why,
+        warning);
   }
 }

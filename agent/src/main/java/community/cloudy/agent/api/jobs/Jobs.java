@@ -244,6 +244,11 @@ public final class Jobs implements JobRunner, AutoCloseable {
     }
 
     @Override
+    public void warn(Message sentence) {
+      moveOn(entry, entry.job.warned(sentence.mapValues(Printable::of)));
+    }
+
+    @Override
     public void ready() {
       if (!entry.job.ready()) {
         moveOn(entry, entry.job.isReady());

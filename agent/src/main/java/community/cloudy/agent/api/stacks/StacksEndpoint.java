@@ -512,6 +512,11 @@ final class StacksEndpoint {
       public void note(String sentence) {
         notes.add(Printable.of(sentence));
       }
+
+      @Override
+      public void warn(Message sentence) {
+        progress.warn(sentence);
+      }
     };
   }
 }

@@ -16,6 +16,7 @@ public final class FollowedJob {
   private final Supplier<Api> agent;
   private final boolean looked;
   private String shown = "";
+  private String warned = "";
 
   public FollowedJob(Terminal cloudy) {
     this(cloudy, cloudy::client);
@@ -66,6 +67,11 @@ public final class FollowedJob {
   }
 
   private void show(JsonNode job) {
+    String warning = Printable.of(job.path("warning").asText());
+    if (!warning.equals(warned) && !cloudy.wantsJson()) {
+      warned = warning;
+      cloudy.err().println((looked ? "\r\u001b[K" : "") + warning);
+    }
     String step = Printable.of(job.path("step").asText());
     if (step.isEmpty() || isOver(job)) {
       return;
