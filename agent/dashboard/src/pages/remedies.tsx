@@ -105,6 +105,7 @@ export function pressFor(check: Check, again: () => Promise<void>): ComponentChi
     case 'backups-incomplete':
     case 'backup-copy-old':
     case 'backup-images':
+    case 'backup-no-node':
     case 'backup-test-failed':
       return <Way to={['apps', 'backups']} word={details} />;
     case 'secrets-open':

@@ -55,6 +55,7 @@ record BackupEvidence(Node node) {
                   .flatMap(it -> local(backups, it, integrity, copy).stream())
                   .findFirst(),
               copy,
+              copy.filter(it -> offSite.orElseThrow().lacksNode(it.place())).isPresent(),
               copy.flatMap(it -> copied(backups, stack, it, saved))
                   .map(images::lacking)
                   .orElse(List.of()),

@@ -155,6 +155,10 @@ enum Diagnosis {
       State.WARNING,
       "its newest off-site copy is of {time}, and lacks what came since",
       "See what holds it up: cloudy copies now"),
+  BACKUP_NO_NODE(
+      State.WARNING,
+      "{place} has its off-site copy, but no backup of the node, which a new box needs first",
+      "See what holds it up: cloudy copies now"),
   BACKUP_IMAGES(
       State.WARNING,
       "its off-site copy lacks the image {images}, and no registry is known to have it",

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
  * @param loss files that vanished or changed since a pinned backup
  * @param newest its newest backup on this box
  * @param copy its newest copy off the box
+ * @param lacksNode whether the place of that copy has no backup of the node
  * @param lackingImages those that are neither in that copy nor known to be at a registry
  * @param test its last restore test
  * @param sheetSaved when the recovery sheet left the box
@@ -38,6 +39,7 @@ record Verdict(
     Optional<Schedules.Loss> loss,
     Optional<Local> newest,
     Optional<OffSite.Held> copy,
+    boolean lacksNode,
     List<String> lackingImages,
     Optional<OffSite.Tested> test,
     Optional<Instant> sheetSaved,
@@ -186,6 +188,8 @@ record Verdict(
       return Optional.of(sheetMissing());
     } else if (isLate(copy.get().made()) || local.exceedsCopy()) {
       return Optional.of(found(Diagnosis.BACKUP_COPY_OLD, "time", copy.get().made()));
+    } else if (lacksNode) {
+      return Optional.of(found(Diagnosis.BACKUP_NO_NODE, "place", copy.get().place()));
     } else if (!lackingImages.isEmpty()) {
       return Optional.of(
           found(Diagnosis.BACKUP_IMAGES, "images", String.join(", ", lackingImages)));

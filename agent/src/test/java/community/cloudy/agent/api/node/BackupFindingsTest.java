@@ -35,6 +35,7 @@ final class BackupFindingsTest {
     Optional<Message> inContainer = Optional.empty();
     boolean damaged;
     boolean exceedsCopy;
+    boolean lacksNode;
     List<String> images = List.of();
     Optional<Instant> read = Optional.of(NIGHT);
     Optional<Instant> copied = Optional.of(NIGHT);
@@ -57,6 +58,7 @@ final class BackupFindingsTest {
         app.made.map(
             it -> new Verdict.Local(it, app.damaged, app.read, List.of(), app.exceedsCopy)),
         app.copied.map(it -> new OffSite.Held("cellar", "", it)),
+        app.lacksNode,
         app.images,
         app.test,
         app.sheet,
@@ -102,6 +104,7 @@ final class BackupFindingsTest {
     lacks("backup-sheet", app -> app.sheet = Optional.empty());
     lacks("backup-copy-old", app -> app.copied = Optional.of(OLD));
     lacks("backup-copy-old", app -> app.exceedsCopy = true);
+    lacks("backup-no-node", app -> app.lacksNode = true);
     lacks("backup-images", app -> app.images = List.of("photos:release"));
     lacks("backups-unread", app -> app.read = Optional.of(OLD));
     lacks("backups-untested", app -> app.test = Optional.of(new OffSite.Tested(OLD, "")));

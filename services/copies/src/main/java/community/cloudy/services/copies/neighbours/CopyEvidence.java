@@ -22,7 +22,14 @@ record CopyEvidence(Ledger ledger, Supplier<Sheet> sheet, Archives archives) imp
             place ->
                 Stream.ofNullable(place.copies().get(Snapshot.ofStack(stack)))
                     .map(copy -> new OffSite.Held(place.node(), copy.id(), copy.made())))
-        .max(Comparator.comparing(OffSite.Held::made));
+        .max(
+            Comparator.comparing((OffSite.Held it) -> !lacksNode(it.place()))
+                .thenComparing(OffSite.Held::made));
+  }
+
+  @Override
+  public boolean lacksNode(String place) {
+    return ledger.find(place).filter(it -> it.copies().containsKey(Snapshot.NODE)).isEmpty();
   }
 
   @Override

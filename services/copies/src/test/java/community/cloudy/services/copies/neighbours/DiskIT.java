@@ -153,6 +153,21 @@ final class DiskIT extends AtticAndCellar {
   }
 
   @Test
+  void aPlaceThatGotOnlyTheAppsIsKnownToLackTheNode() throws Exception {
+    archives.save("wiki", FIRST, photos(MIB));
+    archives.keyLost = true;
+    copies.add("backpack", disk.toString());
+
+    assertThatThrownBy(() -> done(copies.now())).hasMessageContaining("key is missing");
+    assertThat(copies.offSite().newest("wiki")).isPresent();
+    assertThat(copies.offSite().lacksNode("backpack")).isTrue();
+
+    archives.keyLost = false;
+    done(copies.now());
+    assertThat(copies.offSite().lacksNode("backpack")).isFalse();
+  }
+
+  @Test
   void aFullDiskIsToldAndWhatIsThereStays() throws Exception {
     // The agent leaves 512 MiB free on every disk.
     Path small = Files.createDirectory(disk.resolve("small"));

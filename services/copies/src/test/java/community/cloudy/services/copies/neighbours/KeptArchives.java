@@ -30,6 +30,8 @@ final class KeptArchives implements Archives {
   /** Whether this node has no space to fetch a copy. */
   volatile boolean full;
 
+  volatile boolean keyLost;
+
   /** Makes a backup of a stack. */
   void save(String stack, Instant made, byte[] content) {
     String id = stack + "_" + made.getEpochSecond();
@@ -114,6 +116,9 @@ final class KeptArchives implements Archives {
 
   @Override
   public List<Path> writeNode(OutputStream out) throws IOException {
+    if (keyLost) {
+      throw new IOException("the node's key is missing");
+    }
     out.write("the node".getBytes(StandardCharsets.UTF_8));
     return List.of(Path.of("/etc/secret"));
   }

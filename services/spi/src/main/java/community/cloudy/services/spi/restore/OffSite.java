@@ -27,6 +27,11 @@ public interface OffSite {
   /** Returns the newest copy of a stack. */
   Optional<Held> newest(String stack);
 
+  /** Tells whether a place lacks the node's own backup, which a new box needs before any stack. */
+  default boolean lacksNode(String place) {
+    return false;
+  }
+
   /** Returns the last restore test of a stack that could be run. */
   Optional<Tested> tested(String stack);
 
