@@ -183,7 +183,8 @@ final class EngineActions implements StackActions {
 
   private void revert(StackRecord record) {
     if (record.intended() != 0 && record.previous() != 0) {
-      writeFiles(record.previous());
+      StackFiles files = store.versions(name).files(record.previous());
+      new StackStorage(store, applied, holds, engine).writeBack(name, files);
     }
   }
 

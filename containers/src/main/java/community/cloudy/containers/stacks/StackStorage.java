@@ -184,6 +184,28 @@ public final class StackStorage {
     }
   }
 
+  /** Writes a version's files for a rollback, also where the agent's unit may only read. */
+  void writeBack(String name, StackFiles files) {
+    Journal journal = store.journal(name);
+    StackFolder folder = store.folder(name, journal);
+    try {
+      folder.write(files);
+    } catch (StackException e) {
+      if (journal.adopted().isEmpty() || Files.isWritable(folder.path())) {
+        throw e;
+      }
+      TreeMap<String, byte[]> changed = new TreeMap<>(files.content());
+      changed
+          .entrySet()
+          .removeIf(it -> Arrays.equals(it.getValue(), folder.read(it.getKey()).orElse(null)));
+      try {
+        writeAdopted(name, new StackFiles(changed));
+      } catch (IOException asRoot) {
+        throw StackStore.failed(Message.of("action-write"), folder.path(), asRoot);
+      }
+    }
+  }
+
   /** Adds files to the folder of a project that is being adopted, and replaces none. */
   void add(String name, Path folder, StackFiles files) {
     StackFolder theirs = new StackFolder(folder);
