@@ -55,8 +55,10 @@ final class Copies {
 
   /** Makes one, and notes it in one step with {@code also}. */
   void pack(UnaryOperator<Pact> also) {
+    // The app writes on while the replica is finished, and people are told what it surely has.
+    long begun = now();
     Parcel.Copy copy = parcel.pack(ledger.get().place().stack(), Progress.NONE);
-    ledger.change(it -> also.apply(it.with(it.held().next(copy, it.turn().wrote(), now()))));
+    ledger.change(it -> also.apply(it.with(it.held().next(copy, it.turn().wrote(), begun))));
     isOld(0);
     parcel.keepOnly(copy);
   }
