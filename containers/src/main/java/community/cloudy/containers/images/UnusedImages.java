@@ -82,6 +82,7 @@ public final class UnusedImages implements EngineListener, AutoCloseable {
   public void status(EngineStatus status) {
     if (status instanceof EngineStatus.Ok) {
       soon(this::catchUp);
+      soon(() -> stacks.pinnedImages().adoptStopped());
     }
   }
 

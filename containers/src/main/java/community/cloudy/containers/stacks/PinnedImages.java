@@ -42,6 +42,16 @@ public final class PinnedImages {
     return versions(name).current();
   }
 
+  /** Records the images of stacks that an earlier release took down; a start does so for others. */
+  public void adoptStopped() {
+    for (String name : store.names()) {
+      store
+          .unlessGone(name, () -> store.journal(name))
+          .filter(it -> !it.up() && it.applied() != 0 && ids(name, it.applied()).isEmpty())
+          .ifPresent(any -> stacks.controllers().of(name).ifFree(versions(name)::adopt));
+    }
+  }
+
   /** Returns the ids that must stay: of applied versions, of updates, and of the images before. */
   public Set<String> needed() {
     Set<String> ids = new HashSet<>();

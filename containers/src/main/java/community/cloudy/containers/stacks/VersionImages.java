@@ -116,6 +116,8 @@ record VersionImages(String stack, StackStore store, AppliedStacks applied, Imag
           pins,
           Optional.of(files).filter(any -> saving.builds() && !saving.restores()),
           progress);
+    } else if (!journal.up() && !journal.swarm()) {
+      pinTagged(model, pins, service -> !isBuilt(model, service));
     }
     return List.copyOf(pins.values());
   }

@@ -56,6 +56,9 @@ final class UnusedImagesIT {
       StackFiles files = StackFiles.of(compose.formatted(Dockerd.BUSYBOX));
       stacks.create("idle", files, "ana", Progress.NONE);
       stacks.down("idle", Progress.NONE);
+      // As an earlier release left it.
+      Path pins = folder.resolve("stacks/.state/idle/versions/000001/images.json");
+      Files.delete(pins);
 
       Path file = folder.resolve("images.json");
       try (UnusedImages images =
@@ -66,6 +69,7 @@ final class UnusedImagesIT {
         dockerd.docker("tag", NAMED, "ours:1");
         known(dockerd, file, LATER);
         known(dockerd, file, NAMED);
+        assertThat(pins).content().contains(Dockerd.BUSYBOX);
         assertThat(images.prune(MONTH).images()).as("made long ago, fetched now").isEmpty();
 
         nanos.addAndGet(MONTH.toNanos());
