@@ -271,7 +271,7 @@ final class ResticParcel implements Parcel {
       return stacks.alone(
           stack,
           () -> {
-            stacks.relief().urgently(stack, () -> how.accept(restoring));
+            how.accept(restoring);
             return stack;
           });
     } catch (IOException e) {

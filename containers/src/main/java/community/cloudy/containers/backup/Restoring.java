@@ -333,6 +333,11 @@ final class Restoring {
       }
 
       @Override
+      public boolean isUrgent() {
+        return archive.manifest().reason().equals(ResticParcel.REASON);
+      }
+
+      @Override
       public boolean restores() {
         return true;
       }

@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -42,7 +41,6 @@ final class AppliedStacks {
   private final Supplier<Optional<Compose>> compose;
   private final Function<Compose, Deployment> deployments;
   private final Function<StackFiles, Duration> patience;
-  private final Set<String> urgent = ConcurrentHashMap.newKeySet();
 
   AppliedStacks(
       StackStore store,
@@ -76,11 +74,6 @@ final class AppliedStacks {
 
   Deployment deployment() {
     return deployments.apply(compose());
-  }
-
-  /** Returns the stacks that are down for their users until a start ends. Thread-safe. */
-  Set<String> urgent() {
-    return urgent;
   }
 
   /** Keeps a private site's port closed where restored files are older than that decision. */

@@ -147,6 +147,7 @@ final class EngineActions implements StackActions {
       runtime.bringUp(
           version,
           saving.builds() && !context.record().operation().has(Flag.STARTED),
+          saving.isUrgent(),
           context.starting(),
           context.progress());
       saving.verify();

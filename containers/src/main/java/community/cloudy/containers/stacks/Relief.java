@@ -154,25 +154,13 @@ public final class Relief {
   }
 
   /**
-   * Runs the start of a replica, which counts as healthy as soon as its checks pass. An update
-   * waits for Docker's checks instead, because a new version may fail a few seconds later.
+   * Runs {@code start}.
+   *
+   * @deprecated an operation asks for early health checks by {@link Saving#isUrgent}
    */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester") // It stays for released callers.
   public void urgently(String name, Runnable start) {
-    applied.urgent().add(name);
-    try {
-      start.run();
-    } finally {
-      applied.urgent().remove(name);
-    }
-  }
-
-  /** Tells who has changed a stack with a standby that it can now run on this box only. */
-  void warnIfTied(String name, Progress progress) {
-    if (controllers.of(name).record().holds().containsKey(Hold.Kind.AWAITS_PEER)) {
-      obstacles(name, List.of()).stream()
-          .filter(Obstacle::fatal)
-          .map(it -> Message.of("update-breaks-failover", name, Message.uncoded(it.reason())))
-          .forEach(it -> progress.note(it.toString()));
-    }
+    start.run();
   }
 }

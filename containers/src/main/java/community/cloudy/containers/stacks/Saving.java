@@ -80,4 +80,12 @@ public interface Saving {
 
   /** Is called when the change has succeeded. */
   default void done() {}
+
+  /**
+   * Tells whether the stack counts as healthy as soon as its checks pass, as a replica does. An
+   * update waits for Docker's checks instead, because a new version may fail a few seconds later.
+   */
+  default boolean isUrgent() {
+    return false;
+  }
 }

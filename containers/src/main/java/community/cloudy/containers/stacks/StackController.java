@@ -323,7 +323,9 @@ final class StackController {
   /** Ends {@link #quiesce}; stopped containers start only if {@code resume}. */
   void release(boolean resume, Progress progress) {
     repay(Action.UNPAUSE, progress);
-    if (resume) {
+    // The start stays owed during a suspension, and the backup must not fail for that.
+    if (resume
+        && actions.holds(record()).stream().noneMatch(it -> it.kind() == Hold.Kind.SUSPENDED)) {
       repay(Action.RESUME, progress);
     }
     if (record().undo().hook() != null && actions.isRunning()) {

@@ -2,8 +2,10 @@ package community.cloudy.containers.stacks;
 
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException.Code;
+import community.cloudy.containers.Progress;
 import community.cloudy.containers.data.Exchanges;
 import community.cloudy.containers.engine.Engine;
+import community.cloudy.containers.lifecycle.Hold;
 import community.cloudy.containers.lifecycle.StackRecord;
 import community.cloudy.containers.stacks.StackQueue.Turn;
 import community.cloudy.containers.tenants.TenantSandbox;
@@ -161,6 +163,14 @@ final class StackControllers {
           stack.wakeup().now();
           reconcile(stack);
         });
+  }
+
+  /** A hold that stops the stack ends any change to it, and does not wait for the timer. */
+  void followHolds(String name, Progress progress) {
+    of(name).wakeup().now();
+    if (holds.of(name, of(name).record()).stream().anyMatch(Hold::stops)) {
+      inTurn(name, Turn.TAKE_DOWN, stack -> stack.reconcile(progress));
+    }
   }
 
   /** Reconciles a stack that is due, unless it is busy: then it stays due. */

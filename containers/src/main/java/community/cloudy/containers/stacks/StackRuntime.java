@@ -48,9 +48,14 @@ record StackRuntime(String name, StackStore store, AppliedStacks applied, Engine
    * healthy.
    */
   void bringUp(int version, boolean build, Runnable starting, Progress progress) {
+    bringUp(version, build, false, starting, progress);
+  }
+
+  /** Does the same; if it is {@code urgent}, health checks are run ahead of Docker's. */
+  void bringUp(int version, boolean build, boolean urgent, Runnable starting, Progress progress) {
     Journal journal = store.journal(name);
     Deployment deployment = applied.deployment();
-    if (applied.urgent().contains(name)) {
+    if (urgent) {
       deployment.probeEarly();
     }
     Scope scope = applied.madeScope(name, journal);

@@ -106,21 +106,19 @@ public final class Stacks {
   }
 
   /**
-   * Stops a stack whose tenant was just suspended, ending any change to it; otherwise has it
-   * started.
+   * Has a stack follow a hold that has just come or gone. Returns once it is stopped, if it must
+   * be.
    */
+  public void followHolds(String name, Progress progress) {
+    controllers.followHolds(name, progress);
+  }
+
+  /**
+   * @deprecated use {@link #followHolds}
+   */
+  @Deprecated
   public void followTenant(String name, Progress progress) {
-    controllers.of(name).wakeup().now();
-    if (tenancy().hold(name).isPresent()) {
-      controllers.inTurn(
-          name,
-          Turn.TAKE_DOWN,
-          stack -> {
-            stack.perform(Action.STOP, progress);
-            // A backup would fail at its end if a start were still owed.
-            stack.update(it -> it.owing(Action.RESUME, false));
-          });
-    }
+    controllers.followHolds(name, progress);
   }
 
   /** Returns where the node adds what it knows about stacks. */
@@ -328,7 +326,6 @@ public final class Stacks {
           }
           wishes.allowing(
               name, wanted, by, files -> updates.update(name, files, by, saving, progress));
-          relief.warnIfTied(name, progress);
           log.info("stack updated name={} by={}", name, by);
         });
   }
@@ -363,7 +360,6 @@ public final class Stacks {
         progress,
         stack -> {
           updates.apply(name, by, saving, progress);
-          relief.warnIfTied(name, progress);
           log.info("stack applied name={} by={}", name, by);
         });
   }
@@ -386,7 +382,6 @@ public final class Stacks {
         stack -> {
           store.versions(name).require(version);
           updates.rollback(name, version, saving, progress);
-          relief.warnIfTied(name, progress);
           log.info("stack rolled back name={} version={} by={}", name, version, by);
         });
   }

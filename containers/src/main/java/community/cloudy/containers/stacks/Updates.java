@@ -6,6 +6,7 @@ import community.cloudy.containers.data.Place;
 import community.cloudy.containers.data.StackData;
 import community.cloudy.containers.engine.Container;
 import community.cloudy.containers.engine.Engine;
+import community.cloudy.containers.lifecycle.Hold;
 import community.cloudy.containers.lifecycle.Operation;
 import community.cloudy.containers.lifecycle.Operation.Flag;
 import community.cloudy.containers.lifecycle.StackRecord;
@@ -261,6 +262,25 @@ final class Updates {
       store.write(name, journal.with(StackRecord.NEW.with(operation)));
     }
     controllers.of(name).run(operation, saving, progress);
+    if (operation.kind() == Operation.Kind.UPDATE) {
+      warnIfTied(name, progress);
+    }
+  }
+
+  /** Tells who has changed a stack with a standby that it can now run on this box only. */
+  private void warnIfTied(String name, Progress progress) {
+    Journal journal = store.journal(name);
+    if (journal.state().holds().containsKey(Hold.Kind.AWAITS_PEER)) {
+      Obstacles.of(
+              stacks.run(name, journal),
+              stacks.data(name, journal),
+              store.folder(name, journal).path(),
+              List.of())
+          .stream()
+          .filter(Obstacle::fatal)
+          .map(it -> Message.of("update-breaks-failover", name, Message.uncoded(it.reason())))
+          .forEach(it -> progress.note(it.toString()));
+    }
   }
 
   /**

@@ -310,12 +310,8 @@ final class ParcelIT {
     String check =
         "healthcheck: {test: 'test -e /asked && touch /passed || ! touch /asked', interval: 1h}";
     StackFiles files = StackFiles.of(APP.formatted(check));
-    node.stacks()
-        .relief()
-        .urgently(
-            "wiki",
-            () -> node.stacks().update("wiki", files, Optional.empty(), "ana", Progress.NONE));
     node.stacks().down("wiki", Progress.NONE);
+    node.stacks().update("wiki", files, Optional.empty(), "ana", Progress.NONE);
 
     here.start(here.pack("wiki", Progress.NONE), "wiki-attic", Progress.NONE);
 

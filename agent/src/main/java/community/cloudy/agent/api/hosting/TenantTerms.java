@@ -97,7 +97,7 @@ record TenantTerms(Hosting hosting, Jobs jobs, String login) {
     for (String stack : hosting.stacks(tenant)) {
       try {
         hosting.host().stacks().afterBackup(stack, progress);
-        hosting.host().stacks().followTenant(stack, progress);
+        hosting.host().stacks().followHolds(stack, progress);
       } catch (RefusedException e) {
         failures.add(e);
       }
