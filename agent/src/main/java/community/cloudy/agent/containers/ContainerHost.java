@@ -161,7 +161,12 @@ public final class ContainerHost implements AutoCloseable {
                 at.equals(community.listenAddress().getHostAddress())
                     && !community.listenAddress().equals(community.address()));
     Activation activation =
-        Activation.start(engine, shared, new Probe(random), stacks::inSwarm, stacks::isSaved);
+        Activation.start(
+            engine,
+            shared,
+            new Probe(random),
+            stacks.queries()::inSwarm,
+            stacks.forBackups()::isSaved);
     ContainerHost host =
         new ContainerHost(
             engine,

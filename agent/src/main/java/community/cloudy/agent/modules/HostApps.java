@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 record HostApps(ContainerHost host) implements Apps {
   @Override
   public boolean has(String stack) {
-    return host.stacks().keeps(stack) && !host.stacks().isTrial(stack);
+    return host.stacks().keeps(stack) && !host.stacks().queries().isTrial(stack);
   }
 
   @Override
@@ -133,14 +133,14 @@ record HostApps(ContainerHost host) implements Apps {
 
   @Override
   public void hide(String stack) {
-    if (host.stacks().isTrial(stack)) {
+    if (host.stacks().queries().isTrial(stack)) {
       host.stacks().down(stack, Progress.NONE);
     }
   }
 
   @Override
   public void removeShown(String stack) {
-    if (host.stacks().isTrial(stack)) {
+    if (host.stacks().queries().isTrial(stack)) {
       remove(stack);
     }
   }

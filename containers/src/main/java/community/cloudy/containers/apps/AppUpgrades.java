@@ -117,7 +117,7 @@ public final class AppUpgrades {
     for (String stack : stacks.names()) {
       try {
         // Asked in the stack's turn too, which is refused while its controller is still at work.
-        if (stacks.isRestored(stack)
+        if (stacks.queries().isRestored(stack)
             && isCutOff(stack)
             && stacks.alone(stack, () -> isCutOff(stack))) {
           String version =

@@ -83,7 +83,7 @@ public final class AppWatch {
 
   private void look(Stack stack, Watched state) {
     String version = stack.applied() + " " + stack.hash();
-    if (state.plain.equals(version) || stacks.isBackedUp(stack.name())) {
+    if (state.plain.equals(version) || stacks.forBackups().isBackedUp(stack.name())) {
       return;
     }
     StackFiles files = stacks.appliedFiles(stack.name());
@@ -107,7 +107,7 @@ public final class AppWatch {
     return stack.managed()
         && stack.up()
         && stack.applied() != 0
-        && (stacks.isBackedUp(stack.name())
+        && (stacks.forBackups().isBackedUp(stack.name())
             || stack.services().orElse(List.of()).stream()
                 .flatMap(it -> it.containers().stream())
                 .anyMatch(it -> it.state().isUp() || it.state() == ContainerState.RESTARTING));
@@ -198,7 +198,9 @@ public final class AppWatch {
                 it -> it.state() == ServiceState.State.OK || it.state() == ServiceState.State.DONE);
     Optional<Message> problem = isHealthy ? running.visit(stack.name(), app) : Optional.empty();
     state.failedVisits =
-        problem.isPresent() && !stacks.isBackedUp(stack.name()) ? state.failedVisits + 1 : 0;
+        problem.isPresent() && !stacks.forBackups().isBackedUp(stack.name())
+            ? state.failedVisits + 1
+            : 0;
     if (state.failedVisits == 0 || state.failedVisits > CONFIRMED) {
       stacks
           .hooks()

@@ -81,7 +81,7 @@ record RemovedApp(Path folder, InstalledApp installed, Map<String, byte[]> files
 
   /** Moves the folder back for {@code create}, and away again if that leaves no stack. */
   void bringBack(Stacks stacks, String stack, Runnable create) {
-    Path home = stacks.home(stack);
+    Path home = stacks.queries().home(stack);
     move(folder, home);
     try {
       create.run();

@@ -91,7 +91,7 @@ public final class Backups {
     integrity = new Integrity(folder, repository, shelf);
     disk = new BackupDisk(folder, stacks.work().resolveSibling("backups.disk"));
     undo = new UpdateUndo(this, engine, stacks);
-    stacks.undoBy(undo);
+    stacks.forBackups().undoBy(undo);
   }
 
   /** Returns all backups, the newest first. Reads little more than their names. */
@@ -185,7 +185,9 @@ public final class Backups {
    * @throws BackupException if it cannot be; then there is no new archive, and the stack goes on
    */
   public SavedStack create(String stack, String reason, Progress progress) {
-    return stacks.backUp(stack, () -> save(stack, reason, stacks.files(stack), true, progress));
+    return stacks
+        .forBackups()
+        .backUp(stack, () -> save(stack, reason, stacks.files(stack), true, progress));
   }
 
   /**
@@ -240,8 +242,10 @@ public final class Backups {
     SavedStack saved;
     try {
       saved =
-          stacks.backUp(
-              stack, () -> saveDiscarded(stack, Manifest.BEFORE_REMOVAL, List.of(), progress));
+          stacks
+              .forBackups()
+              .backUp(
+                  stack, () -> saveDiscarded(stack, Manifest.BEFORE_REMOVAL, List.of(), progress));
     } catch (BackupException | StackException | EngineException e) {
       throw new BackupException(
           RefusedException.Code.FAILED, Message.of("not-removed-without-backup", stack, e), e);
@@ -291,7 +295,10 @@ public final class Backups {
     }
     SavedStack saved;
     try {
-      saved = stacks.backUp(stack, () -> save(stack, BEFORE_UPDATE, files, false, progress));
+      saved =
+          stacks
+              .forBackups()
+              .backUp(stack, () -> save(stack, BEFORE_UPDATE, files, false, progress));
     } catch (BackupException | StackException | EngineException e) {
       RefusedException.Code code =
           e instanceof BackupException refused ? refused.reason() : RefusedException.Code.FAILED;
@@ -348,7 +355,12 @@ public final class Backups {
     Optional<App> app = App.among(files.content());
     Content what =
         new Content(
-            name, reason, stacks.composeFile(name), files, places, stacks.get(name).swarm());
+            name,
+            reason,
+            stacks.queries().composeFile(name),
+            files,
+            places,
+            stacks.get(name).swarm());
     return write(what, Quiescing.how(app, new Quiesce.Stop(goOn)), progress);
   }
 
@@ -542,8 +554,10 @@ public final class Backups {
               stack,
               () -> {
                 archive.verify(progress);
-                stacks.allowing(
-                    stack, allow, by, () -> restore(restoring, stack, replace, by, progress));
+                stacks
+                    .forBackups()
+                    .allowing(
+                        stack, allow, by, () -> restore(restoring, stack, replace, by, progress));
                 LOG.info("backup restored id={} stack={} by={}", id, stack, by);
                 return restoring.result();
               });
@@ -666,18 +680,20 @@ public final class Backups {
         new Content(
             stack,
             "set aside",
-            stacks.composeFile(stack),
+            stacks.queries().composeFile(stack),
             stacks.appliedFiles(stack),
             stacks.data(stack).own(),
             false);
-    return stacks.backUp(
-        stack,
-        () ->
-            stacks.asJob(
-                "backup.create",
-                stack,
-                Progress.NONE,
-                job -> write(what, new Quiesce.Stop(true), job)));
+    return stacks
+        .forBackups()
+        .backUp(
+            stack,
+            () ->
+                stacks.asJob(
+                    "backup.create",
+                    stack,
+                    Progress.NONE,
+                    job -> write(what, new Quiesce.Stop(true), job)));
   }
 
   /** Returns the volumes of a Compose project, whether or not it is still there. */

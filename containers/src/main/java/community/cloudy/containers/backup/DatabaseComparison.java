@@ -40,7 +40,7 @@ record DatabaseComparison(Parcel parcel, Backups backups, Engine engine, Stacks 
       LOG.warn("database not compared stack={} reason={}", stack, e.getMessage());
       return false;
     } finally {
-      if (stacks.isTrial(trial)) {
+      if (stacks.queries().isTrial(trial)) {
         backups.discard(trial);
       }
     }

@@ -117,8 +117,8 @@ record ImagePins(Engine engine, Stacks stacks) {
   private void refuseIfUsed(String name, String stack) {
     for (String other : stacks.names()) {
       if (!other.equals(stack)
-          && !stacks.isTrial(other)
-          && stacks.neededImages(other).stream().anyMatch(it -> it.name().equals(name))) {
+          && !stacks.queries().isTrial(other)
+          && stacks.queries().neededImages(other).stream().anyMatch(it -> it.name().equals(name))) {
         throw new BackupException(
             RefusedException.Code.CONFLICT, Message.of("image-name-in-use", name));
       }

@@ -54,7 +54,8 @@ record OtherWriters(Engine engine, Stacks stacks, String stack) {
         .filter(name -> !name.equals(stack))
         .flatMap(
             name ->
-                StackData.declared(stacks.storage().lastRun(name), name, stacks.home(name))
+                StackData.declared(
+                    stacks.storage().lastRun(name), name, stacks.queries().home(name))
                     .stream())
         .map(Place::source);
   }

@@ -33,13 +33,15 @@ record Quiescing(
   }
 
   <T> T during(Quiesce.Copying<T> copying) throws IOException {
-    return stacks.whileQuiesced(
-        stack,
-        how,
-        progress,
-        () -> {
-          Object unused = first.run();
-          return copying.run();
-        });
+    return stacks
+        .forBackups()
+        .whileQuiesced(
+            stack,
+            how,
+            progress,
+            () -> {
+              Object unused = first.run();
+              return copying.run();
+            });
   }
 }

@@ -79,9 +79,11 @@ final class ResticParcel implements Parcel {
 
   @Override
   public Copy pack(String stack, Progress progress) {
-    return stacks.backUp(
-        stack,
-        () -> stacks.asJob("standin.replicate", stack, progress, job -> replicate(stack, job)));
+    return stacks
+        .forBackups()
+        .backUp(
+            stack,
+            () -> stacks.asJob("standin.replicate", stack, progress, job -> replicate(stack, job)));
   }
 
   private Copy replicate(String stack, Progress progress) {
@@ -103,7 +105,8 @@ final class ResticParcel implements Parcel {
     Optional<App> app =
         App.among(files.content())
             .filter(it -> Backups.saved(places, Optional.of(it)).equals(places));
-    Content what = new Content(stack, REASON, stacks.composeFile(stack), files, places, false);
+    Content what =
+        new Content(stack, REASON, stacks.queries().composeFile(stack), files, places, false);
     Progress watched = backups.watched(progress);
     watched.report(Message.of("step-copy", stack), 0, Progress.UNKNOWN);
     AtomicReference<Changes> then = new AtomicReference<>(Changes.NONE);
@@ -255,7 +258,7 @@ final class ResticParcel implements Parcel {
   private String unpack(Copy copy, String stack, Progress progress, Consumer<Restoring> how) {
     try (Opened opened = night(copy)) {
       stacks.relief().judge(stack, opened.manifest().composeFile(), opened.files());
-      if (stacks.isTrial(stack)) {
+      if (stacks.queries().isTrial(stack)) {
         backups.discard(stack);
       }
       opened.verify(progress);

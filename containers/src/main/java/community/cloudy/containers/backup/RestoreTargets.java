@@ -80,7 +80,7 @@ final class RestoreTargets {
       if (!data.shared().isEmpty()) {
         findShared(data);
       } else if (data.volume().equals(Place.STACK_FOLDER)) {
-        Path home = stacks.home(stack);
+        Path home = stacks.queries().home(stack);
         all.add(
             new Target(
                 data, Place.folder(Place.STACK_FOLDER, home.toString()), Optional.of(home), false));
@@ -101,7 +101,7 @@ final class RestoreTargets {
 
   private void findShared(Manifest.Data data) throws IOException {
     Optional<Place> mounted =
-        StackData.declared(run, stack, stacks.home(stack)).stream()
+        StackData.declared(run, stack, stacks.queries().home(stack)).stream()
             .map(Coverage::keyed)
             .filter(it -> it.key().equals(data.volume()))
             .findFirst();

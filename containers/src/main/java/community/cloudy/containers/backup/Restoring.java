@@ -124,12 +124,12 @@ final class Restoring {
     if (!stacks.keeps(stack)) {
       throw conflict(Message.of("restore-unmanaged"));
     }
-    String mine = stacks.composeFile(stack);
+    String mine = stacks.queries().composeFile(stack);
     StackFiles files = files().renamed(archive.manifest().composeFile(), mine);
     try {
       restoreAccess();
       stacks.storage().prepareRestore(stack, files);
-      stacks.replace(stack, files, by, saving(save), progress);
+      stacks.forBackups().replace(stack, files, by, saving(save), progress);
     } catch (IOException e) {
       throw failed(e);
     } catch (RuntimeException e) {
@@ -151,7 +151,7 @@ final class Restoring {
 
   /** Forgets a stack that did not come up, with the volumes that would block the next try. */
   private void forget() {
-    stacks.forget(stack);
+    stacks.forBackups().forget(stack);
     try {
       targets.ifPresent(RestoreTargets::removeCreated);
     } catch (EngineException e) {
@@ -180,7 +180,9 @@ final class Restoring {
     try {
       boolean swarm = archive.manifest().swarm() && !copy;
       restoreAccess();
-      stacks.create(stack, composeFile, files(), swarm, free, by, saving(first), progress);
+      stacks
+          .forBackups()
+          .create(stack, composeFile, files(), swarm, free, by, saving(first), progress);
     } catch (RuntimeException e) {
       forget();
       if (left.isEmpty()) {
@@ -203,16 +205,18 @@ final class Restoring {
       throw conflict(Message.of("backup-only-data"));
     }
     try {
-      stacks.tryOut(
-          stack,
-          composeFile,
-          scratch().places().addTo(files()),
-          shown,
-          by,
-          saving(shared -> Optional.empty()),
-          progress);
+      stacks
+          .forBackups()
+          .tryOut(
+              stack,
+              composeFile,
+              scratch().places().addTo(files()),
+              shown,
+              by,
+              saving(shared -> Optional.empty()),
+              progress);
     } catch (RuntimeException e) {
-      if (!stacks.isTrial(stack)) {
+      if (!stacks.queries().isTrial(stack)) {
         forget();
       }
       throw e;
@@ -285,7 +289,7 @@ final class Restoring {
   }
 
   private ScratchData scratch() {
-    return new ScratchData(engine, archive, stacks.home(stack));
+    return new ScratchData(engine, archive, stacks.queries().home(stack));
   }
 
   private void fillScratch() {
@@ -367,7 +371,7 @@ final class Restoring {
     }
     List<Manifest.Data> data = written.stream().map(RestoreTargets.Target::data).toList();
     List<Place> places = written.stream().map(RestoreTargets.Target::place).toList();
-    Exchanges made = stacks.exchange(stack, places, archive.tools(), progress);
+    Exchanges made = stacks.forBackups().exchange(stack, places, archive.tools(), progress);
     try {
       new DataRestore(engine, stacks.work(), archive, data, places, damaged, progress)
           .run(
@@ -377,7 +381,7 @@ final class Restoring {
               () -> targets.orElseThrow().checkSpace(archive.manifest(), floor, written),
               files().content().keySet());
       if (places.stream().anyMatch(it -> it.key().equals(Place.STACK_FOLDER))
-          && !Files.isWritable(stacks.home(stack))) {
+          && !Files.isWritable(stacks.queries().home(stack))) {
         stacks.storage().writeAdopted(stack, files());
       }
     } catch (IOException e) {

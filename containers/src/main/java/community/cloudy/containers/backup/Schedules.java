@@ -353,7 +353,7 @@ public final class Schedules {
           of(schedule.stack()).equals(Optional.of(schedule)) && stacks.keeps(schedule.stack());
       // What a power cut has stopped is brought up first.
       if (holds
-          && stacks.isRestored(schedule.stack())
+          && stacks.queries().isRestored(schedule.stack())
           && !stopped
           && (isDue(entry) || isNewlyDamaged(entry) || request(schedule.stack()).get().due())
           && !hasDiverged(schedule.stack())) {
@@ -405,7 +405,7 @@ public final class Schedules {
                 if (changed.remove(stack)
                     && !stopped
                     && record.applied() != 0
-                    && !stacks.isTrial(stack)) {
+                    && !stacks.queries().isTrial(stack)) {
                   operationEnded(stack);
                 }
               }

@@ -168,7 +168,7 @@ public final class Trials {
           () -> {
             archive.verify(progress);
             List<Grant> allowed = allowed(archive.manifest().stack());
-            stacks.allowing(NAME, allowed, BY, () -> restoring.tryOut(BY, false));
+            stacks.forBackups().allowing(NAME, allowed, BY, () -> restoring.tryOut(BY, false));
             return NAME;
           });
     } finally {
@@ -187,13 +187,13 @@ public final class Trials {
 
   /** Removes what is left of a trial that was cut short; one that goes on is left alone. */
   public void sweep() {
-    if (!RUNNING.get() && stacks.isTrial(NAME)) {
+    if (!RUNNING.get() && stacks.queries().isTrial(NAME)) {
       stacks.remove(NAME, false, Progress.NONE);
       LOG.info("trial removed");
     }
     if (!RUNNING.get() && !stacks.keeps(NAME)) {
       try {
-        ScratchData.remove(engine, stacks.home(NAME));
+        ScratchData.remove(engine, stacks.queries().home(NAME));
       } catch (IOException e) {
         LOG.warn("data of a trial left behind reason={}", e.getMessage());
       }

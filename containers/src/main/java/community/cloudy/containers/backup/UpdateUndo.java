@@ -79,7 +79,7 @@ record UpdateUndo(Backups backups, Engine engine, Stacks stacks) implements Upda
         new Content(
             stack,
             reason,
-            stacks.composeFile(stack),
+            stacks.queries().composeFile(stack),
             files,
             List.copyOf(places.values()),
             stacks.get(stack).swarm());

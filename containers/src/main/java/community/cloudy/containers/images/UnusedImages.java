@@ -142,7 +142,7 @@ public final class UnusedImages implements EngineListener, AutoCloseable {
   /** Counts the time since the last look; returns the ids of those in use. */
   private synchronized Set<String> look() {
     List<Image> here = engine.images().list();
-    Set<String> inUse = new HashSet<>(engine.images().ids(stacks.images()));
+    Set<String> inUse = new HashSet<>(engine.images().ids(stacks.queries().images()));
     inUse.addAll(stacks.pinnedImages().needed());
     engine.containers().list(Map.of()).forEach(container -> inUse.add(container.imageId()));
     long seconds = sinceLook();

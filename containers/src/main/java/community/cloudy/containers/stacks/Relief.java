@@ -50,7 +50,7 @@ public final class Relief {
     return Obstacles.of(
         applied.run(name, journal),
         stacks.data(name),
-        stacks.home(name),
+        stacks.queries().home(name),
         Obstacles.notSupplied(addresses, stacks.appliedFiles(name)));
   }
 

@@ -71,8 +71,8 @@ public interface Saving {
   }
 
   /**
-   * Tells whether {@link #before} exchanges the data by {@link Stacks#exchange}, which then undoes
-   * the change instead of {@link #putBack}.
+   * Tells whether {@link #before} exchanges the data by {@link BackupSteps#exchange}, which then
+   * undoes the change instead of {@link #putBack}.
    */
   default boolean restores() {
     return false;

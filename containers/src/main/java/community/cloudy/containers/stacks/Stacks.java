@@ -11,7 +11,6 @@ import community.cloudy.containers.data.Tools;
 import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.containers.engine.Container;
 import community.cloudy.containers.engine.Engine;
-import community.cloudy.containers.lifecycle.Action;
 import community.cloudy.containers.policy.Exceptions;
 import community.cloudy.containers.policy.Grant;
 import community.cloudy.containers.policy.Policy;
@@ -20,29 +19,26 @@ import community.cloudy.containers.stacks.StackQueue.Turn;
 import community.cloudy.containers.tenants.Tenancy;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The Compose projects of this node: the public face of this room. Methods may be called from any
+ * The Compose projects of this node: their commands and plain lookups. Other questions are in
+ * {@link #queries}, and the steps of backups in {@link #forBackups}. Methods may be called from any
  * thread; those that change a stack block, for minutes if they pull, and a second one on the same
  * stack is refused meanwhile.
  */
+@SuppressWarnings("InlineMeSuggester") // The deprecated methods stay for released callers.
 public final class Stacks {
   private static final Logger log = LoggerFactory.getLogger(Stacks.class);
-  private static final Duration PATIENCE = Duration.ofMinutes(30);
 
   private final StackStore store;
   private final Projects projects;
@@ -55,7 +51,8 @@ public final class Stacks {
   private final Relief relief;
   private final Allowances allowances;
   private final StackStorage storage;
-  private final Supplier<Optional<Compose>> compose;
+  private final StackQueries queries;
+  private final BackupSteps forBackups;
 
   /**
    * Keeps stacks in {@code root}.
@@ -70,7 +67,7 @@ public final class Stacks {
       Supplier<Optional<Compose>> compose,
       InstantSource clock,
       Times times) {
-    this.compose = compose;
+
     this.engine = engine;
     store = new StackStore(root);
     projects = new Projects(engine);
@@ -91,8 +88,20 @@ public final class Stacks {
     relief = new Relief(this, applied, updates, controllers);
     allowances = new Allowances(store, controllers, clock);
     storage = new StackStorage(store, applied, controllers.holds(), engine);
+    forBackups = new BackupSteps(this, store, engine, controllers, updates, wishes);
+    queries = new StackQueries(this, store, applied, controllers, wishes, overview, compose);
     store.hooks().listen(applied.volumes());
     store.hooks().listen(applied.layers());
+  }
+
+  /** Returns what backups and restores need. */
+  public BackupSteps forBackups() {
+    return forBackups;
+  }
+
+  /** Returns the questions that can be asked about stacks. */
+  public StackQueries queries() {
+    return queries;
   }
 
   /** Returns who may open the stacks' web sites. */
@@ -126,9 +135,12 @@ public final class Stacks {
     return store.hooks();
   }
 
-  /** Returns what executes now, if it is there. */
+  /**
+   * @deprecated use {@link StackQueries#compose}
+   */
+  @Deprecated
   public Optional<Compose> compose() {
-    return compose.get();
+    return queries.compose();
   }
 
   /** Returns all stacks, those that others made too; without services while no engine answers. */
@@ -146,19 +158,19 @@ public final class Stacks {
   }
 
   /**
-   * Says what the policy would refuse; nothing is changed.
-   *
-   * @throws community.cloudy.containers.policy.PolicyException if they are no bounded YAML
-   * @throws StackException if Compose does not understand them
+   * @deprecated use {@link StackQueries#validate}
    */
+  @Deprecated
   public List<Refusal> validate(String name, StackFiles files) {
-    return plan(name, Wanted.of(files)).refusals();
+    return queries.validate(name, files);
   }
 
-  /** Says what would become of something wanted; nothing is changed. Throws as the other does. */
+  /**
+   * @deprecated use {@link StackQueries#plan}
+   */
+  @Deprecated
   public Plan plan(String name, Wanted wanted) {
-    StackNames.check(name);
-    return alone(name, () -> wishes.plan(name, wanted));
+    return queries.plan(name, wanted);
   }
 
   /**
@@ -193,21 +205,16 @@ public final class Stacks {
         });
   }
 
-  private void refuseExisting(String name) {
+  void refuseExisting(String name) {
     if (overview.get(name).isPresent()) {
       throw new StackException(Code.EXISTS, Message.of("stack-exists", name));
     }
   }
 
   /**
-   * Makes a stack of files that were another's, or its own before it was removed, and brings it up.
-   *
-   * @param file the name of the Compose file among them
-   * @param swarm whether the Swarm is to run it that this node manages
-   * @param free tells whether a port can be had, if it is a copy of another stack: it gets names
-   *     and ports of its own
-   * @param saving puts its data in their places, and takes them away if it does not become well
+   * @deprecated use {@link BackupSteps#create}
    */
+  @Deprecated
   public void create(
       String name,
       String file,
@@ -217,27 +224,22 @@ public final class Stacks {
       String by,
       Saving saving,
       Progress progress) {
-    StackNames.check(name);
-    controllers.inTurn(
-        name,
-        Turn.EXCLUSIVE,
-        stack -> {
-          refuseExisting(name);
-          updates.create(name, file, files, swarm, free, by, saving, progress);
-          log.info("stack restored name={} by={}", name, by);
-        });
+    forBackups.create(name, file, files, swarm, free, by, saving, progress);
   }
 
   /**
-   * Makes a stack of another's files to see whether they and its data are good: nobody reaches it,
-   * and it reaches nobody. Whoever made it removes it.
+   * @deprecated use {@link BackupSteps#tryOut}
    */
+  @Deprecated
   public void tryOut(
       String name, String file, StackFiles files, String by, Saving saving, Progress progress) {
-    tryOut(name, file, files, false, by, saving, progress);
+    forBackups.tryOut(name, file, files, by, saving, progress);
   }
 
-  /** Does the same; one that is {@code shown} is reached by the node itself, at its containers. */
+  /**
+   * @deprecated use {@link BackupSteps#tryOut}
+   */
+  @Deprecated
   public void tryOut(
       String name,
       String file,
@@ -246,14 +248,7 @@ public final class Stacks {
       String by,
       Saving saving,
       Progress progress) {
-    StackNames.check(name);
-    controllers.inTurn(
-        name,
-        Turn.EXCLUSIVE,
-        stack -> {
-          refuseExisting(name);
-          updates.tryOut(name, file, files, shown, by, saving, progress);
-        });
+    forBackups.tryOut(name, file, files, shown, by, saving, progress);
   }
 
   /** Returns what is done to stacks that another node may run in this one's place. */
@@ -261,9 +256,12 @@ public final class Stacks {
     return relief;
   }
 
-  /** Tells whether {@link #tryOut} made that stack. */
+  /**
+   * @deprecated use {@link StackQueries#isTrial}
+   */
+  @Deprecated
   public boolean isTrial(String name) {
-    return keeps(name) && store.journal(name).trial();
+    return queries.isTrial(name);
   }
 
   /**
@@ -282,7 +280,9 @@ public final class Stacks {
    *
    * @param first is done when the files were found good, before anything changes; what it throws
    *     ends the update
+   * @deprecated pass {@link Saving#first}
    */
+  @Deprecated
   public void update(
       String name,
       StackFiles files,
@@ -330,17 +330,12 @@ public final class Stacks {
         });
   }
 
-  /** Changes a stack like an update, and brings it up even if it was taken down. */
+  /**
+   * @deprecated use {@link BackupSteps#replace}
+   */
+  @Deprecated
   public void replace(String name, StackFiles files, String by, Saving saving, Progress progress) {
-    controllers.inTurn(
-        name,
-        Turn.EXCLUSIVE,
-        stack -> {
-          stack.admit(progress);
-          managed(name);
-          updates.replace(name, files, by, saving, progress);
-          log.info("stack replaced name={} by={}", name, by);
-        });
+    forBackups.replace(name, files, by, saving, progress);
   }
 
   /** Applies what a person changed in the folder. */
@@ -348,7 +343,12 @@ public final class Stacks {
     apply(name, by, Saving.NONE, progress);
   }
 
-  /** Applies what a person changed, {@code first} before that as an update does. */
+  /**
+   * Applies what a person changed, {@code first} before that as an update does.
+   *
+   * @deprecated pass {@link Saving#first}
+   */
+  @Deprecated
   public void apply(String name, String by, Runnable first, Progress progress) {
     apply(name, by, Saving.first(first), progress);
   }
@@ -369,7 +369,12 @@ public final class Stacks {
     rollback(name, version, by, Saving.NONE, progress);
   }
 
-  /** Brings an earlier version back, {@code first} before that as an update does. */
+  /**
+   * Brings an earlier version back, {@code first} before that as an update does.
+   *
+   * @deprecated pass {@link Saving#first}
+   */
+  @Deprecated
   public void rollback(String name, int version, String by, Runnable first, Progress progress) {
     rollback(name, version, by, Saving.first(first), progress);
   }
@@ -473,22 +478,40 @@ public final class Stacks {
         });
   }
 
-  /** Stops its containers for a while: after a crash they are started as if nothing had been. */
+  /**
+   * Stops its containers for a while: after a crash they are started as if nothing had been.
+   *
+   * @deprecated the controller stops and resumes stacks: see {@link BackupSteps#whileQuiesced}
+   */
+  @Deprecated
   public void halt(String name, Progress progress) {
     change(name, progress, stack -> stack.halt(progress));
   }
 
-  /** Stops its containers like {@link #halt}, to save its data: that is no failure meanwhile. */
+  /**
+   * Stops its containers like {@link #halt}, to save its data: that is no failure meanwhile.
+   *
+   * @deprecated the controller stops and resumes stacks: see {@link BackupSteps#whileQuiesced}
+   */
+  @Deprecated
   public void haltToSave(String name, Progress progress) {
     change(name, progress, stack -> stack.quiesce(new Quiesce.Stop(false), progress));
   }
 
-  /** Tells whether a stack stands still only because it is being saved. */
+  /**
+   * @deprecated use {@link BackupSteps#isSaved}
+   */
+  @Deprecated
   public boolean isSaved(String name) {
-    return controllers.isQuiesced(name);
+    return forBackups.isSaved(name);
   }
 
-  /** Starts again what {@link #halt} stopped, and waits until it is well. */
+  /**
+   * Starts again what {@link #halt} stopped, and waits until it is well.
+   *
+   * @deprecated the controller stops and resumes stacks: see {@link BackupSteps#whileQuiesced}
+   */
+  @Deprecated
   public void goOn(String name, Progress progress) {
     change(name, progress, stack -> stack.release(true, progress));
   }
@@ -496,27 +519,29 @@ public final class Stacks {
   /**
    * Does a step that a stack may be stopped for, while nobody else may change the stack. If the
    * step fails, what it stopped and did not remove is started again.
+   *
+   * @deprecated the controller stops and resumes stacks: see {@link BackupSteps#whileQuiesced}
    */
+  @Deprecated
   public <T> T orGoOn(String name, Progress progress, Supplier<T> step) {
     return alone(name, () -> controllers.of(name).orRelease(progress, step));
   }
 
   /**
-   * Copies a stack's data while they are consistent, within {@link #backUp}. The controller resumes
-   * the stack, also after a failure or a crash.
+   * @deprecated use {@link BackupSteps#whileQuiesced}
    */
+  @Deprecated
   public <T> T whileQuiesced(
       String name, Quiesce how, Progress progress, Quiesce.Copying<T> copying) throws IOException {
-    return controllers.of(name).whileQuiesced(how, progress, copying);
+    return forBackups.whileQuiesced(name, how, progress, copying);
   }
 
   /**
-   * Begins to exchange a stack's data, within a {@link Saving}. The controller stops the stack, and
-   * confirms or undoes the exchange.
+   * @deprecated use {@link BackupSteps#exchange}
    */
+  @Deprecated
   public Exchanges exchange(String name, List<Place> places, Tools tools, Progress progress) {
-    return Exchanges.begin(
-        work(), engine, name, places, tools, note -> controllers.of(name).exchange(note, progress));
+    return forBackups.exchange(name, places, tools, progress);
   }
 
   /**
@@ -543,9 +568,12 @@ public final class Stacks {
     }
   }
 
-  /** Sets the backups that undo an update after a crash. */
+  /**
+   * @deprecated use {@link BackupSteps#undoBy}
+   */
+  @Deprecated
   public void undoBy(UpdateBackups backups) {
-    store.backups(backups);
+    forBackups.undoBy(backups);
   }
 
   /** Sets what shows scheduled and automatic operations as jobs. */
@@ -607,33 +635,36 @@ public final class Stacks {
     return controllers.of(name).turn(Turn.EXCLUSIVE, work);
   }
 
-  /** Backs a stack up by {@code work} in the same way; {@link #afterBackup} waits for its end. */
+  /**
+   * @deprecated use {@link BackupSteps#backUp}
+   */
+  @Deprecated
   public <T> T backUp(String name, Supplier<T> work) {
-    return controllers.of(name).backUp(work);
-  }
-
-  /** Tells whether a stack is being backed up, though it may still run. */
-  public boolean isBackedUp(String name) {
-    return controllers.find(name).filter(it -> it.queue().is(Turn.BACKUP)).isPresent();
+    return forBackups.backUp(name, work);
   }
 
   /**
-   * Returns once a stack is not being backed up.
-   *
-   * @throws StackException BUSY if that takes more than half an hour
+   * @deprecated use {@link BackupSteps#isBackedUp}
    */
-  public void afterBackup(String name, Progress progress) {
-    if (isBackedUp(name)) {
-      progress.report(Message.of("step-wait-backup", PATIENCE.toMinutes()), 0, Progress.UNKNOWN);
-      controllers.of(name).queue().awaitBackup(PATIENCE);
-    }
+  @Deprecated
+  public boolean isBackedUp(String name) {
+    return forBackups.isBackedUp(name);
   }
 
-  /** Does {@code work} with more allowed to a stack, which stays only if the policy then agrees. */
+  /**
+   * @deprecated use {@link BackupSteps#afterBackup}
+   */
+  @Deprecated
+  public void afterBackup(String name, Progress progress) {
+    forBackups.afterBackup(name, progress);
+  }
+
+  /**
+   * @deprecated use {@link BackupSteps#allowing}
+   */
+  @Deprecated
   public void allowing(String name, List<Grant> allow, String by, Runnable work) {
-    Wanted wanted = new Wanted(new StackFiles(new TreeMap<>()), Map.of(), allow);
-    controllers.inTurn(
-        name, Turn.EXCLUSIVE, stack -> wishes.allowing(name, wanted, by, files -> work.run()));
+    forBackups.allowing(name, allow, by, work);
   }
 
   void change(String name, Progress progress, Consumer<StackController> work) {
@@ -653,12 +684,11 @@ public final class Stacks {
   }
 
   /**
-   * Returns the containers of those stacks that the Swarm runs: on this node and on others.
-   *
-   * @throws community.cloudy.containers.engine.EngineException if the Swarm cannot be asked
+   * @deprecated use {@link StackQueries#inSwarm}
    */
+  @Deprecated
   public List<Container> inSwarm() {
-    return overview.inSwarm();
+    return queries.inSwarm();
   }
 
   /**
@@ -687,25 +717,12 @@ public final class Stacks {
     }
   }
 
-  /** Returns the disks that stacks which should be up wait for. */
+  /**
+   * @deprecated use {@link StackQueries#missingDisks}
+   */
+  @Deprecated
   public Set<Path> missingDisks() {
-    return store.names().stream()
-        .flatMap(name -> missingDisk(name).stream())
-        .collect(Collectors.toSet());
-  }
-
-  private Optional<Path> missingDisk(String name) {
-    try {
-      Journal journal = store.journal(name);
-      return controllers
-          .holds()
-          .missingDisk(name, journal.state())
-          .or(() -> controllers.holds().missingFolder(name))
-          .filter(any -> journal.up());
-    } catch (StackException e) {
-      // Others need not suffer from a stack whose files are damaged, or that is being removed.
-      return Optional.empty();
-    }
+    return queries.missingDisks();
   }
 
   /** Returns what backups need to know and do about the folders and disks of stacks. */
@@ -718,38 +735,36 @@ public final class Stacks {
     return store.work();
   }
 
-  /** Returns the folder of a stack; one that need not exist yet gets it. */
+  /**
+   * @deprecated use {@link StackQueries#home}
+   */
+  @Deprecated
   public Path home(String name) {
-    StackNames.check(name);
-    return store.exists(name) ? store.folder(name, store.journal(name)).path() : store.home(name);
+    return queries.home(name);
   }
 
   /**
-   * Forgets a stack whose first start failed, with its containers. Its volumes stay, and its folder
-   * if anything but its own files lies there.
+   * @deprecated use {@link BackupSteps#forget}
    */
+  @Deprecated
   public void forget(String name) {
-    if (keeps(name)) {
-      controllers.inTurn(
-          name,
-          Turn.EXCLUSIVE,
-          stack -> {
-            // Otherwise the controller still has data to put back, and forgets it afterwards.
-            if (!stack.record().unfinished()) {
-              stack.perform(Action.FORGET, Progress.NONE);
-            }
-          });
-    } else {
-      store.removeEmptyHome(name);
-    }
+    forBackups.forget(name);
   }
 
-  /** Returns the name of a stack's Compose file in its folder. */
+  /**
+   * @deprecated use {@link StackQueries#composeFile}
+   */
+  @Deprecated
   public String composeFile(String name) {
-    return managed(name).file();
+    return queries.composeFile(name);
   }
 
-  /** Notes that the work of a service came to its end by itself: it need not run any more. */
+  /**
+   * Notes that the work of a service came to its end by itself: it need not run any more.
+   *
+   * @deprecated {@link StackKeeper} notes that by itself
+   */
+  @Deprecated
   public void ended(String name, String service) {
     if (keeps(name)) {
       controllers.exited(name, service, false);
@@ -761,7 +776,9 @@ public final class Stacks {
    * taken back, too.
    *
    * @param reason what is told as the stack's problem
+   * @deprecated the controller undoes an interrupted change by itself
    */
+  @Deprecated
   public void giveUp(String name, String reason) {
     if (keeps(name)) {
       controllers.inTurn(
@@ -792,17 +809,20 @@ public final class Stacks {
         .orElseThrow(() -> unknown(name));
   }
 
-  /** Returns the names of the images that stacks need to come up, whether they are up or down. */
+  /**
+   * @deprecated use {@link StackQueries#images}
+   */
+  @Deprecated
   public Set<String> images() {
-    return store.names().stream()
-        .flatMap(name -> applied.images(name).stream())
-        .collect(Collectors.toSet());
+    return queries.images();
   }
 
-  /** Returns the images that a stack's services are made of, as far as they are here. */
+  /**
+   * @deprecated use {@link StackQueries#neededImages}
+   */
+  @Deprecated
   public List<NeededImage> neededImages(String name) {
-    managed(name);
-    return applied.imagesHere(name);
+    return queries.neededImages(name);
   }
 
   /** Returns the names that what is built for a service may have: it is found by either. */
@@ -810,10 +830,12 @@ public final class Stacks {
     return Deployment.built(name, service);
   }
 
-  /** Returns the versions of a stack, oldest first. */
+  /**
+   * @deprecated use {@link StackQueries#versions}
+   */
+  @Deprecated
   public List<Version> versions(String name) {
-    managed(name);
-    return store.versions(name).list();
+    return queries.versions(name);
   }
 
   /** Returns what an admin allowed it. */
@@ -876,11 +898,11 @@ public final class Stacks {
   }
 
   /**
-   * Tells whether a stack that was here when this process began was seen to by {@link #restore}:
-   * before, it may be down although it should be up.
+   * @deprecated use {@link StackQueries#isRestored}
    */
+  @Deprecated
   public boolean isRestored(String name) {
-    return controllers.isSeen(name);
+    return queries.isRestored(name);
   }
 
   Journal managed(String name) {

@@ -86,6 +86,7 @@ final class BackupsIT {
     return new Backups(node.saved(), node.engine(), node.stacks(), floor, InstantSource.system());
   }
 
+  @SuppressWarnings("deprecation") // Released methods must keep working.
   private static void update(Backups backups, String mark) {
     node.stacks()
         .update(
@@ -333,7 +334,7 @@ final class BackupsIT {
 
     assertThat(variables("small")).contains("MARK=").doesNotContain("never");
     assertThat(node.stacks().get("small").applied()).isEqualTo(applied);
-    List<Version> versions = node.stacks().versions("small");
+    List<Version> versions = node.stacks().queries().versions("small");
     assertThat(versions.get(versions.size() - 1).outcome()).contains("could not be saved");
     assertThat(full.list()).isEmpty();
   }

@@ -162,6 +162,7 @@ final class GoesOnIT {
   }
 
   @Test
+  @SuppressWarnings("deprecation") // Released methods must keep working.
   void aFullDiskKeepsNoStackFromItsStart() throws Exception {
     String before = running("small");
     Path filling = temp.resolve("stacks/filling");
@@ -199,6 +200,7 @@ final class GoesOnIT {
   }
 
   @Test
+  @SuppressWarnings("deprecation") // Released methods must keep working.
   void whatOthersMadeRunsAfterTheNextStart() throws Exception {
     Path folder = Files.createDirectories(temp.resolve("theirs"));
     Files.write(

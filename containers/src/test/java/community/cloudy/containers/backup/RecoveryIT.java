@@ -84,7 +84,7 @@ final class RecoveryIT {
     engine.close();
     open();
     keeper = new StackKeeper(engine, stacks, List.of(backups::sweep, stacks::restore));
-    await().atMost(SOON).until(() -> stacks.isRestored("app"));
+    await().atMost(SOON).until(() -> stacks.queries().isRestored("app"));
   }
 
   private void create(StackFiles files) throws Exception {

@@ -73,7 +73,7 @@ final class ShippedAppsPolicyIT {
               Times.USUAL);
 
       stacks.hooks().supplyBy(NodeValuesTest.PLAIN);
-      assertThat(stacks.validate(id.value(), files(APPS.get(id)))).isEmpty();
+      assertThat(stacks.queries().validate(id.value(), files(APPS.get(id)))).isEmpty();
     }
   }
 }

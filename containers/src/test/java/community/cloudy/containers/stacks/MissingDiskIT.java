@@ -36,13 +36,13 @@ final class MissingDiskIT {
             StacksRig.sleeper(
                 "one", "volumes: [\"%s:/photos\"]\n    restart: always".formatted(photos));
         rig.stacks.create("album", files, "ana", Progress.NONE);
-        assertThat(rig.stacks.missingDisks()).isEmpty();
+        assertThat(rig.stacks.queries().missingDisks()).isEmpty();
         assertIsRestartedByItsController(dockerd, rig);
       } finally {
         unmount(disk);
       }
 
-      assertThat(rig.stacks.missingDisks()).containsExactly(disk);
+      assertThat(rig.stacks.queries().missingDisks()).containsExactly(disk);
       rig.stacks.restore();
       assertThat(dockerd.docker("ps", "-q")).as("runs on the bare folder").isEmpty();
       assertThat(rig.stacks.get("album").problem()).contains("Its disk " + disk + " is not there");

@@ -57,6 +57,7 @@ final class MovesIT {
   }
 
   @Test
+  @SuppressWarnings("deprecation") // Released methods must keep working.
   void keepsItsDataWhereverTheyAre() throws Exception {
     Dockerd.needed();
     Path small = disk("small", "64k");

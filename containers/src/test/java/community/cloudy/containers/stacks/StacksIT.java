@@ -157,7 +157,7 @@ final class StacksIT {
     assertThat(stack.applied()).isEqualTo(1);
     assertThat(stack.changed()).isFalse();
     assertThat(stack.problem()).contains("unhealthy");
-    assertThat(rig.stacks.versions("s"))
+    assertThat(rig.stacks.queries().versions("s"))
         .extracting(Version::outcome)
         .satisfiesExactly(
             first -> assertThat(first).isEqualTo("applied"),

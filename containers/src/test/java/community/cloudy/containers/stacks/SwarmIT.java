@@ -122,7 +122,7 @@ final class SwarmIT {
   @Test
   void servicesRunOnAllNodesAndDataStayHere() throws Exception {
     List<String> notes = new ArrayList<>();
-    assertThat(rig.stacks.inSwarm()).isEmpty();
+    assertThat(rig.stacks.queries().inSwarm()).isEmpty();
     rig.stacks.create("shop", shared(SHOP), "ana", noting(notes));
 
     assertThat(service("web").state()).isEqualTo(ServiceState.State.OK);
@@ -135,7 +135,8 @@ final class SwarmIT {
         .anyMatch(note -> note.startsWith("A Swarm leaves these out: "));
     assertThat(rig.stacks.data("shop").own()).anyMatch(place -> place.source().equals("shop_data"));
     assertThat(logs(service("web"))).hasSize(3).allMatch(text -> text.contains("ready"));
-    assertThat(announced(rig.engine, rig.stacks::inSwarm)).containsExactly("container-shop-web");
+    assertThat(announced(rig.engine, rig.stacks.queries()::inSwarm))
+        .containsExactly("container-shop-web");
     try (StacksRig other = new StacksRig(swarm.last().socket(), folder.resolve("other"))) {
       assertThat(announced(other.engine, List::of)).isEmpty();
     }
@@ -299,7 +300,10 @@ final class SwarmIT {
   @Test
   void whatASwarmCannotDoIsRefused() {
     String host = SHOP.replace("restart: always", "privileged: true");
-    Plan plan = rig.stacks.plan("shop", new Wanted(StackFiles.of(host), Map.of(), List.of(), true));
+    Plan plan =
+        rig.stacks
+            .queries()
+            .plan("shop", new Wanted(StackFiles.of(host), Map.of(), List.of(), true));
     assertThat(plan.refusals())
         .anyMatch(refusal -> refusal.reason().equals("is nothing that a Swarm can do"))
         .anyMatch(refusal -> refusal.grants().equals(PORTS));

@@ -103,6 +103,7 @@ final class TruthIT {
   }
 
   @Test
+  @SuppressWarnings("deprecation") // Released methods must keep working.
   void whatIsStoppedHasTheTimeThatItsFileGives() {
     create(
         "s",
@@ -121,6 +122,7 @@ final class TruthIT {
   }
 
   @Test
+  @SuppressWarnings("deprecation") // Released methods must keep working.
   void whatIsNeededIsStoppedAfterWhatNeedsIt() throws Exception {
     String slow = SERVER.replace("'exit 0'", "'sleep 1; exit 0'");
     create(
@@ -265,7 +267,7 @@ final class TruthIT {
     Stack stack = stacks.get("s");
     assertThat(stack.up()).isFalse();
     assertThat(stack.problem()).endsWith("\nno word");
-    assertThat(stacks.versions("s").get(0).outcome()).endsWith("\nno word");
+    assertThat(stacks.queries().versions("s").get(0).outcome()).endsWith("\nno word");
     assertThat(stacks.files("s").content()).containsKey("there/other");
 
     new StackFolder(root.resolve("s")).write(StackFiles.of("").with("there/word", "now"));

@@ -96,7 +96,7 @@ record TenantTerms(Hosting hosting, Jobs jobs, String login) {
     List<RefusedException> failures = new ArrayList<>();
     for (String stack : hosting.stacks(tenant)) {
       try {
-        hosting.host().stacks().afterBackup(stack, progress);
+        hosting.host().stacks().forBackups().afterBackup(stack, progress);
         hosting.host().stacks().followHolds(stack, progress);
       } catch (RefusedException e) {
         failures.add(e);

@@ -78,7 +78,7 @@ public final class Doctor {
         .directory()
         .ifPresent(directory -> directory.servers().forEach(server -> found.add(ldap(server))));
     certificates.ends().forEach(end -> found.add(certificate(end)));
-    node.containers().ifPresent(host -> found.add(compose(host.stacks().compose())));
+    node.containers().ifPresent(host -> found.add(compose(host.stacks().queries().compose())));
     node.containers()
         .ifPresent(host -> host.apps().issues().forEach(it -> found.add(Finding.of(it))));
     return found;

@@ -31,12 +31,12 @@ record StackJobs(Jobs jobs) {
     check(stacks, caller, action, stack);
     Jobs.Work afterBackup =
         progress -> {
-          stacks.afterBackup(stack, progress);
+          stacks.forBackups().afterBackup(stack, progress);
           // A grant may have come while the job waited.
           check(stacks, caller, action, stack);
           return work.run(progress);
         };
-    return stacks.isBackedUp(stack)
+    return stacks.forBackups().isBackedUp(stack)
         ? jobs.startIn(LANE, caller, action, object, afterBackup)
         : jobs.start(caller, action, object, afterBackup);
   }

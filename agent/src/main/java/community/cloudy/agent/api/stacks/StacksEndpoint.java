@@ -198,7 +198,9 @@ final class StacksEndpoint {
     return engine.answer(
         host ->
             new StackVersions(
-                host.stacks().versions(name(call)).stream().map(StackVersion::of).toList()));
+                host.stacks().queries().versions(name(call)).stream()
+                    .map(StackVersion::of)
+                    .toList()));
   }
 
   CompletableFuture<Reply> create(Call call) {
@@ -246,7 +248,7 @@ final class StacksEndpoint {
         host -> {
           validating.acquireUninterruptibly();
           try {
-            return PlanJson.of(host.stacks().plan(name, wanted));
+            return PlanJson.of(host.stacks().queries().plan(name, wanted));
           } finally {
             validating.release();
           }

@@ -1,0 +1,132 @@
+package community.cloudy.containers.stacks;
+
+import community.cloudy.containers.engine.Container;
+import community.cloudy.containers.policy.Refusal;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** Questions about stacks, none of which changes one. Thread-safe. */
+public final class StackQueries {
+  private final Stacks stacks;
+  private final StackStore store;
+  private final AppliedStacks applied;
+  private final StackControllers controllers;
+  private final Wishes wishes;
+  private final Overview overview;
+  private final Supplier<Optional<Compose>> compose;
+
+  StackQueries(
+      Stacks stacks,
+      StackStore store,
+      AppliedStacks applied,
+      StackControllers controllers,
+      Wishes wishes,
+      Overview overview,
+      Supplier<Optional<Compose>> compose) {
+    this.stacks = stacks;
+    this.store = store;
+    this.applied = applied;
+    this.controllers = controllers;
+    this.wishes = wishes;
+    this.overview = overview;
+    this.compose = compose;
+  }
+
+  /** Returns what executes now, if it is there. */
+  public Optional<Compose> compose() {
+    return compose.get();
+  }
+
+  /**
+   * Says what the policy would refuse; nothing is changed.
+   *
+   * @throws community.cloudy.containers.policy.PolicyException if they are no bounded YAML
+   * @throws StackException if Compose does not understand them
+   */
+  public List<Refusal> validate(String name, StackFiles files) {
+    return plan(name, Wanted.of(files)).refusals();
+  }
+
+  /** Says what would become of something wanted; nothing is changed. Throws as the other does. */
+  public Plan plan(String name, Wanted wanted) {
+    StackNames.check(name);
+    return stacks.alone(name, () -> wishes.plan(name, wanted));
+  }
+
+  /** Tells whether {@link BackupSteps#tryOut} made that stack. */
+  public boolean isTrial(String name) {
+    return stacks.keeps(name) && store.journal(name).trial();
+  }
+
+  /**
+   * Returns the containers of those stacks that the Swarm runs: on this node and on others.
+   *
+   * @throws community.cloudy.containers.engine.EngineException if the Swarm cannot be asked
+   */
+  public List<Container> inSwarm() {
+    return overview.inSwarm();
+  }
+
+  /** Returns the disks that stacks which should be up wait for. */
+  public Set<Path> missingDisks() {
+    return store.names().stream()
+        .flatMap(name -> missingDisk(name).stream())
+        .collect(Collectors.toSet());
+  }
+
+  private Optional<Path> missingDisk(String name) {
+    try {
+      Journal journal = store.journal(name);
+      return controllers
+          .holds()
+          .missingDisk(name, journal.state())
+          .or(() -> controllers.holds().missingFolder(name))
+          .filter(any -> journal.up());
+    } catch (StackException e) {
+      // Others need not suffer from a stack whose files are damaged, or that is being removed.
+      return Optional.empty();
+    }
+  }
+
+  /** Returns the folder of a stack; one that need not exist yet gets it. */
+  public Path home(String name) {
+    StackNames.check(name);
+    return store.exists(name) ? store.folder(name, store.journal(name)).path() : store.home(name);
+  }
+
+  /** Returns the name of a stack's Compose file in its folder. */
+  public String composeFile(String name) {
+    return stacks.managed(name).file();
+  }
+
+  /** Returns the names of the images that stacks need to come up, whether they are up or down. */
+  public Set<String> images() {
+    return store.names().stream()
+        .flatMap(name -> applied.images(name).stream())
+        .collect(Collectors.toSet());
+  }
+
+  /** Returns the images that a stack's services are made of, as far as they are here. */
+  public List<NeededImage> neededImages(String name) {
+    stacks.managed(name);
+    return applied.imagesHere(name);
+  }
+
+  /** Returns the versions of a stack, oldest first. */
+  public List<Version> versions(String name) {
+    stacks.managed(name);
+    return store.versions(name).list();
+  }
+
+  /**
+   * Tells whether a stack that was here when this process began was seen to by {@link
+   * Stacks#restore}: before, it may be down although it should be up.
+   */
+  public boolean isRestored(String name) {
+    return controllers.isSeen(name);
+  }
+}
