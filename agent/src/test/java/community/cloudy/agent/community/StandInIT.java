@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
@@ -293,9 +294,31 @@ final class StandInIT {
     type(attic, "cloudy standin choose pad cellar");
     sees(valley.tower, "one,two", attic);
     tell("from the choice until it is at home", said);
+    assertThat(notesIn(backupSince(said))).isEqualTo("one,two");
     assertThat(notesIn(standing(attic).path("kept").path(0).asText())).isEqualTo("one,last");
     is(attic, "ready");
     until(() -> !cellar.cloudy("stack", "ls").contains("pad"));
+  }
+
+  /** Waits for the backup that follows a failback, which stops the app for a moment. */
+  private String backupSince(Instant since) {
+    return await("the backup after a failback")
+        .atMost(Duration.ofMinutes(Valley.PACE == 1 ? 45 : 5))
+        .until(
+            () ->
+                Json.read(
+                        attic.cloudy("-o", "json", "backup", "ls").getBytes(StandardCharsets.UTF_8))
+                    .path("backups")
+                    .valueStream()
+                    .filter(
+                        it ->
+                            it.path("stack").asText().equals("pad")
+                                && it.path("reason").asText().equals("scheduled"))
+                    .filter(it -> Instant.parse(it.path("made").asText()).isAfter(since))
+                    .map(it -> it.path("id").asText())
+                    .findFirst(),
+            Optional::isPresent)
+        .orElseThrow();
   }
 
   /** Restores a backup beside the app, and returns what that has. */
@@ -327,7 +350,9 @@ final class StandInIT {
     valley.link(true);
     is(attic, "torn");
     sees(valley.tower, "one,two,right", cellar);
+    Instant said = Instant.now();
     type(attic, "cloudy standin choose pad attic");
+    String unused = backupSince(said);
 
     sees(valley.mill, "one,two,left", attic);
     is(attic, "ready");
@@ -345,7 +370,9 @@ final class StandInIT {
     until(() -> valley.tower.cloudy("services", "--type", "pad").contains("cellar"));
     is(attic, "moved");
 
+    said = Instant.now();
     type(cellar, "cloudy stack move pad-attic --to attic");
+    String unused = backupSince(said);
     sees(valley.tower, "one,two,left,moved", attic);
     assertSuppliedBy(attic);
   }
