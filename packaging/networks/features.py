@@ -65,6 +65,7 @@ def steady(street: Street, seconds: float) -> None:
     time.sleep(seconds)  # That nothing happens cannot be waited for.
     if flaps := re.findall("EventMember(?:Failed|Leave|Join).*", visitor.log("serf")[before:]):
         raise Failure(f"stock Serf saw {flaps}")
+    all_alive(street)  # A Serf that has died logs nothing either.
 
 
 def images(street: Street) -> None:

@@ -61,7 +61,7 @@ def run(lab: Lab, network: str, options: argparse.Namespace, passed: list[str]) 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawTextHelpFormatter)
     parser.add_argument("--networks", nargs="+", choices=list(NETWORKS), default=list(NETWORKS))
-    parser.add_argument("--minutes", type=float, default=0, help="how long stock Serf must see no change")
+    parser.add_argument("--minutes", type=float, default=0.5, help="how long stock Serf must see no change")
     parser.add_argument("--membership", action="store_true", help="checks only that, without modules")
     parser.add_argument("--megabytes", type=int, help="only times an off-site backup of this size")
     parser.add_argument("--mbit", type=int, default=100, help="the rate of the links for that")
@@ -69,6 +69,8 @@ def main() -> int:
     parser.add_argument("--releases", type=Path, nargs="+", help="only runs beside these released builds")
     parser.add_argument("--tree", type=Path, default=TREE, help="another build")
     options = parser.parse_args()
+    if options.minutes < 0.5:
+        parser.error("--minutes must be at least 0.5: stock Serf needs time to declare a node failed")
     if os.geteuid():
         print("Network namespaces need root.", file=sys.stderr)
         return CANNOT
