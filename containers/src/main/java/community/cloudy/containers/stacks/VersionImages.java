@@ -105,7 +105,10 @@ record VersionImages(String stack, StackStore store, AppliedStacks applied, Imag
       Journal journal, Yaml.Fields model, StackFiles files, Saving saving, Progress progress) {
     Map<String, ImagePin> pins = new TreeMap<>();
     List<ImagePin> before = versions().images(journal.applied());
-    Stream.concat(before.stream().filter(it -> saving.keepsImages()), saving.images().stream())
+    Stream.concat(
+            before.stream()
+                .filter(it -> saving.keepsImages() || (!saving.restores() && lacksTag(it))),
+            saving.images().stream())
         .filter(pin -> fits(pin, model))
         .forEach(pin -> pins.put(pin.service(), pin));
     // A new stack has nothing to keep serving, and is kept with its problem if a pull fails.
@@ -120,6 +123,11 @@ record VersionImages(String stack, StackStore store, AppliedStacks applied, Imag
       pinTagged(model, pins, service -> !isBuilt(model, service));
     }
     return List.copyOf(pins.values());
+  }
+
+  /** A restore may bring an image without its tag, which the registry may have withdrawn. */
+  private boolean lacksTag(ImagePin pin) {
+    return !pin.built() && images.nameOf(pin.name()).isEmpty() && images.isHere(pin.id());
   }
 
   /** A backup's files may have been edited, and not applied. */

@@ -243,6 +243,8 @@ final class PinnedImagesIT {
     restore(without);
     assertThat(notes).anyMatch(it -> it.contains("uses what that name means now"));
     restore(with);
+    docker("rmi", image("lost"));
+    stacks.apply("app", "ana", progress);
     assertThat(read("app", "/data/seen").lines()).containsOnly("one");
   }
 
