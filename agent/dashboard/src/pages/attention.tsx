@@ -227,6 +227,7 @@ function ofApp(check: Check, apps: Installed[], operator: boolean): Partial<Line
   const kind = check.code === 'backup-missed' ? 'backup' : 'stack';
   const app = apps.find((one) => one.managed && check.name === `${kind} ${one.name}`);
   if (!app) return {};
+  if (check.code === 'volume-missing') return {}; // No restart helps, and it has its own buttons.
   const way = (word: string, to: string, body?: unknown) =>
     operator ? (
       <Button onClick={() => begin('POST', to, body)}>{word}</Button>
