@@ -77,9 +77,26 @@ final class ArchitectureTest {
   static final ArchRule holdsAreCheckedInOnePlace =
       onlyThese("HoldCheck", "(Disks\\.missing|Moves\\.lost|Hold\\.<init>)");
 
+  @ArchTest
+  static final ArchRule stacksAreUsedThroughTheirFace =
+      hidesItsSubpackages("community.cloudy.containers.stacks");
+
+  @ArchTest
+  static final ArchRule backupsAreUsedThroughTheirFace =
+      hidesItsSubpackages("community.cloudy.containers.backup");
+
+  private static ArchRule hidesItsSubpackages(String face) {
+    return noClasses()
+        .that()
+        .resideOutsideOfPackage(face + "..")
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage(face + ".*..");
+  }
+
   private static ArchRule onlyThese(String classes, String methods) {
     Pattern guarded =
-        Pattern.compile("community\\.cloudy\\.containers\\.\\w+\\." + methods + "\\(.*");
+        Pattern.compile("community\\.cloudy\\.containers\\.[\\w.]+\\." + methods + "\\(.*");
     return noClasses()
         .that()
         .haveNameNotMatching(".*\\.(" + classes + ")(\\$.*)?")
@@ -266,8 +283,8 @@ final class ArchitectureTest {
           .belongToAnyOf(ThreadLocalRandom.class)
           .allowEmptyShould(true);
 
-  // The faces of Serf, of discovery and of modules put their parts together and own the words they
-  // share.
+  // The faces of Serf, of discovery, of stacks, of backups and of modules put their parts together
+  // and own the words they share.
   @ArchTest
   static final ArchRule packagesHaveNoCycles =
       slices()
@@ -276,6 +293,12 @@ final class ArchitectureTest {
           .beFreeOfCycles()
           .ignoreDependency(resideInAPackage("community.cloudy.gossip.serf"), alwaysTrue())
           .ignoreDependency(resideInAPackage("community.cloudy.gossip.discovery"), alwaysTrue())
+          .ignoreDependency(
+              resideInAPackage("community.cloudy.containers.stacks"),
+              resideInAPackage("community.cloudy.containers.stacks.."))
+          .ignoreDependency(
+              resideInAPackage("community.cloudy.containers.backup"),
+              resideInAPackage("community.cloudy.containers.backup.."))
           .ignoreDependency(resideInAPackage("community.cloudy.services.spi"), alwaysTrue());
 
   @ArchTest

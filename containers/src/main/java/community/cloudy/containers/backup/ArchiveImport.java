@@ -5,6 +5,8 @@ import community.cloudy.base.RefusedException.Code;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.access.AccessRule;
 import community.cloudy.containers.access.StackAccess;
+import community.cloudy.containers.backup.archive.Archive;
+import community.cloudy.containers.backup.restore.Restoring;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.stacks.StackFiles;

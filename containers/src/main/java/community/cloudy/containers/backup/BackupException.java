@@ -11,7 +11,7 @@ public final class BackupException extends RefusedException {
     super(code, message, null);
   }
 
-  BackupException(Code code, Message message) {
+  public BackupException(Code code, Message message) {
     super(code, message, null);
   }
 
@@ -19,7 +19,7 @@ public final class BackupException extends RefusedException {
     super(code, message, cause);
   }
 
-  BackupException(Code code, Message message, Throwable cause) {
+  public BackupException(Code code, Message message, Throwable cause) {
     super(code, message, cause);
   }
 }

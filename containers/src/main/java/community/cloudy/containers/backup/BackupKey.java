@@ -1,6 +1,9 @@
 package community.cloudy.containers.backup;
 
 import community.cloudy.base.SafeFile;
+import community.cloudy.containers.backup.repository.NewRepository;
+import community.cloudy.containers.backup.repository.Origin;
+import community.cloudy.containers.backup.repository.Restic;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -7,6 +7,20 @@ import community.cloudy.containers.CodedProgress;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.apps.App;
 import community.cloudy.containers.apps.UpgradeRecord;
+import community.cloudy.containers.backup.archive.Opened;
+import community.cloudy.containers.backup.archive.Packing;
+import community.cloudy.containers.backup.archive.SavedFile;
+import community.cloudy.containers.backup.archive.ZipParts;
+import community.cloudy.containers.backup.replica.ResticParcel;
+import community.cloudy.containers.backup.repository.Laid;
+import community.cloudy.containers.backup.repository.Night;
+import community.cloudy.containers.backup.repository.Repository;
+import community.cloudy.containers.backup.repository.Storing;
+import community.cloudy.containers.backup.restore.Restoring;
+import community.cloudy.containers.backup.restore.UpdateUndo;
+import community.cloudy.containers.backup.schedule.Baseline;
+import community.cloudy.containers.backup.schedule.Eviction;
+import community.cloudy.containers.backup.schedule.Survey;
 import community.cloudy.containers.data.Carrier;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.data.Sizes;
@@ -51,7 +65,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Backups {
   private static final Logger LOG = LoggerFactory.getLogger(Backups.class);
-  static final String BEFORE_UPDATE = "before update";
+  public static final String BEFORE_UPDATE = "before update";
 
   private final Path folder;
   private final Repository repository;
@@ -139,19 +153,19 @@ public final class Backups {
     return new ArchiveImport(engine, stacks, floor);
   }
 
-  Opened open(String id) {
+  public Opened open(String id) {
     return shelf.open(id);
   }
 
-  Eviction eviction() {
+  public Eviction eviction() {
     return new Eviction(shelf, repository, stacks.work().resolveSibling("backups.evicted"), clock);
   }
 
-  Survey survey() {
+  public Survey survey() {
     return new Survey(engine, stacks, coverage, shelf, floor, folder);
   }
 
-  Baseline baseline(String stack) {
+  public Baseline baseline(String stack) {
     return Baseline.file(stacks, stack).get();
   }
 
@@ -173,7 +187,8 @@ public final class Backups {
   }
 
   /** Removes those backups of a stack that were made for {@code reason} and may go. */
-  void thin(String stack, String reason, Function<Collection<Instant>, Set<Instant>> superfluous) {
+  public void thin(
+      String stack, String reason, Function<Collection<Instant>, Set<Instant>> superfluous) {
     shelf.thin(stack, reason, superfluous);
     repository.tidy(false);
   }
@@ -365,13 +380,13 @@ public final class Backups {
   }
 
   /** Saves volumes that a removed stack left; there are no files of it. */
-  Manifest saveLeft(String name, List<Place> left, Progress progress) {
+  public Manifest saveLeft(String name, List<Place> left, Progress progress) {
     StackFiles none = new StackFiles(new TreeMap<>());
     Content what = new Content(name, Manifest.BEFORE_RESTORE, "", none, left, false);
     return manifest(write(what, new Quiesce.Stop(false), progress).id());
   }
 
-  SavedStack write(Content what, Quiesce how, Progress progress) {
+  public SavedStack write(Content what, Quiesce how, Progress progress) {
     String name = what.stack();
     Quiescing silence = new Quiescing(stacks, name, how, progress, () -> name);
     disk.check(Message.of("action-save", name));
@@ -438,7 +453,7 @@ public final class Backups {
   }
 
   /** Returns what stops the saving when the disk is full. */
-  CodedProgress watched(Progress progress) {
+  public CodedProgress watched(Progress progress) {
     return watched(progress, floor);
   }
 
@@ -464,7 +479,7 @@ public final class Backups {
   }
 
   /** Returns those of a stack's own places that are saved. */
-  static List<Place> saved(List<Place> own, Optional<App> app) {
+  public static List<Place> saved(List<Place> own, Optional<App> app) {
     return own.stream()
         .filter(
             place ->
@@ -568,7 +583,8 @@ public final class Backups {
     return restored;
   }
 
-  void restore(Restoring restoring, String stack, boolean replace, String by, Progress progress) {
+  public void restore(
+      Restoring restoring, String stack, boolean replace, String by, Progress progress) {
     if (stacks.list().stream().anyMatch(it -> it.name().equals(stack))) {
       restoring.replace(
           replace,
@@ -679,7 +695,7 @@ public final class Backups {
     Content what =
         new Content(
             stack,
-            "set aside",
+            Manifest.SET_ASIDE,
             stacks.queries().composeFile(stack),
             stacks.appliedFiles(stack),
             stacks.data(stack).own(),
@@ -701,12 +717,12 @@ public final class Backups {
     return StackData.volumes(engine, stack);
   }
 
-  Path program() {
+  public Path program() {
     return repository.restic().program();
   }
 
   /** Writes what lies in another repository among the archives. */
-  void takeIn(String id, Laid laid) throws IOException {
+  public void takeIn(String id, Laid laid) throws IOException {
     Path file = shelf.path(id);
     Path coming = file.resolveSibling(id + ".zip.new");
     SafeFile.write(coming, new byte[0], "rw-------");

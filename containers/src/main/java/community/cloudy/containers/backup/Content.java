@@ -2,6 +2,8 @@ package community.cloudy.containers.backup;
 
 import community.cloudy.base.Message;
 import community.cloudy.containers.Progress;
+import community.cloudy.containers.backup.archive.ArchiveWriter;
+import community.cloudy.containers.backup.archive.Parts;
 import community.cloudy.containers.data.Carrier;
 import community.cloudy.containers.data.Moved;
 import community.cloudy.containers.data.Place;
@@ -34,7 +36,7 @@ import java.util.function.LongConsumer;
  * @param places where its data are
  * @param swarm whether a Swarm runs it
  */
-record Content(
+public record Content(
     String stack,
     String reason,
     String composeFile,
@@ -47,7 +49,7 @@ record Content(
    * @param savedImages those that are in it already
    * @param pipes a folder of the agent's own, on a disk that the engine sees as well
    */
-  Manifest write(
+  public Manifest write(
       ArchiveWriter archive,
       Instant now,
       List<Manifest.LeftOut> leftOut,
@@ -69,7 +71,7 @@ record Content(
   }
 
   /** Writes the stack's own files. */
-  List<Manifest.Part> writeFiles(Parts parts) throws IOException {
+  public List<Manifest.Part> writeFiles(Parts parts) throws IOException {
     List<Manifest.Part> written = new ArrayList<>();
     for (Map.Entry<String, byte[]> file : files.content().entrySet()) {
       InputStream content = new ByteArrayInputStream(file.getValue());
@@ -79,7 +81,7 @@ record Content(
   }
 
   /** Returns what the repository has of each place, which takes so many bytes. */
-  List<Manifest.Data> stored(List<Long> sizes) {
+  public List<Manifest.Data> stored(List<Long> sizes) {
     List<Manifest.Data> data = new ArrayList<>();
     for (int i = 0; i < places.size(); i++) {
       Manifest.Part part = new Manifest.Part(Manifest.DATA + i + ".tar", "", sizes.get(i));
@@ -89,7 +91,7 @@ record Content(
     return data;
   }
 
-  Manifest manifest(
+  public Manifest manifest(
       Instant now,
       List<Manifest.Part> written,
       List<Manifest.Data> data,
@@ -116,7 +118,7 @@ record Content(
   }
 
   /** Returns what may hold data of the stack and is not saved, with its size. */
-  List<Manifest.LeftOut> leftOut(Engine engine, Stacks stacks) {
+  public List<Manifest.LeftOut> leftOut(Engine engine, Stacks stacks) {
     if (composeFile.isEmpty()) {
       return List.of();
     }

@@ -96,7 +96,7 @@ public final class Coverage {
   }
 
   /** Returns a shared place with the key under which backups have it. */
-  static Place keyed(Place place) {
+  public static Place keyed(Place place) {
     String hash = Sha256.of(place.source().getBytes(StandardCharsets.UTF_8)).substring(0, 8);
     String words = ("shared/" + place.source()).replaceAll("[^A-Za-z0-9]+", "-");
     return new Place(
@@ -105,7 +105,7 @@ public final class Coverage {
         place.source());
   }
 
-  static boolean isShared(Place place) {
+  public static boolean isShared(Place place) {
     return place.equals(keyed(place));
   }
 
@@ -141,7 +141,7 @@ public final class Coverage {
   }
 
   /** Returns the shared places that a backup of the stack is to hold. */
-  List<Place> wanted(String stack) {
+  public List<Place> wanted(String stack) {
     State state = of(stack);
     List<Place> wanted = new ArrayList<>();
     // Sorted by path, so a folder comes before those in it.
@@ -157,7 +157,7 @@ public final class Coverage {
   }
 
   /** Returns the host folders that it would hold, and that are not there. */
-  List<Place> vanished(String stack) {
+  public List<Place> vanished(String stack) {
     Set<String> declined = of(stack).declined();
     return stacks.data(stack).others().stream()
         .filter(it -> it.kind() == Place.Kind.FOLDER && Files.notExists(Path.of(it.source())))
@@ -167,7 +167,7 @@ public final class Coverage {
   }
 
   /** Notes what a new backup lacks. */
-  void saved(String stack, Manifest manifest) {
+  public void saved(String stack, Manifest manifest) {
     Map<String, Long> missing = new TreeMap<>();
     for (Place place : manifest.leftOut().isEmpty() ? List.<Place>of() : shared(stack)) {
       manifest.leftOut().stream()

@@ -69,7 +69,7 @@ public record DiskFloor(long bytes) {
   }
 
   /** Returns the bytes free on the disk of {@code path}, if they can be known. */
-  static Optional<Long> free(Path path) {
+  public static Optional<Long> free(Path path) {
     try {
       return Optional.of(Files.getFileStore(path).getUsableSpace());
     } catch (IOException e) {

@@ -1,6 +1,8 @@
 package community.cloudy.containers.backup;
 
 import community.cloudy.base.SafeFile;
+import community.cloudy.containers.backup.repository.Origin;
+import community.cloudy.containers.backup.repository.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

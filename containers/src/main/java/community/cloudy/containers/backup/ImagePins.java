@@ -3,6 +3,7 @@ package community.cloudy.containers.backup;
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
 import community.cloudy.containers.Progress;
+import community.cloudy.containers.backup.archive.Opened;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.engine.Image;
 import community.cloudy.containers.engine.ImageApi;
@@ -23,10 +24,10 @@ import java.util.TreeMap;
  * Has a backup or a replica run the images that it was made with, although a tag names a newer one
  * by now.
  */
-record ImagePins(Engine engine, Stacks stacks) {
+public record ImagePins(Engine engine, Stacks stacks) {
 
   /** Returns the digests of a stack's images by their names; what no registry has, has none. */
-  Map<String, String> of(String stack) {
+  public Map<String, String> of(String stack) {
     Map<String, String> digests = new TreeMap<>();
     stacks.pinnedImages().of(stack).stream()
         .filter(pin -> !pin.digest().isEmpty() && !pin.name().contains("@"))
@@ -35,7 +36,7 @@ record ImagePins(Engine engine, Stacks stacks) {
   }
 
   /** Returns the ids of a stack's images by their names. */
-  Map<String, String> ids(String stack) {
+  public Map<String, String> ids(String stack) {
     Map<String, String> ids = new TreeMap<>();
     stacks.pinnedImages().of(stack).forEach(pin -> ids.put(pin.name(), pin.id()));
     return ids;
@@ -46,7 +47,7 @@ record ImagePins(Engine engine, Stacks stacks) {
    * {@code trial} and a replica. A restore goes on with its tag, since a refusal would leave people
    * no way to their data.
    */
-  List<ImagePin> obtain(
+  public List<ImagePin> obtain(
       Manifest backup, OwnImages.Loaded loaded, boolean trial, Progress progress) {
     ImageApi images = engine.images();
     List<ImagePin> pins = new ArrayList<>();
@@ -59,7 +60,7 @@ record ImagePins(Engine engine, Stacks stacks) {
       } catch (StackException e) {
         // Its owner has to make such an image for each architecture.
         boolean madeAnew = pin.isForeign(images) && pin.digest().isEmpty();
-        if (!madeAnew && (trial || backup.reason().equals(ResticParcel.REASON))) {
+        if (!madeAnew && (trial || backup.reason().equals(Manifest.REPLICA))) {
           throw e;
         }
         progress.note(Message.of("image-replaced-by-tag", e, pin.name()).toString());
@@ -69,7 +70,8 @@ record ImagePins(Engine engine, Stacks stacks) {
   }
 
   /** For a replica of an earlier release, has each name mean its image, or throws why it cannot. */
-  void get(Parcel.Copy copy, Opened opened, String stack, Progress progress) throws IOException {
+  public void get(Parcel.Copy copy, Opened opened, String stack, Progress progress)
+      throws IOException {
     if (!opened.manifest().pins().isEmpty()) {
       return;
     }

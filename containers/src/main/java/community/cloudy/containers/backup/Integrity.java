@@ -4,6 +4,9 @@ import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
 import community.cloudy.base.SafeFile;
 import community.cloudy.containers.Progress;
+import community.cloudy.containers.backup.archive.Opened;
+import community.cloudy.containers.backup.repository.Repository;
+import community.cloudy.containers.backup.repository.Scrub;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -112,7 +115,7 @@ public final class Integrity {
   }
 
   /** Opens a backup to be restored. What cannot be repaired now may not concern it. */
-  Opened open(String id) {
+  public Opened open(String id) {
     attempt(repository.scrub()::quick);
     return shelf.open(id);
   }
@@ -154,7 +157,7 @@ public final class Integrity {
   }
 
   /** Records that files of a backup were not restored, and says so for people. */
-  Message notRestored(String id, List<String> files) {
+  public Message notRestored(String id, List<String> files) {
     Path list = repository.aside().resolve(id + ".txt");
     attempt(
         () -> {

@@ -44,7 +44,7 @@ public record JsonFile<T extends Record>(Path file, Class<T> type, T initial) {
   }
 
   /** For a person's decision, which must not be dropped silently. */
-  void changeOrFail(UnaryOperator<T> change) throws IOException {
+  public void changeOrFail(UnaryOperator<T> change) throws IOException {
     synchronized (JSON) {
       T before = get();
       T after = change.apply(before);

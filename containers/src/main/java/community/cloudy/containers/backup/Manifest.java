@@ -58,15 +58,16 @@ public record Manifest(
     Optional<StackAccess> access,
     Optional<String> tenant,
     List<ImagePin> pins) {
-  static final String NAME = "manifest.json";
-  static final int MAX = 256 * 1024;
+  public static final String NAME = "manifest.json";
+  public static final int MAX = 256 * 1024;
   static final String BEFORE_RESTORE = "before restore";
   static final String BEFORE_REMOVAL = "before removal";
   static final String SET_ASIDE = "set aside";
-  static final String FAILED_UPDATE = "failed update";
-  static final String FAILED_RESTORE = "failed restore";
+  public static final String REPLICA = "for a neighbour";
+  public static final String FAILED_UPDATE = "failed update";
+  public static final String FAILED_RESTORE = "failed restore";
   static final Set<String> ROLLED_BACK = Set.of(FAILED_UPDATE, FAILED_RESTORE);
-  static final String FILES = "files/";
+  public static final String FILES = "files/";
   static final String DATA = "data/";
   static final String IMAGES = "images/";
   private static final int FORMAT = 3;
@@ -321,7 +322,7 @@ public record Manifest(
   }
 
   /** Returns the same of other parts, by their names. */
-  Manifest with(Map<String, Part> other) {
+  public Manifest with(Map<String, Part> other) {
     return new Manifest(
         stack,
         made,
@@ -341,7 +342,7 @@ public record Manifest(
   }
 
   /** Returns the same with the stack's access rules and its tenant as they are now. */
-  Manifest withAccess(Stacks stacks) {
+  public Manifest withAccess(Stacks stacks) {
     return new Manifest(
         stack,
         made,
@@ -381,7 +382,7 @@ public record Manifest(
   }
 
   /** Returns all parts. */
-  List<Part> parts() {
+  public List<Part> parts() {
     List<Part> parts = new ArrayList<>(files);
     data.forEach(volume -> parts.add(volume.part()));
     savedImages.forEach(image -> parts.add(image.part()));
@@ -402,11 +403,11 @@ public record Manifest(
     return reason.equals(BEFORE_RESTORE)
         || reason.equals(BEFORE_REMOVAL)
         || reason.equals(SET_ASIDE)
-        || reason.equals(ResticParcel.REASON)
+        || reason.equals(REPLICA)
         || ROLLED_BACK.contains(reason);
   }
 
-  byte[] write() {
+  public byte[] write() {
     ObjectNode root = MAPPER.createObjectNode();
     boolean simple =
         composeFile.equals(StackFiles.COMPOSE)
@@ -464,7 +465,7 @@ public record Manifest(
    *
    * @throws IllegalArgumentException if it is none, or one of a later format
    */
-  static Manifest read(byte[] json) {
+  public static Manifest read(byte[] json) {
     try (JsonParser parser = MAPPER.createParser(json)) {
       JsonNode root = MAPPER.readTree(parser);
       int format = root.path("format").asInt();

@@ -3,6 +3,8 @@ package community.cloudy.containers.backup;
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
 import community.cloudy.containers.Progress;
+import community.cloudy.containers.backup.archive.Opened;
+import community.cloudy.containers.backup.archive.Parts;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.engine.EngineException;
 import community.cloudy.containers.engine.Image;
@@ -28,14 +30,14 @@ import org.slf4j.LoggerFactory;
  * The images that backups hold: those that no registry is known to have, so that a new box could
  * not start the stack without them.
  */
-record OwnImages(Engine engine, Stacks stacks) {
+public record OwnImages(Engine engine, Stacks stacks) {
   private static final Logger LOG = LoggerFactory.getLogger(OwnImages.class);
 
   // How long the engine may take for one: a small box unpacks some megabytes a second.
   static final Duration LONG = Duration.ofHours(6);
 
   /** All images of a stack, and those of them that are in its backup. */
-  record Written(List<ImagePin> pins, List<Manifest.Image> saved) {}
+  public record Written(List<ImagePin> pins, List<Manifest.Image> saved) {}
 
   /**
    * Writes those of a stack into a backup, each once, with nothing but a buffer kept.
@@ -43,7 +45,7 @@ record OwnImages(Engine engine, Stacks stacks) {
    * @param room how many bytes the disk may still take
    * @param leftOut gets those that cannot be saved: data are not to stay unsaved for them
    */
-  Written write(
+  public Written write(
       Content what,
       Parts parts,
       LongSupplier room,
@@ -84,7 +86,7 @@ record OwnImages(Engine engine, Stacks stacks) {
   private Collection<List<ImagePin>> withoutSource(List<ImagePin> pins, String reason) {
     ImageEvidence evidence = new ImageEvidence(stacks);
     // A standby fetches its images ahead, and what is discarded is not meant for a new box.
-    boolean strict = !reason.equals(ResticParcel.REASON) && !Manifest.isDiscarded(reason);
+    boolean strict = !reason.equals(Manifest.REPLICA) && !Manifest.isDiscarded(reason);
     if (strict) {
       evidence.refresh(engine, pins);
     }
@@ -127,8 +129,8 @@ record OwnImages(Engine engine, Stacks stacks) {
    * @param names that images have now and had not before
    * @param ids those that the saved images have here, by those that they had
    */
-  record Loaded(boolean whole, List<String> names, Map<String, String> ids) {
-    static final Loaded NONE = new Loaded(false, List.of(), Map.of());
+  public record Loaded(boolean whole, List<String> names, Map<String, String> ids) {
+    public static final Loaded NONE = new Loaded(false, List.of(), Map.of());
   }
 
   /**
@@ -137,7 +139,7 @@ record OwnImages(Engine engine, Stacks stacks) {
    *
    * @param stack the name under which the backup is restored
    */
-  Loaded load(Opened archive, String stack, Progress progress) throws IOException {
+  public Loaded load(Opened archive, String stack, Progress progress) throws IOException {
     String machine = engine.images().machine();
     boolean pinned = !archive.manifest().pins().isEmpty();
     Map<String, String> ids = new TreeMap<>();
@@ -199,7 +201,7 @@ record OwnImages(Engine engine, Stacks stacks) {
   }
 
   /** Takes names away again that {@link #load} gave; what something else uses by now stays. */
-  void forget(List<String> names) {
+  public void forget(List<String> names) {
     for (String name : names) {
       try {
         engine.images().remove(name, false);

@@ -16,14 +16,14 @@ import java.util.function.Predicate;
  *
  * @param keeps tells whether the node has a stack of that name
  */
-record Ownership(Tenancy tenancy, Predicate<String> keeps) {
+public record Ownership(Tenancy tenancy, Predicate<String> keeps) {
   // What tenants' stacks had when manifests did not name tenants; later changes do not apply.
   private static final String VOLUME = ".*/cloudy-tenants/[0-9]+/cloudy-data/.+";
   private static final String NAME = "[a-z0-9]+-.+";
   private static final int FIRST_PORT = 26_000;
   private static final int LAST_PORT = 31_999;
 
-  Ownership(Stacks stacks) {
+  public Ownership(Stacks stacks) {
     this(stacks.tenancy(), stacks::keeps);
   }
 
@@ -37,9 +37,9 @@ record Ownership(Tenancy tenancy, Predicate<String> keeps) {
    *
    * @param takeOver whether an admin has said that it is to be the node's own
    */
-  void check(Manifest backup, String stack, boolean takeOver) {
+  public void check(Manifest backup, String stack, boolean takeOver) {
     String target = tenant(stack);
-    if (takeOver || backup.reason().equals(ResticParcel.REASON)) {
+    if (takeOver || backup.reason().equals(Manifest.REPLICA)) {
       tenancy.requireOwn(stack);
     } else if (!target.isEmpty()) {
       if (!target.equals(tenant(backup.stack())) || !target.equals(named(backup))) {

@@ -3,6 +3,8 @@ package community.cloudy.containers.backup;
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
 import community.cloudy.base.SafeFile;
+import community.cloudy.containers.backup.archive.Archive;
+import community.cloudy.containers.backup.archive.ArchiveWriter;
 import community.cloudy.gossip.discovery.store.Sha256;
 import java.io.IOException;
 import java.io.InputStream;

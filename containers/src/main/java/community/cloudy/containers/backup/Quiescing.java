@@ -13,10 +13,10 @@ import java.util.Optional;
  *
  * @param first is run once they are, ahead of the copying
  */
-record Quiescing(
+public record Quiescing(
     Stacks stacks, String stack, Quiesce how, Progress progress, Quiesce.Copying<?> first) {
   /** Returns the app's own commands if it has any, or else {@code otherwise}. */
-  static Quiesce how(Optional<App> app, Quiesce otherwise) {
+  public static Quiesce how(Optional<App> app, Quiesce otherwise) {
     return app.flatMap(
             it ->
                 it.backup()
@@ -32,7 +32,7 @@ record Quiescing(
     return new Undo.Hook(hook.service(), hook.command());
   }
 
-  <T> T during(Quiesce.Copying<T> copying) throws IOException {
+  public <T> T during(Quiesce.Copying<T> copying) throws IOException {
     return stacks
         .forBackups()
         .whileQuiesced(

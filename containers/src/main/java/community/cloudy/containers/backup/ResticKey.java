@@ -2,6 +2,7 @@ package community.cloudy.containers.backup;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import community.cloudy.containers.backup.repository.ResticCipher;
 import community.cloudy.gossip.discovery.store.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;

@@ -1,5 +1,6 @@
 package community.cloudy.containers.backup;
 
+import community.cloudy.containers.backup.archive.RawName;
 import java.time.Instant;
 
 /**
@@ -37,7 +38,7 @@ public record SavedEntry(String path, Kind kind, long size, Instant modified) {
     return isFolder() ? path + "/" : path;
   }
 
-  boolean isFolder() {
+  public boolean isFolder() {
     return kind == Kind.FOLDER;
   }
 

@@ -43,12 +43,12 @@ public record SavedStack(String id, String stack, Instant made, long size, Form 
     return matcher.matches() ? Optional.of(matcher.group(1)) : Optional.empty();
   }
 
-  static String idOf(String stack, Instant made) {
+  public static String idOf(String stack, Instant made) {
     return stack + "_" + TIME.format(made);
   }
 
   /** Returns what the name of {@code file} says; empty if it is no backup's. */
-  static Optional<SavedStack> of(Path file) {
+  public static Optional<SavedStack> of(Path file) {
     String id = String.valueOf(file.getFileName()).replaceAll("\\.zip$", "");
     Matcher matcher = ID.matcher(id);
     try {

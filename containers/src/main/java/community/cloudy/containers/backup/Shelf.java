@@ -3,6 +3,11 @@ package community.cloudy.containers.backup;
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
 import community.cloudy.containers.FileTrouble;
+import community.cloudy.containers.backup.archive.Archive;
+import community.cloudy.containers.backup.archive.Opened;
+import community.cloudy.containers.backup.repository.Night;
+import community.cloudy.containers.backup.repository.Repository;
+import community.cloudy.containers.backup.repository.Snapshot;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
@@ -24,7 +29,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The place where backups are, archives and the repository in one folder; and which stay. */
-final class Shelf {
+public final class Shelf {
   private static final Logger LOG = LoggerFactory.getLogger(Shelf.class);
 
   private final Path folder;
@@ -53,7 +58,7 @@ final class Shelf {
   }
 
   /** Returns all, the newest first. One that was brought back as an archive is there once. */
-  List<SavedStack> list() {
+  public List<SavedStack> list() {
     Map<String, SavedStack> all = new TreeMap<>();
     try {
       repository.all().forEach(it -> it.saved().ifPresent(saved -> all.put(saved.id(), saved)));
@@ -85,7 +90,7 @@ final class Shelf {
    *
    * @throws BackupException if there is no such backup or it has no manifest
    */
-  Manifest manifest(String id) {
+  public Manifest manifest(String id) {
     Optional<Snapshot> kept = kept(id);
     if (kept.isPresent()) {
       return kept.get().manifest().orElseThrow();
@@ -124,7 +129,7 @@ final class Shelf {
   }
 
   /** Deletes a backup. */
-  void delete(String id) {
+  public void delete(String id) {
     try {
       Optional<Snapshot> kept = repository.find(id);
       if (kept.isPresent()) {
@@ -213,7 +218,7 @@ final class Shelf {
     return folder.resolve(id + ".zip");
   }
 
-  static BackupException failed(Message action, IOException e) {
+  public static BackupException failed(Message action, IOException e) {
     return new BackupException(
         RefusedException.Code.FAILED, Message.of("deed-failed", action, FileTrouble.message(e)), e);
   }

@@ -3,6 +3,8 @@ package community.cloudy.containers.stacks;
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException.Code;
 import community.cloudy.containers.process.Command;
+import community.cloudy.containers.stacks.deploy.ComposeProgram;
+import community.cloudy.containers.stacks.deploy.SwarmProgram;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -84,7 +86,7 @@ public final class Compose {
   }
 
   /** One project: the file that describes it, its folder and the file of its variables. */
-  record Project(String name, Path file, Path folder, Path variables) {
+  public record Project(String name, Path file, Path folder, Path variables) {
     private List<String> arguments() {
       return List.of(
           "--env-file", variables.toString(),
@@ -111,7 +113,7 @@ public final class Compose {
   }
 
   /** Returns the same with {@code overrides} merged into the project's file, in their order. */
-  String config(Project project, List<Path> overrides, Consumer<String> warnings) {
+  public String config(Project project, List<Path> overrides, Consumer<String> warnings) {
     List<String> arguments = new ArrayList<>();
     overrides.forEach(file -> arguments.addAll(List.of("-f", file.toString())));
     arguments.add("config");
@@ -135,38 +137,38 @@ public final class Compose {
   }
 
   /** Builds the images that the project describes. */
-  void build(Project project) {
+  public void build(Project project) {
     run(Message.of("action-build"), project, "build");
   }
 
   /** Makes what is missing or differs, and stops what it replaces; starts nothing. */
-  void create(Project project) {
+  public void create(Project project) {
     run(Message.of("action-create-new"), project, "up", "--no-start", "--remove-orphans");
   }
 
   /** Makes those of the services that are missing or differ. */
-  void create(Project project, List<String> services) {
+  public void create(Project project, List<String> services) {
     List<String> arguments = new ArrayList<>(List.of("up", "--no-start", "--no-deps"));
     arguments.addAll(services);
     run(Message.of("action-create-new"), project, arguments.toArray(String[]::new));
   }
 
   /** Starts what was made. */
-  void start(Project project) {
+  public void start(Project project) {
     run(Message.of("action-start"), project, "up", "-d", "--no-recreate", "--no-build");
   }
 
-  void restart(Project project) {
+  public void restart(Project project) {
     run(Message.of("action-restart"), project, "restart");
   }
 
   /** Stops what runs, what depends on others first, in the time its file gives; removes nothing. */
-  void stop(Project project) {
+  public void stop(Project project) {
     run(Message.of("action-stop"), project, "stop");
   }
 
   /** Removes containers and networks; volumes too if they are to go. */
-  void down(Project project, boolean volumes) {
+  public void down(Project project, boolean volumes) {
     List<String> arguments = new ArrayList<>(List.of("down", "--remove-orphans"));
     if (volumes) {
       arguments.add("--volumes");
@@ -202,7 +204,7 @@ public final class Compose {
   }
 
   /** Returns the last lines of what a program said, as many whole ones as there is room for. */
-  static String end(String errors) {
+  public static String end(String errors) {
     Deque<String> lines = new ArrayDeque<>();
     int room = MAX_REASON;
     List<String> all = lines(errors);

@@ -3,6 +3,7 @@ package community.cloudy.containers.stacks;
 import community.cloudy.base.SafeFile;
 import community.cloudy.containers.FileTrouble;
 import community.cloudy.containers.Mounted;
+import community.cloudy.containers.stacks.store.Disks;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

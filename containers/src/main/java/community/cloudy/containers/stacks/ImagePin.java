@@ -7,6 +7,7 @@ import community.cloudy.containers.engine.EngineException;
 import community.cloudy.containers.engine.Image;
 import community.cloudy.containers.engine.ImageApi;
 import community.cloudy.containers.engine.ImageReference;
+import community.cloudy.containers.stacks.deploy.StackImages;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -36,7 +37,8 @@ public record ImagePin(
     }
   }
 
-  static ImagePin of(ImageApi images, String service, String name, Image image, boolean built) {
+  public static ImagePin of(
+      ImageApi images, String service, String name, Image image, boolean built) {
     Optional<String> digest =
         Stream.concat(Stream.of(name), image.digests().stream())
             .filter(it -> !built && it.contains("@") && repository(it).equals(repository(name)))

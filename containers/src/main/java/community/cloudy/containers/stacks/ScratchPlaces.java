@@ -19,7 +19,7 @@ public record ScratchPlaces(List<String> sources) {
   /** Lists them among the stack's files, so that each resolving of these finds them. */
   private static final String FILE = FOLDER + ".list";
 
-  static ScratchPlaces among(Function<String, Optional<byte[]>> files) {
+  public static ScratchPlaces among(Function<String, Optional<byte[]>> files) {
     return new ScratchPlaces(
         files
             .apply(FILE)
@@ -33,7 +33,7 @@ public record ScratchPlaces(List<String> sources) {
   }
 
   /** Returns where the copy of a volume or a path is, if there is one. */
-  Optional<Path> copy(Path home, String source) {
+  public Optional<Path> copy(Path home, String source) {
     Path path = Path.of(source).normalize();
     // The policy resolves links, so backups have the real path.
     for (Path spelling : List.of(path, path.isAbsolute() ? Links.follow(path) : path)) {

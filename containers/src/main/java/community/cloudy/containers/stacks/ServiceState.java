@@ -71,7 +71,7 @@ public record ServiceState(String name, List<Container> containers, boolean job)
     };
   }
 
-  static boolean endedWell(Container container) {
+  public static boolean endedWell(Container container) {
     return container.state() == ContainerState.EXITED
         && container.status().startsWith("Exited (0)");
   }

@@ -29,7 +29,7 @@ public final class StackException extends RefusedException {
     super(code, message, cause);
   }
 
-  StackException unwell(boolean hasRun) {
+  public StackException unwell(boolean hasRun) {
     isUnwell = hasRun;
     return this;
   }

@@ -30,7 +30,7 @@ public record StackFiles(SortedMap<String, byte[]> content) {
   /** The file of variables. */
   public static final String ENV = ".env";
 
-  static final int MAX_FILE = 512 * 1024;
+  public static final int MAX_FILE = 512 * 1024;
   private static final int MAX_FILES = 64;
   private static final int MAX_TOTAL = 4 << 20;
   private static final Pattern PATH =
@@ -92,7 +92,7 @@ public record StackFiles(SortedMap<String, byte[]> content) {
   }
 
   /** Checks that {@code path} stays in the folder and is none of ours. */
-  static void checkPath(String path) {
+  public static void checkPath(String path) {
     boolean up = ("/" + path + "/").contains("/../") || ("/" + path + "/").contains("/./");
     if (!PATH.matcher(path).matches() || up || path.length() > 255 || path.endsWith(".new")) {
       throw invalid(Message.of("stack-path-form", clean(path)));
@@ -119,12 +119,12 @@ public record StackFiles(SortedMap<String, byte[]> content) {
   }
 
   /** Returns the text of the file of variables; empty if there is none. */
-  String env() {
+  public String env() {
     return new String(content.getOrDefault(ENV, new byte[0]), StandardCharsets.UTF_8);
   }
 
   /** Tells whether the stack waits for its first admin, and so publishes only on loopback. */
-  boolean isUnclaimed() {
+  public boolean isUnclaimed() {
     return content.getOrDefault(UNCLAIMED, new byte[0]).length > 0;
   }
 }

@@ -29,19 +29,20 @@ import java.util.Set;
  * folder at a time by open handles and no link is followed, or a container could change the way
  * while we go.
  */
-final class StackFolder {
+public final class StackFolder {
   private final Path path;
 
-  StackFolder(Path path) {
+  public StackFolder(Path path) {
     this.path = path;
   }
 
-  Path path() {
+  public Path path() {
     return path;
   }
 
   /** Reads a file; empty if there is none. */
-  @SuppressWarnings("StreamResourceLeak") // Closed with those that it leads to.
+  @SuppressWarnings("StreamResourceLeak")
+  public // Closed with those that it leads to.
   Optional<byte[]> read(String file) {
     StackFiles.checkPath(file);
     List<String> parts = Arrays.asList(file.split("/"));
@@ -100,7 +101,7 @@ final class StackFolder {
    * Tells whether something lies in it beside {@code files}. What may not be read counts: somebody
    * else put it there.
    */
-  boolean holdsMoreThan(Set<String> files) {
+  public boolean holdsMoreThan(Set<String> files) {
     return holdsMoreThan(path, "", files);
   }
 
@@ -123,7 +124,7 @@ final class StackFolder {
   }
 
   /** Writes each file whole or not at all; those that hold secrets for their owner only. */
-  void write(StackFiles files) {
+  public void write(StackFiles files) {
     for (Map.Entry<String, byte[]> file : files.content().entrySet()) {
       Path target = path.resolve(file.getKey());
       try {
@@ -149,7 +150,7 @@ final class StackFolder {
    *
    * @return whether the disk took it
    */
-  static boolean write(Path file, byte[] content, String permissions) throws IOException {
+  public static boolean write(Path file, byte[] content, String permissions) throws IOException {
     try {
       SafeFile.write(file, content, permissions);
       return true;
@@ -164,7 +165,7 @@ final class StackFolder {
   }
 
   /** Makes a folder in it, if there is none. */
-  void createFolder(String name) {
+  public void createFolder(String name) {
     try {
       SafeFile.createFolder(path.resolve(name));
     } catch (IOException e) {
@@ -181,7 +182,7 @@ final class StackFolder {
   }
 
   /** Deletes it with all that is in it; a link goes, not what it leads to. */
-  void delete() {
+  public void delete() {
     try {
       SafeFile.deleteTree(path);
     } catch (IOException e) {

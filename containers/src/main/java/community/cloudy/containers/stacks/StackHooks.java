@@ -1,6 +1,9 @@
 package community.cloudy.containers.stacks;
 
 import community.cloudy.containers.lifecycle.StackRecord;
+import community.cloudy.containers.stacks.store.Journal;
+import community.cloudy.containers.stacks.store.StackStore;
+import community.cloudy.containers.stacks.store.Versions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -68,7 +71,7 @@ public final class StackHooks {
       Map<String, String> ports,
       boolean trial) {}
 
-  StackHooks(StackStore store) {
+  public StackHooks(StackStore store) {
     this.store = store;
   }
 
@@ -77,7 +80,7 @@ public final class StackHooks {
     supplier = files;
   }
 
-  Map<String, byte[]> supplied(
+  public Map<String, byte[]> supplied(
       String name, Journal journal, Function<String, Optional<byte[]>> reader) {
     return supplier.apply(
         new Target(name, journal.file(), reader, journal.ports(), journal.trial()));
@@ -99,7 +102,7 @@ public final class StackHooks {
   }
 
   /** Has a stack's values applied, unless they are still unknown after {@code patience}. */
-  void refresh(String name, Duration patience) {
+  public void refresh(String name, Duration patience) {
     try {
       if (valuesKnown.await(patience.toMillis(), TimeUnit.MILLISECONDS)) {
         refresher.accept(name);
@@ -114,7 +117,7 @@ public final class StackHooks {
     resumedCheck = check;
   }
 
-  void verifyResumed(String name, int version) {
+  public void verifyResumed(String name, int version) {
     resumedCheck.accept(name, store.versions(name).files(version));
   }
 
@@ -129,7 +132,7 @@ public final class StackHooks {
     siteProblems.compute(name, (key, before) -> problem.isEmpty() ? null : problem);
   }
 
-  String siteProblem(String name) {
+  public String siteProblem(String name) {
     return siteProblems.getOrDefault(name, "");
   }
 
@@ -153,13 +156,13 @@ public final class StackHooks {
     listeners.add(listener);
   }
 
-  void changing(String name, StackRecord after) {
+  public void changing(String name, StackRecord after) {
     StackRecord before = store.journal(name).state();
     listeners.forEach(it -> it.changing(name, before, after));
   }
 
   /** The turn's own result stands, whatever a listener throws; and a cancelled turn ends too. */
-  void turnEnded(String name) {
+  public void turnEnded(String name) {
     boolean cancelled = Thread.interrupted();
     for (StackListener listener : listeners) {
       try {

@@ -8,19 +8,19 @@ import java.util.regex.Pattern;
  * The names stacks may have: no underscore, which ends the name where Compose puts it before
  * others.
  */
-final class StackNames {
+public final class StackNames {
   /** Stands for every stack where folders are allowed; no stack can be called so. */
-  static final String ALL = "_all";
+  public static final String ALL = "_all";
 
   private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9-]{0,39}");
 
   private StackNames() {}
 
-  static boolean isOne(String name) {
+  public static boolean isOne(String name) {
     return NAME.matcher(name).matches();
   }
 
-  static void check(String name) {
+  public static void check(String name) {
     if (!isOne(name)) {
       throw new StackException(Code.INVALID, Message.of("stack-name-form"));
     }

@@ -10,6 +10,13 @@ import community.cloudy.containers.lifecycle.Hold;
 import community.cloudy.containers.lifecycle.Operation;
 import community.cloudy.containers.lifecycle.StackRecord;
 import community.cloudy.containers.policy.Yaml;
+import community.cloudy.containers.stacks.controller.AppliedStacks;
+import community.cloudy.containers.stacks.controller.HoldCheck;
+import community.cloudy.containers.stacks.store.Disks;
+import community.cloudy.containers.stacks.store.Journal;
+import community.cloudy.containers.stacks.store.KnownVolumes;
+import community.cloudy.containers.stacks.store.LayerData;
+import community.cloudy.containers.stacks.store.StackStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +39,7 @@ public final class StackStorage {
   private final HoldCheck holds;
   private final Engine engine;
 
-  StackStorage(StackStore store, AppliedStacks applied, HoldCheck holds, Engine engine) {
+  public StackStorage(StackStore store, AppliedStacks applied, HoldCheck holds, Engine engine) {
     this.holds = holds;
     this.store = store;
     this.applied = applied;
@@ -185,7 +192,7 @@ public final class StackStorage {
   }
 
   /** Writes a version's files for a rollback, also where the agent's unit may only read. */
-  void writeBack(String name, StackFiles files) {
+  public void writeBack(String name, StackFiles files) {
     Journal journal = store.journal(name);
     StackFolder folder = store.folder(name, journal);
     try {

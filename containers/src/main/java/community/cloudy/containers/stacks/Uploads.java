@@ -3,6 +3,7 @@ package community.cloudy.containers.stacks;
 import community.cloudy.base.Message;
 import community.cloudy.base.SafeFile;
 import community.cloudy.containers.process.Command;
+import community.cloudy.containers.stacks.store.StackStore;
 import community.cloudy.gossip.discovery.store.Sha256;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -90,7 +91,7 @@ public final class Uploads {
   }
 
   /** Makes {@code home} of the upload with that SHA-256, whole or not at all, and uses it up. */
-  void unpack(String stack, String hash, Path home) {
+  public void unpack(String stack, String hash, Path home) {
     Path zip = zip(stack);
     StackFolder beside = new StackFolder(work.resolve(stack + ".unpacking"));
     try {

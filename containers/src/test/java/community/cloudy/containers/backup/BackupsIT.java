@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import community.cloudy.base.RefusedException;
 import community.cloudy.containers.Dockerd;
 import community.cloudy.containers.Progress;
+import community.cloudy.containers.backup.archive.Archive;
 import community.cloudy.containers.data.Carrier;
 import community.cloudy.containers.policy.Grant;
 import community.cloudy.containers.stacks.StackException;

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import community.cloudy.containers.Progress;
+import community.cloudy.containers.backup.repository.Packs;
+import community.cloudy.containers.backup.repository.Restic;
 import community.cloudy.gossip.discovery.store.Sha256;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,6 +2,7 @@ package community.cloudy.containers.backup;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import community.cloudy.containers.backup.archive.ImageTar;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import community.cloudy.base.RefusedException;
 import community.cloudy.containers.Progress;
+import community.cloudy.containers.backup.repository.Restic;
 import community.cloudy.containers.stacks.StackFiles;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

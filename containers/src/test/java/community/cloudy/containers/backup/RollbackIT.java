@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import community.cloudy.containers.Dockerd;
 import community.cloudy.containers.Exec;
 import community.cloudy.containers.Progress;
+import community.cloudy.containers.backup.repository.Restic;
 import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.containers.policy.Grant;
 import community.cloudy.containers.stacks.Saving;

@@ -8,6 +8,8 @@ import community.cloudy.containers.Exec;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.policy.Grant;
+import community.cloudy.containers.stacks.store.Moves;
+import community.cloudy.containers.stacks.store.StackStore;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

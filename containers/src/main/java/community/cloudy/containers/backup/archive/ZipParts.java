@@ -1,0 +1,41 @@
+package community.cloudy.containers.backup.archive;
+
+import community.cloudy.containers.backup.Manifest;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.function.LongConsumer;
+import java.util.zip.Deflater;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+
+/**
+ * The form of an archive: a ZIP, since its entries need no length in advance, so that data stream
+ * through with nothing but a buffer kept.
+ */
+public final class ZipParts implements Parts {
+  private final ZipOutputStream zip;
+
+  public ZipParts(OutputStream out) {
+    zip = new ZipOutputStream(out);
+    zip.setLevel(Deflater.BEST_SPEED);
+  }
+
+  @Override
+  public Manifest.Part add(String name, InputStream content, LongConsumer written)
+      throws IOException {
+    zip.putNextEntry(new ZipEntry(name));
+    Manifest.Part part = Parts.copy(name, content, zip, written);
+    zip.closeEntry();
+    return part;
+  }
+
+  /** Ends the archive with its manifest. */
+  public void end(Manifest manifest) throws IOException {
+    zip.putNextEntry(new ZipEntry(Manifest.NAME));
+    zip.write(manifest.write());
+    zip.closeEntry();
+    zip.finish();
+    zip.flush();
+  }
+}

@@ -1,0 +1,139 @@
+package community.cloudy.containers.backup.repository;
+
+import community.cloudy.containers.Progress;
+import community.cloudy.containers.backup.Manifest;
+import community.cloudy.containers.backup.archive.Opened;
+import community.cloudy.containers.backup.archive.Spot;
+import community.cloudy.containers.data.Carrier;
+import community.cloudy.containers.data.Place;
+import community.cloudy.containers.engine.Engine;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * How a stopped stack's data differ from a backup in a repository. Restic takes a snapshot of them,
+ * so files are compared by content.
+ */
+public final class Difference implements AutoCloseable {
+  private final Night backup;
+  private final ScratchSnapshots scratch;
+  private final String stack;
+  private final Map<String, TreeDiff.Result> places = new LinkedHashMap<>();
+  private String present = "";
+  private String excerpt = "";
+
+  public Difference(Night backup) throws IOException {
+    this.backup = backup;
+    stack = backup.manifest().stack();
+    scratch = new ScratchSnapshots(backup.repository());
+  }
+
+  /**
+   * Compares places with those that the backup has under the same keys.
+   *
+   * @param reread whether all files are read, which also finds those that the disk has corrupted
+   */
+  public void compare(
+      Engine engine, Path pipes, List<Place> live, boolean reread, Progress progress)
+      throws IOException {
+    List<String> keys = live.stream().map(Place::key).toList();
+    List<String> paths = keys.stream().map(key -> Night.place(stack, key)).toList();
+    try (Carrier carrier = Carrier.at(engine, live, paths, pipes, backup.tools())) {
+      present = scratch.take(carrier, stack, reread, progress);
+    }
+    excerpt =
+        scratch.trees(
+            (reader, writer) -> {
+              for (String key : keys) {
+                places.put(key, diff(reader, writer, present, backup.snapshot(), key, lists(key)));
+              }
+              return write(reader, writer, places.values());
+            });
+  }
+
+  private TreeDiff.Result diff(
+      TreeReader reader, TreeWriter writer, String from, String to, String key, String lists)
+      throws IOException {
+    String path = Night.place(stack, key);
+    return TreeDiff.of(
+        reader,
+        writer,
+        reader.folder(from, path),
+        reader.folder(to, path),
+        scratch.folder().resolve(lists));
+  }
+
+  private String write(TreeReader reader, TreeWriter writer, Collection<TreeDiff.Result> results)
+      throws IOException {
+    return backup.excerpt(
+        scratch, reader, writer, results.stream().map(TreeDiff.Result::wanted).toList());
+  }
+
+  private static String lists(String key) {
+    return "lists-" + Spot.key(key);
+  }
+
+  /** Tells whether no file differs. */
+  public boolean isEmpty() {
+    return places.values().stream().allMatch(it -> it.replaced() == 0);
+  }
+
+  /** Returns how many bytes a place must get; empty if it was not compared. */
+  public Optional<Long> bytes(String key) {
+    return Optional.ofNullable(places.get(key)).map(TreeDiff.Result::bytes);
+  }
+
+  /** Returns where a helper container finds a compared place's lists of {@link TreeDiff}. */
+  public Optional<String> mountedLists(String key) {
+    return bytes(key).map(any -> scratch.mounted() + "/" + lists(key));
+  }
+
+  /** Returns what brings the files that differ, or all of a place that was not compared. */
+  public Opened.Data data(Manifest.Data place, Optional<List<String>> damaged) {
+    return backup.data(
+        places.containsKey(place.volume()) ? excerpt : backup.snapshot(), place, damaged);
+  }
+
+  /**
+   * Reads both versions of all files that differ from the repository, so that the present ones may
+   * be deleted.
+   *
+   * @return by key, how many bytes it takes to bring the present ones back
+   */
+  public Map<String, Long> verify() throws IOException {
+    Map<String, Long> bytes = new HashMap<>();
+    String reverse =
+        scratch.trees(
+            (reader, writer) -> {
+              List<TreeDiff.Result> results = new ArrayList<>();
+              for (String key : places.keySet()) {
+                TreeDiff.Result back =
+                    diff(reader, writer, backup.snapshot(), present, key, "reverse");
+                bytes.put(key, back.bytes());
+                results.add(back);
+              }
+              return write(reader, writer, results);
+            });
+    for (String snapshot : List.of(excerpt, reverse)) {
+      try (InputStream in =
+          backup.repository().restic().output("dump", "--no-lock", snapshot, Night.home(stack))) {
+        in.transferTo(OutputStream.nullOutputStream());
+      }
+    }
+    return bytes;
+  }
+
+  @Override
+  public void close() {
+    scratch.close();
+  }
+}

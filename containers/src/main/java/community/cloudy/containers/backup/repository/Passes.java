@@ -1,0 +1,205 @@
+package community.cloudy.containers.backup.repository;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import community.cloudy.base.Message;
+import community.cloudy.base.RefusedException;
+import community.cloudy.containers.Progress;
+import community.cloudy.containers.backup.BackupException;
+import community.cloudy.containers.backup.Content;
+import community.cloudy.containers.backup.Manifest;
+import community.cloudy.containers.backup.SavedStack;
+import community.cloudy.containers.data.Carrier;
+import community.cloudy.containers.data.Place;
+import community.cloudy.containers.data.Script;
+import community.cloudy.containers.engine.Engine;
+import community.cloudy.containers.engine.ExecResult;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+
+/**
+ * The two passes by which a stack comes into the repository: one while its app runs, which takes as
+ * long as it takes, and one for what changed since, while it stands still. To be closed, which ends
+ * whatever still runs.
+ */
+final class Passes implements AutoCloseable {
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss").withZone(ZoneOffset.UTC);
+  private static final int SOME_UNREAD = 3;
+  private static final String ERROR = "{\"message_type\":\"error\"";
+
+  private final Repository repository;
+  private final Content what;
+  private final Progress progress;
+  private final Carrier carrier;
+  private final List<String> targets;
+  private final String mark;
+
+  /** What came of a pass. */
+  record Pass(String snapshot, long added) {}
+
+  Passes(
+      Repository repository,
+      Content what,
+      Stage stage,
+      Engine engine,
+      Path pipes,
+      Progress progress) {
+    this.repository = repository;
+    this.what = what;
+    this.progress = progress;
+    mark = Repository.WORK + "/" + stage.mark().getFileName();
+    targets = what.places().stream().map(it -> Night.place(what.stack(), it.key())).toList();
+    List<Place> places = new ArrayList<>(what.places());
+    places.add(Place.folder("stage", stage.folder().toString()));
+    List<String> all = new ArrayList<>(targets);
+    all.add(Night.beside(what.stack()));
+    carrier = Carrier.at(engine, places, all, pipes, repository.tools());
+  }
+
+  /** Saves all while the app runs; what it returns is no backup. */
+  Snapshot first() throws IOException {
+    if (!targets.isEmpty()) {
+      String device =
+          script(Script.BEFORE_BACKUP, mark, Night.beside(what.stack()) + "/" + Night.HOLES)
+              .strip();
+      if (!device.isEmpty()) {
+        throw new BackupException(
+            RefusedException.Code.UNFIT,
+            Message.of(
+                "backup-holds-device",
+                what.stack(),
+                device.substring(Night.home(what.stack()).length() + 1)));
+      }
+    }
+    Pass made =
+        pass(
+            repository,
+            carrier,
+            what.stack(),
+            progress,
+            Message.of("step-save-existing"),
+            Passes::unlessAllFailed,
+            "--tag",
+            Notes.FIRST_PASS);
+    Snapshot running = new Snapshot(made.snapshot(), what.stack(), made.added(), Optional.empty());
+    repository.notes().add(running);
+    return running;
+  }
+
+  /** Returns the bytes on the disk of each place; the app stands still from before this. */
+  List<Long> sizes() throws IOException {
+    if (targets.isEmpty()) {
+      return List.of();
+    }
+    return script(Script.BETWEEN_PASSES, mark)
+        .lines()
+        .map(line -> Long.parseLong(line.split("\\s", 2)[0]))
+        .toList();
+  }
+
+  /** Saves what changed since the first pass, with the manifest that lies beside it by now. */
+  Snapshot second(Snapshot first, Manifest manifest) throws IOException {
+    String id = SavedStack.idOf(what.stack(), manifest.made());
+    repository.notes().begin(id);
+    Pass made =
+        pass(
+            repository,
+            carrier,
+            what.stack(),
+            progress,
+            Message.of("step-save-changes"),
+            Passes::unlessUnread,
+            "--parent",
+            first.name(),
+            "--tag",
+            id,
+            "--time",
+            TIME.format(manifest.made()));
+    long added = first.added() + made.added();
+    Snapshot whole = new Snapshot(made.snapshot(), what.stack(), added, Optional.of(manifest));
+    repository.notes().add(whole);
+    repository.notes().ended(id);
+    return whole;
+  }
+
+  private String script(Script script, String... arguments) throws IOException {
+    List<String> argv = new ArrayList<>(List.of(script.argv(arguments)));
+    argv.addAll(targets);
+    return carrier.run(argv.toArray(String[]::new));
+  }
+
+  /** Saves what a helper container sees at the paths of a stack. */
+  static Pass pass(
+      Repository repository,
+      Carrier carrier,
+      String stack,
+      Progress progress,
+      Message step,
+      UnaryOperator<ExecResult> judged,
+      String... options)
+      throws IOException {
+    List<String> argv = new ArrayList<>(repository.restic().runner().inContainer("--json"));
+    argv.addAll(List.of("backup", "--host", stack));
+    argv.addAll(List.of("--exclude", Night.home(stack) + "/*/" + Carrier.UNFINISHED));
+    argv.addAll(List.of(options));
+    argv.add(Night.home(stack));
+    progress.report(step, 0, Progress.UNKNOWN);
+    Optional<Pass> made = Optional.empty();
+    try (BufferedReader lines =
+        new BufferedReader(
+            new InputStreamReader(carrier.output(argv, judged), StandardCharsets.UTF_8))) {
+      for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+        JsonNode said = JSON.readTree(line);
+        if (said.path("message_type").asText().equals("summary")) {
+          String name = repository.notes().whole(said.path("snapshot_id").asText());
+          made = Optional.of(new Pass(name, said.path("data_added").asLong()));
+        } else if (said.has("total_bytes")) {
+          long total = said.path("total_bytes").asLong();
+          progress.report(step, Math.min(total, said.path("bytes_done").asLong()), total);
+        }
+      }
+    }
+    return made.orElseThrow(() -> new IOException("restic did not say what it saved"));
+  }
+
+  /** While an app runs its files come and go. */
+  private static ExecResult unlessAllFailed(ExecResult result) {
+    return result.exitCode() == SOME_UNREAD ? good() : told(result);
+  }
+
+  /** An app that keeps still by its own command may still remove a file that was to be read. */
+  private static ExecResult unlessUnread(ExecResult result) {
+    boolean removed =
+        !result.truncated()
+            && result
+                .stderr()
+                .lines()
+                .filter(line -> line.startsWith(ERROR))
+                .allMatch(line -> line.contains("\"Err\":2}") || line.contains("no such file"));
+    return result.exitCode() == SOME_UNREAD && removed ? good() : told(result);
+  }
+
+  private static ExecResult good() {
+    return new ExecResult(0, "", "", false);
+  }
+
+  static ExecResult told(ExecResult result) {
+    return new ExecResult(result.exitCode(), "", Restic.reason(result.stderr()), false);
+  }
+
+  @Override
+  public void close() {
+    carrier.close();
+  }
+}

@@ -1,0 +1,83 @@
+package community.cloudy.containers.backup.repository;
+
+import community.cloudy.base.Message;
+import community.cloudy.base.RefusedException;
+import community.cloudy.containers.Progress;
+import community.cloudy.containers.backup.BackupException;
+import community.cloudy.containers.backup.Content;
+import community.cloudy.containers.backup.DiskFloor;
+import community.cloudy.containers.backup.Manifest;
+import community.cloudy.containers.backup.OwnImages;
+import community.cloudy.containers.backup.Quiescing;
+import community.cloudy.containers.backup.SavedStack;
+import community.cloudy.containers.engine.Engine;
+import community.cloudy.containers.stacks.Stacks;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** Saves a stack into the repository, which stands still for what changed since it began alone. */
+public record Storing(
+    Repository repository, Engine engine, Stacks stacks, DiskFloor floor, InstantSource clock) {
+  /**
+   * Does it.
+   *
+   * @param silence makes the data keep still
+   * @param taken tells whether there is a backup of that ID
+   * @param watched ends it when the disk is full
+   */
+  public SavedStack run(
+      Content what, Quiescing silence, Predicate<String> taken, Progress watched, Progress progress)
+      throws IOException {
+    repository.mend();
+    return repository.using(
+        () -> {
+          Packs packs = new Packs(repository.restic().repository());
+          Snapshot made;
+          try (Stage stage = new Stage(repository.room("stage"))) {
+            made = save(what, stage, silence, taken, watched);
+          }
+          repository.verify(made, packs, progress);
+          return made.saved().orElseThrow();
+        });
+  }
+
+  private Snapshot save(
+      Content what, Stage stage, Quiescing silence, Predicate<String> taken, Progress progress)
+      throws IOException {
+    List<Manifest.LeftOut> leftOut = new ArrayList<>(what.leftOut(engine, stacks));
+    List<Manifest.Part> files = what.writeFiles(stage);
+    OwnImages.Written images =
+        new OwnImages(engine, stacks)
+            .write(what, stage, () -> floor.room(stage.folder()), leftOut, progress);
+    Path pipes = stacks.work();
+    try (Passes passes = new Passes(repository, what, stage, engine, pipes, progress)) {
+      Snapshot first = passes.first();
+      Snapshot made =
+          silence.during(
+              () -> {
+                Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
+                if (taken.test(SavedStack.idOf(what.stack(), now))) {
+                  throw new BackupException(
+                      RefusedException.Code.CONFLICT, Message.of("saved-just-now", what.stack()));
+                }
+                List<Manifest.Data> data = what.stored(passes.sizes());
+                Manifest manifest =
+                    what.manifest(now, files, data, leftOut, images, engine).withAccess(stacks);
+                stage.add(manifest);
+                return passes.second(first, manifest);
+              });
+      for (Snapshot one : repository.all()) {
+        if (one.manifest().isEmpty() && one.stack().equals(what.stack())) {
+          repository.notes().remove(one.name());
+        }
+      }
+      return made;
+    }
+  }
+}

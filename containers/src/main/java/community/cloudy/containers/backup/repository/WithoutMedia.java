@@ -1,0 +1,75 @@
+package community.cloudy.containers.backup.repository;
+
+import community.cloudy.containers.backup.Manifest;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/**
+ * Makes a view of a backup in which media files and documents are empty: apps start without them.
+ */
+public final class WithoutMedia {
+  private static final Pattern MEDIA =
+      Pattern.compile(
+          "(?is).*\\.(jpe?g|jxl|png|gif|webp|avif|hei[cf]|tiff?|bmp|psd|dng|cr[23]|nef|arw|orf|raf|rw2"
+              + "|mp[34g]|mpeg|m4[abv]|mkv|mov|avi|webm|wmv|3gp|m2?ts|vob|flac|og[agv]|opus|wav|aac|wma"
+              + "|pdf|epub|mobi|cb[rz]|djvu|docx?|xlsx?|pptx?|od[pst]|iso)");
+
+  /** Smaller files save little, and are often part of the app itself. */
+  private static final int SMALL = 32 << 10;
+
+  private final TreeReader reader;
+  private final TreeWriter writer;
+  private long kept;
+
+  private WithoutMedia(TreeReader reader, TreeWriter writer) {
+    this.reader = reader;
+    this.writer = writer;
+  }
+
+  /** Returns the view, which must be closed before {@code scratch}. */
+  public static Night of(Night backup, ScratchSnapshots scratch) throws IOException {
+    Map<String, Manifest.Part> parts = new HashMap<>();
+    String excerpt =
+        scratch.trees(
+            (reader, writer) -> {
+              List<TreeNode> places = new ArrayList<>();
+              for (Manifest.Data data : backup.manifest().data()) {
+                WithoutMedia walk = new WithoutMedia(reader, writer);
+                places.add(
+                    walk.reduced(
+                        reader.folder(
+                            backup.snapshot(),
+                            Night.place(backup.manifest().stack(), data.volume()))));
+                Manifest.Part part = data.part();
+                parts.put(
+                    part.name(),
+                    new Manifest.Part(part.name(), "", Math.min(part.size(), walk.kept)));
+              }
+              return backup.excerpt(scratch, reader, writer, places);
+            });
+    return backup.reduced(excerpt, parts);
+  }
+
+  private TreeNode reduced(TreeNode node) throws IOException {
+    if (node.diskSize() > SMALL && MEDIA.matcher(node.name()).matches()) {
+      return node.emptied();
+    }
+    kept += node.diskSize();
+    if (!node.isFolder()) {
+      return node;
+    }
+    return node.withSubtree(
+        writer.tree(
+            tree -> {
+              try (TreeReader.Nodes nodes = reader.nodes(node.subtree())) {
+                while (nodes.hasNext()) {
+                  tree.add(reduced(nodes.next()));
+                }
+              }
+            }));
+  }
+}

@@ -1,0 +1,302 @@
+package community.cloudy.containers.backup.restore;
+
+import community.cloudy.base.Message;
+import community.cloudy.base.RefusedException;
+import community.cloudy.containers.Links;
+import community.cloudy.containers.backup.BackupException;
+import community.cloudy.containers.backup.Coverage;
+import community.cloudy.containers.backup.DiskFloor;
+import community.cloudy.containers.backup.Manifest;
+import community.cloudy.containers.backup.SavedStack;
+import community.cloudy.containers.data.HostWrites;
+import community.cloudy.containers.data.Moved;
+import community.cloudy.containers.data.Place;
+import community.cloudy.containers.data.Sizes;
+import community.cloudy.containers.data.StackData;
+import community.cloudy.containers.engine.ComposeLabels;
+import community.cloudy.containers.engine.Engine;
+import community.cloudy.containers.engine.Volume;
+import community.cloudy.containers.policy.Yaml;
+import community.cloudy.containers.stacks.StackStorage;
+import community.cloudy.containers.stacks.Stacks;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+
+/**
+ * Where the data of a backup go on this box. A backup may come from anywhere, so only the Compose
+ * model that the policy allowed and the stack's grants decide which host folders are written.
+ */
+final class RestoreTargets {
+  private final Engine engine;
+  private final Stacks stacks;
+  private final String stack;
+  private final Yaml.Fields run;
+  private final boolean copy;
+  private final boolean overwrite;
+  private final List<Target> all = new ArrayList<>();
+  private final List<String> unmounted = new ArrayList<>();
+  private final List<String> created = new ArrayList<>();
+
+  /**
+   * One place of the backup.
+   *
+   * @param folder where it lies, unless that is in the engine's own folder
+   * @param occupied whether files are there that others may need, or that are newer than any backup
+   */
+  record Target(Manifest.Data data, Place place, Optional<Path> folder, boolean occupied) {}
+
+  /**
+   * Changes nothing yet.
+   *
+   * @param copy whether the stack has another name than in the backup
+   * @param overwrite whether occupied places are replaced too
+   */
+  RestoreTargets(
+      Engine engine,
+      Stacks stacks,
+      String stack,
+      Yaml.Fields run,
+      boolean copy,
+      boolean overwrite) {
+    this.engine = engine;
+    this.stacks = stacks;
+    this.stack = stack;
+    this.run = run;
+    this.copy = copy;
+    this.overwrite = overwrite;
+  }
+
+  /** Finds the target of each of these places of a backup. */
+  void find(List<Manifest.Data> places) throws IOException {
+    Map<String, Place> own = new TreeMap<>();
+    if (stacks.keeps(stack)) {
+      stacks.data(stack).own().forEach(place -> own.put(place.key(), place));
+    }
+    for (Manifest.Data data : places) {
+      if (!data.shared().isEmpty()) {
+        findShared(data);
+      } else if (data.volume().equals(Place.STACK_FOLDER)) {
+        Path home = stacks.queries().home(stack);
+        all.add(
+            new Target(
+                data, Place.folder(Place.STACK_FOLDER, home.toString()), Optional.of(home), false));
+      } else {
+        all.add(
+            volume(
+                data,
+                own.getOrDefault(
+                    data.volume(), Place.volume(data.volume(), name(stack, data, copy)))));
+      }
+    }
+  }
+
+  /** Returns the engine's name for a volume of the stack's own. */
+  static String name(String stack, Manifest.Data data, boolean copy) {
+    return data.name().isEmpty() || copy ? stack + "_" + data.volume() : data.name();
+  }
+
+  private void findShared(Manifest.Data data) throws IOException {
+    Optional<Place> mounted =
+        StackData.declared(run, stack, stacks.queries().home(stack)).stream()
+            .map(Coverage::keyed)
+            .filter(it -> it.key().equals(data.volume()))
+            .findFirst();
+    if (mounted.isEmpty()) {
+      unmounted.add(data.shared());
+    } else if (mounted.get().kind() == Place.Kind.FOLDER) {
+      Path folder = Path.of(mounted.get().source());
+      all.add(new Target(data, mounted.get(), Optional.of(folder), hasFiles(folder)));
+    } else {
+      Optional<Volume> volume = engine.volumes().find(mounted.get().source());
+      all.add(
+          new Target(
+              data,
+              mounted.get(),
+              volume.flatMap(it -> device(it.options())),
+              volume.isPresent() && HostWrites.hasFiles(engine, mounted.get())));
+    }
+  }
+
+  private Target volume(Manifest.Data data, Place place) throws IOException {
+    Optional<Volume> there = engine.volumes().find(place.source());
+    Optional<Path> folder =
+        there.isPresent()
+            ? device(there.get().options())
+            : stacks
+                .tenancy()
+                .volumes(stack)
+                .map(it -> it.resolve(place.source()))
+                .or(() -> device(options(place)))
+                .or(() -> moved(data, place));
+    boolean occupied =
+        folder.isPresent()
+            && (there.isEmpty()
+                || stacks.storage().awaitsData(stack)
+                || stacks.storage().isUsedByOthers(stack, folder.get()))
+            && hasFiles(folder.get());
+    return new Target(data, place, folder, occupied);
+  }
+
+  private boolean hasFiles(Path folder) throws IOException {
+    return !Files.notExists(folder)
+        && HostWrites.hasFiles(engine, Place.folder("", folder.toString()));
+  }
+
+  private Map<String, String> options(Place volume) {
+    Yaml.Fields declared = run.object("volumes").object(volume.key()).object("driver_opts");
+    Map<String, String> options = new TreeMap<>();
+    declared.fields().keySet().forEach(key -> options.put(key, declared.text(key).orElse("")));
+    return options;
+  }
+
+  private static Optional<Path> device(Map<String, String> options) {
+    return Optional.ofNullable(options.get("device"))
+        .filter(it -> it.startsWith("/") && options.getOrDefault("o", "").contains("bind"))
+        .map(Path::of);
+  }
+
+  /**
+   * Returns the folder of a volume that was moved, if its disk is here and the stack may use it.
+   */
+  private Optional<Path> moved(Manifest.Data data, Place place) {
+    Path folder =
+        Moved.in(stack, stacks.storage().lastRun(stack))
+            .getOrDefault(place, Path.of(data.moved()))
+            .normalize()
+            .resolveSibling(place.source());
+    return Moved.disk(folder)
+        .filter(disk -> Files.exists(folder.resolveSibling("")) || StackStorage.isOnOtherDisk(disk))
+        .filter(disk -> stacks.granted(stack).reach(folder) && Links.follow(folder).equals(folder))
+        .map(disk -> folder);
+  }
+
+  /** Returns the places that get the backup's data. */
+  List<Target> written() {
+    return all.stream().filter(it -> overwrite || !it.occupied()).toList();
+  }
+
+  /** Returns the occupied places among them, which must be saved first. */
+  List<Place> overwritten() {
+    return written().stream().filter(Target::occupied).map(Target::place).toList();
+  }
+
+  /** Returns the places of the backup that stay as they are, for people. */
+  List<String> kept() {
+    return Stream.concat(
+            unmounted.stream(), occupied().stream().filter(any -> !overwrite).map(this::label))
+        .toList();
+  }
+
+  /** Has places count as occupied only if something else writes there too. */
+  void claimUnshared() {
+    OtherWriters others = new OtherWriters(engine, stacks, stack);
+    all.replaceAll(
+        it ->
+            new Target(
+                it.data(), it.place(), it.folder(), it.occupied() && others.write(it.place())));
+  }
+
+  List<Place> occupied() {
+    return all.stream().filter(Target::occupied).map(Target::place).toList();
+  }
+
+  /** Returns the folder of a place, or else its volume's name. */
+  String label(Place place) {
+    return all.stream()
+        .filter(it -> it.place().equals(place))
+        .flatMap(it -> it.folder().stream())
+        .findFirst()
+        .map(Path::toString)
+        .orElse(place.source());
+  }
+
+  static BackupException noSpace(Manifest manifest, String where, long needed, long room) {
+    return new BackupException(
+        RefusedException.Code.FULL,
+        Message.of(
+            "no-room-to-restore",
+            SavedStack.idOf(manifest.stack(), manifest.made()) + " (" + where + ")",
+            needed >> 20,
+            room >> 20));
+  }
+
+  /** Refuses unless each disk has space for the images, and for all data of {@code unpacked}. */
+  void checkSpace(Manifest manifest, DiskFloor floor, List<Target> unpacked) {
+    Path root = Path.of(engine.info().root());
+    Map<Object, Long> needed = new HashMap<>();
+    BiConsumer<Path, Long> add =
+        (path, size) -> {
+          long sum = size + needed.getOrDefault(disk(path), 0L);
+          needed.put(disk(path), sum);
+          // A tenant may use all of their own disk.
+          long room =
+              (stacks.tenancy().owner(stack).isPresent() && !path.equals(root)
+                      ? new DiskFloor(0)
+                      : floor)
+                  .room(path);
+          if (sum > room || sum < 0) {
+            throw noSpace(manifest, path.toString(), sum, room);
+          }
+        };
+    manifest.savedImages().stream()
+        .filter(image -> !engine.images().isHere(image.name()))
+        .forEach(image -> add.accept(root, image.part().size()));
+    unpacked.forEach(
+        it ->
+            add.accept(
+                it.folder().map(HostWrites::existing).orElse(root), it.data().part().size()));
+  }
+
+  private static Object disk(Path path) {
+    try {
+      return Files.getAttribute(path, "unix:dev");
+    } catch (IOException e) {
+      // The agent may not see it; then its free space is unknown too.
+      return path;
+    }
+  }
+
+  /** Creates missing folders, and the volumes that are more than a plain one of the stack. */
+  void create() throws IOException {
+    for (Target target : all) {
+      if (target.folder().isPresent()) {
+        HostWrites.createFolder(engine, target.folder().get());
+      }
+      Place place = target.place();
+      if (place.kind() == Place.Kind.VOLUME && engine.volumes().find(place.source()).isEmpty()) {
+        createVolume(target, place);
+      }
+    }
+  }
+
+  private void createVolume(Target target, Place place) {
+    if (!target.data().shared().isEmpty()) {
+      engine.volumes().create(place.source(), Map.of());
+    } else if (!options(place).isEmpty()) {
+      engine
+          .volumes()
+          .create(
+              place.source(),
+              Map.of(ComposeLabels.PROJECT, stack, ComposeLabels.VOLUME, place.key()),
+              options(place));
+      created.add(place.source());
+    } else if (target.folder().isPresent()) {
+      Moved.make(engine, stack, place, target.folder().get());
+      created.add(place.source());
+    }
+  }
+
+  /** Removes the volumes that {@link #create} bound to folders; the folders stay. */
+  void removeCreated() {
+    created.forEach(volume -> Sizes.removeVolume(engine, volume));
+  }
+}

@@ -1,0 +1,196 @@
+package community.cloudy.containers.backup.restore;
+
+import community.cloudy.base.Message;
+import community.cloudy.base.RefusedException;
+import community.cloudy.containers.Progress;
+import community.cloudy.containers.apps.App;
+import community.cloudy.containers.backup.BackupException;
+import community.cloudy.containers.backup.Backups;
+import community.cloudy.containers.backup.Content;
+import community.cloudy.containers.backup.Coverage;
+import community.cloudy.containers.backup.DiskFloor;
+import community.cloudy.containers.backup.Manifest;
+import community.cloudy.containers.backup.SavedStack;
+import community.cloudy.containers.backup.Shelf;
+import community.cloudy.containers.backup.archive.Opened;
+import community.cloudy.containers.data.Exchanges;
+import community.cloudy.containers.data.Place;
+import community.cloudy.containers.engine.Engine;
+import community.cloudy.containers.stacks.Quiesce;
+import community.cloudy.containers.stacks.StackException;
+import community.cloudy.containers.stacks.StackFiles;
+import community.cloudy.containers.stacks.Stacks;
+import community.cloudy.containers.stacks.UpdateBackups;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Lends the node's backups to controllers that undo an update or a restore. */
+public record UpdateUndo(Backups backups, Engine engine, Stacks stacks) implements UpdateBackups {
+  private static final Logger LOG = LoggerFactory.getLogger(UpdateUndo.class);
+
+  /** A rollback only brings back what was on the disk before. */
+  private static final DiskFloor ALL_SPACE = new DiskFloor(0);
+
+  @Override
+  public Optional<String> find(String stack, Instant since) {
+    try {
+      return backups.list().stream()
+          .filter(
+              it ->
+                  it.stack().equals(stack) && it.made().getEpochSecond() >= since.getEpochSecond())
+          .map(SavedStack::id)
+          .filter(id -> backups.manifest(id).reason().equals(Backups.BEFORE_UPDATE))
+          .findFirst();
+    } catch (BackupException e) {
+      // Without a backup the failed version stays, with its data.
+      return Optional.empty();
+    }
+  }
+
+  @Override
+  public String saveFailedUpdate(String stack, String before, Progress progress) {
+    // The rollback replaces the volumes that the old version lists; the new one may list others.
+    List<Place> replaced = new ArrayList<>(listed(stack, stacks.appliedFiles(stack)));
+    List<Place> shared = stacks.data(stack).others().stream().map(Coverage::keyed).toList();
+    if (!shared.isEmpty()) {
+      replaced.addAll(DataRestore.saved(shared, backups.manifest(before)));
+    }
+    return saveStopped(stack, Manifest.FAILED_UPDATE, replaced, progress);
+  }
+
+  @Override
+  public String saveFailedRestore(String stack, List<Place> restored, Progress progress) {
+    return saveStopped(stack, Manifest.FAILED_RESTORE, restored, progress);
+  }
+
+  private List<Place> listed(String stack, StackFiles files) {
+    return Backups.saved(stacks.data(stack).own(), App.among(files.content()));
+  }
+
+  /** Leaves the baseline and the coverage alone: these data are about to be replaced. */
+  public String saveStopped(String stack, String reason, List<Place> replaced, Progress progress) {
+    StackFiles files = stacks.files(stack);
+    Map<String, Place> places = new LinkedHashMap<>();
+    Stream.concat(replaced.stream(), listed(stack, files).stream())
+        .forEach(place -> places.putIfAbsent(place.key(), place));
+    Content what =
+        new Content(
+            stack,
+            reason,
+            stacks.queries().composeFile(stack),
+            files,
+            List.copyOf(places.values()),
+            stacks.get(stack).swarm());
+    return backups.write(what, new Quiesce.Stop(false), progress).id();
+  }
+
+  /** Warns of the places that a rollback would leave as they are. */
+  public void warn(String stack, Progress progress) {
+    Coverage.State coverage = backups.coverage().of(stack);
+    Set<String> left = new TreeSet<>(coverage.declined());
+    left.addAll(coverage.missing().keySet());
+    OtherWriters others = new OtherWriters(engine, stacks, stack);
+    backups.coverage().wanted(stack).stream()
+        .filter(others::write)
+        .forEach(it -> left.add(it.source()));
+    if (!left.isEmpty()) {
+      progress.warn(Message.of("rollback-leaves", String.join(", ", left)));
+    }
+  }
+
+  /** Refuses an update unless the archive {@code id} could be unpacked beside the data. */
+  public void requireSpace(String stack, String id) {
+    try (Opened backup = backups.open(id)) {
+      RestoreTargets targets = targets(stack, restoring(stack, backup, Progress.NONE));
+      targets.checkSpace(backup.manifest(), ALL_SPACE, targets.written());
+    } catch (BackupException e) {
+      throw e.reason() == RefusedException.Code.FULL
+          ? new BackupException(e.reason(), Message.of("rollback-needs-space", stack), e)
+          : e;
+    }
+  }
+
+  private Restoring restoring(String stack, Opened backup, Progress progress) {
+    return new Restoring(engine, stacks, ALL_SPACE, backup, stack, false, progress);
+  }
+
+  private RestoreTargets targets(String stack, Restoring restoring) {
+    RestoreTargets targets = restoring.find(stacks.storage().lastRun(stack));
+    targets.claimUnshared();
+    return targets;
+  }
+
+  @Override
+  public void putBack(String stack, String id, Progress progress) {
+    read(
+        id,
+        progress,
+        (backup, damaged) -> {
+          Restoring restoring = restoring(stack, backup, progress).passingOver(damaged);
+          RestoreTargets targets = targets(stack, restoring);
+          for (Place shared : targets.occupied()) {
+            if (!DataRestore.of(
+                    engine, stacks.work(), backup, List.of(shared), Optional.empty(), progress)
+                .isUnchanged()) {
+              throw new StackException(
+                  RefusedException.Code.CONFLICT,
+                  Message.of("rollback-shared-data", targets.label(shared), id, id));
+            }
+          }
+          restoring.exchange(DataRestore.Purpose.ROLLBACK, Optional.of(backup.manifest()));
+        });
+    LOG.info("data put back stack={} id={}", stack, id);
+  }
+
+  @Override
+  public void recover(String stack, Exchanges.Partial exchange, Progress progress) {
+    read(
+        exchange.backup(),
+        progress,
+        (backup, damaged) -> {
+          DataRestore restore =
+              DataRestore.of(
+                  engine, stacks.work(), backup, exchange.places(), Optional.of(damaged), progress);
+          // The stack's record keeps its note until this has ended, so a crash leads here again.
+          Exchanges again =
+              Exchanges.begin(
+                  stacks.work(), engine, stack, restore.places(), backup.tools(), note -> {});
+          try {
+            restore.run(
+                again,
+                DataRestore.Purpose.RECOVERY,
+                Optional.of(backup.manifest()),
+                () -> {},
+                List.of());
+            again.confirm();
+          } catch (IOException e) {
+            throw Shelf.failed(Message.of("action-put-back-data", stack), e);
+          } finally {
+            again.close();
+          }
+        });
+  }
+
+  /** Hands a backup to {@code restore}, and reports the damaged files that this lists. */
+  private void read(String id, Progress progress, BiConsumer<Opened, List<String>> restore) {
+    List<String> damaged = new ArrayList<>();
+    try (Opened backup = backups.integrity().open(id)) {
+      backup.verify(progress);
+      restore.accept(backup, damaged);
+    }
+    if (!damaged.isEmpty()) {
+      progress.note(backups.integrity().notRestored(id, damaged).toString());
+    }
+  }
+}

@@ -1,0 +1,434 @@
+package community.cloudy.containers.stacks.controller;
+
+import community.cloudy.base.Message;
+import community.cloudy.containers.Progress;
+import community.cloudy.containers.data.Place;
+import community.cloudy.containers.data.StackData;
+import community.cloudy.containers.engine.Container;
+import community.cloudy.containers.engine.Engine;
+import community.cloudy.containers.lifecycle.Hold;
+import community.cloudy.containers.lifecycle.Operation;
+import community.cloudy.containers.lifecycle.Operation.Flag;
+import community.cloudy.containers.lifecycle.StackRecord;
+import community.cloudy.containers.policy.Exceptions;
+import community.cloudy.containers.policy.Policy;
+import community.cloudy.containers.policy.PolicyException;
+import community.cloudy.containers.policy.Refusal;
+import community.cloudy.containers.policy.Scope;
+import community.cloudy.containers.policy.Yaml;
+import community.cloudy.containers.stacks.ImagePin;
+import community.cloudy.containers.stacks.Obstacle;
+import community.cloudy.containers.stacks.Plan;
+import community.cloudy.containers.stacks.Saving;
+import community.cloudy.containers.stacks.StackFiles;
+import community.cloudy.containers.stacks.StackFolder;
+import community.cloudy.containers.stacks.deploy.Deployment;
+import community.cloudy.containers.stacks.deploy.StackImages;
+import community.cloudy.containers.stacks.model.Adoption;
+import community.cloudy.containers.stacks.model.CopiedStack;
+import community.cloudy.containers.stacks.model.IssuerRoute;
+import community.cloudy.containers.stacks.model.ModelComparison;
+import community.cloudy.containers.stacks.model.Neighbours;
+import community.cloudy.containers.stacks.model.Obstacles;
+import community.cloudy.containers.stacks.model.Resolver;
+import community.cloudy.containers.stacks.store.Journal;
+import community.cloudy.containers.stacks.store.Moves;
+import community.cloudy.containers.stacks.store.StackStore;
+import community.cloudy.containers.stacks.store.Versions;
+import community.cloudy.containers.tenants.TenantPolicy;
+import community.cloudy.containers.tenants.TenantSandbox;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.IntPredicate;
+import java.util.stream.Stream;
+
+/** Turns a request's files into a version, and has the stack's controller apply it. */
+public final class Updates {
+
+  private final StackStore store;
+  private final Engine engine;
+  private final AppliedStacks stacks;
+  private final StackControllers controllers;
+  private final Policy policy;
+  private final InstantSource clock;
+
+  public Updates(
+      StackStore store,
+      Engine engine,
+      Policy policy,
+      AppliedStacks stacks,
+      StackControllers controllers,
+      InstantSource clock) {
+    this.controllers = controllers;
+    this.store = store;
+    this.engine = engine;
+    this.policy = policy;
+    this.stacks = stacks;
+    this.clock = clock;
+  }
+
+  /** Says what {@code files} come to if {@code allowed} holds; nothing is changed. */
+  Plan plan(String name, StackFiles files, Exceptions allowed, boolean swarm) {
+    boolean isNew = !store.exists(name);
+    Journal journal = isNew ? Journal.NEW.inSwarm(swarm) : store.journal(name);
+    Scope scope =
+        stacks
+            .scope(name, journal)
+            .withExceptions(stacks.sandbox(name).isPresent() ? Exceptions.NONE : allowed);
+    Resolver.Resolved resolved = resolve(name, journal, files, scope);
+    List<String> notes = new ArrayList<>(resolved.notes());
+    if (isNew && !swarm) {
+      resolved
+          .run()
+          .map(Neighbours.now(engine)::moved)
+          .ifPresent(moved -> notes.addAll(Neighbours.told(moved)));
+    }
+    return new Plan(resolved.refusals(), resolved.variables(), notes);
+  }
+
+  /** Resolves the folder with {@code files} laid over it. */
+  private Resolver.Resolved resolve(String name, Journal journal, StackFiles files) {
+    return resolve(name, journal, files, stacks.scope(name, journal));
+  }
+
+  private Resolver.Resolved resolve(String name, Journal journal, StackFiles files, Scope scope) {
+    StackFolder folder = store.folder(name, journal);
+    Function<String, Optional<byte[]>> written =
+        file -> Optional.ofNullable(files.content().get(file)).or(() -> folder.read(file));
+    Map<String, byte[]> supplied = store.hooks().supplied(name, journal, written);
+    Function<String, Optional<byte[]>> reader =
+        file -> Optional.ofNullable(supplied.get(file)).or(() -> written.apply(file));
+    StackFolder staging = store.staging(name);
+    try {
+      Resolver.Resolved resolved =
+          new Resolver(stacks.compose(), policy)
+              .resolve(
+                  scope,
+                  new Resolver.Written(journal.file(), reader, folder.read(StackFiles.ENV)),
+                  staging,
+                  store.noVariables(),
+                  model ->
+                      new IssuerRoute(engine, name, journal, reader)
+                          .addTo(CopiedStack.adapted(model, journal, staging.path(), reader)));
+      return stacks
+          .sandbox(name)
+          .map(it -> forTenant(it, journal, files, resolved))
+          .orElse(resolved);
+    } finally {
+      staging.delete();
+    }
+  }
+
+  private Resolver.Resolved forTenant(
+      TenantSandbox sandbox, Journal journal, StackFiles files, Resolver.Resolved resolved) {
+    if (journal.swarm() || journal.adopted().isPresent()) {
+      store.tenancy().requireOwn(sandbox.stack());
+    }
+    Set<String> running = new TreeSet<>(StackImages.of(store.lastRun(sandbox.stack())));
+    store.versions(sandbox.stack()).images(journal.applied()).forEach(it -> running.add(it.name()));
+    List<Refusal> refusals =
+        resolved
+            .run()
+            .map(run -> sandbox.refusals(run, files.content(), running))
+            .orElseGet(
+                () -> resolved.refusals().stream().map(TenantPolicy::withoutGrants).toList());
+    return new Resolver.Resolved(
+        resolved.files(),
+        refusals,
+        resolved.run().filter(any -> refusals.isEmpty()),
+        resolved.variables(),
+        resolved.notes());
+  }
+
+  /** Makes a new stack; where the Swarm runs it that has its own way with ports and names. */
+  public void create(String name, StackFiles files, boolean swarm, String by, Progress progress) {
+    progress.report(Message.of("step-judge"), 0, Progress.UNKNOWN);
+    Journal journal = Journal.NEW.up(true).inSwarm(swarm);
+    Resolver.Resolved resolved = resolve(name, journal, files);
+    Optional<Journal> beside =
+        resolved
+            .run()
+            .filter(run -> !swarm)
+            .flatMap(run -> Neighbours.now(engine).beside(journal, run));
+    if (beside.isPresent()) {
+      Neighbours.told(beside.get().ports()).forEach(progress::note);
+      resolved = resolve(name, beside.get(), files);
+    }
+    change(name, beside.orElse(journal), files, resolved, by, Saving.NONE, progress);
+  }
+
+  /**
+   * Makes a stack of files that were another's, or its own before.
+   *
+   * @param file the Compose file's name
+   * @param free tells whether a port can be had; a copy has names and ports of its own
+   */
+  public void create(
+      String name,
+      String file,
+      StackFiles files,
+      boolean swarm,
+      Optional<IntPredicate> free,
+      String by,
+      Saving saving,
+      Progress progress) {
+    Journal journal = Journal.of(true, "", file).inSwarm(swarm);
+    if (free.isPresent()) {
+      Journal copy = journal.copied(Map.of());
+      Yaml.Fields run =
+          resolve(name, copy, files).run().orElseThrow(() -> refused(name, copy, files));
+      journal = journal.copied(CopiedStack.ports(run, (address, port) -> free.get().test(port)));
+    }
+    change(name, journal, files, by, saving, progress);
+  }
+
+  /** Makes a stack of another's files that is cut off from all else. */
+  public void tryOut(
+      String name,
+      String file,
+      StackFiles files,
+      boolean shown,
+      String by,
+      Saving saving,
+      Progress progress) {
+    change(name, Journal.of(true, "", file).tried(shown), files, by, saving, progress);
+  }
+
+  /** Throws what the policy has against a copy of another's files; nothing is changed. */
+  public void judge(String name, String file, StackFiles files) {
+    String unused = resolve(name, Journal.of(true, "", file).copied(Map.of()), files).text();
+  }
+
+  private RuntimeException refused(String name, Journal journal, StackFiles files) {
+    return new PolicyException(resolve(name, journal, files).refusals());
+  }
+
+  public void update(String name, StackFiles files, String by, Saving saving, Progress progress) {
+    Journal journal = store.journal(name);
+    // One that never came up is to come up; one that was taken down stays so.
+    change(name, journal.applied() == 0 ? journal.up(true) : journal, files, by, saving, progress);
+  }
+
+  private void change(
+      String name, Journal journal, StackFiles files, String by, Saving saving, Progress progress) {
+    progress.report(Message.of("step-judge"), 0, Progress.UNKNOWN);
+    change(name, journal, files, resolve(name, journal, files), by, saving, progress);
+  }
+
+  private void change(
+      String name,
+      Journal journal,
+      StackFiles files,
+      Resolver.Resolved resolved,
+      String by,
+      Saving saving,
+      Progress progress) {
+    stacks.layers().requireNone(name);
+    resolved.notes().forEach(progress::note);
+    resolved.run().ifPresent(saving::judged);
+    Journal known = withWhatOthersMade(name, journal, by);
+    Yaml.Fields model = Deployment.model(resolved.text());
+    StackFiles all = whole(name, known, files, resolved);
+    images(name).adopt();
+    // Before the operation, whose backup stops the stack.
+    List<ImagePin> pins = images(name).choose(known, model, all, saving, progress);
+    run(name, known, keep(name, known, all, resolved.text(), pins, by), saving, progress);
+  }
+
+  private VersionImages images(String name) {
+    return controllers.runtime(name).images();
+  }
+
+  /** Pulls the missing images of files that the policy allows; nothing else is changed. */
+  public void fetch(String name, StackFiles files, Progress progress) {
+    StackImages.of(Deployment.model(resolve(name, store.journal(name), files).text()))
+        .forEach(image -> StackImages.get(engine.images(), image, progress));
+  }
+
+  /** Brings the applied files up with other images, as a new version. */
+  public void renew(String name, List<ImagePin> pins, String by, Saving saving, Progress progress) {
+    stacks.layers().requireNone(name);
+    Journal journal = store.journal(name).up(true);
+    Versions versions = store.versions(name);
+    int version =
+        keep(
+            name,
+            journal,
+            versions.files(journal.applied()),
+            versions.runText(journal.applied()),
+            pins,
+            by);
+    controllers.runtime(name).fetch(version, progress);
+    run(name, journal, version, saving, progress);
+  }
+
+  private void run(String name, Journal journal, int version, Saving saving, Progress progress) {
+    Operation.Kind restore = journal.trial() ? Operation.Kind.RESTORE_TEST : Operation.Kind.RESTORE;
+    Operation operation =
+        Operation.of(saving.restores() ? restore : Operation.Kind.UPDATE, version)
+            .with(Flag.BRINGS_UP, journal.up())
+            .with(Flag.CREATES, !store.exists(name));
+    if (operation.has(Flag.CREATES)) {
+      store.write(name, journal.with(StackRecord.NEW.with(operation)));
+    }
+    controllers.of(name).run(operation, saving, progress);
+    if (operation.kind() == Operation.Kind.UPDATE) {
+      warnIfTied(name, progress);
+    }
+  }
+
+  /** Tells who has changed a stack with a standby that it can now run on this box only. */
+  private void warnIfTied(String name, Progress progress) {
+    Journal journal = store.journal(name);
+    if (journal.state().holds().containsKey(Hold.Kind.AWAITS_PEER)) {
+      Obstacles.of(
+              stacks.run(name, journal),
+              stacks.data(name, journal),
+              store.folder(name, journal).path(),
+              List.of())
+          .stream()
+          .filter(Obstacle::fatal)
+          .map(it -> Message.of("update-breaks-failover", name, Message.uncoded(it.reason())))
+          .forEach(it -> progress.note(it.toString()));
+    }
+  }
+
+  /**
+   * Keeps a version of an adopted stack as it runs, before its first change by us: there must be
+   * something to go back to.
+   */
+  private Journal withWhatOthersMade(String name, Journal journal, String by) {
+    if (journal.applied() != 0 || journal.adopted().isEmpty() || !journal.up()) {
+      return journal;
+    }
+    StackFiles none = new StackFiles(new TreeMap<>());
+    Resolver.Resolved theirs = resolve(name, journal, none);
+    if (!theirs.refusals().isEmpty()) {
+      return journal;
+    }
+    int version =
+        keep(name, journal, whole(name, journal, none, theirs), theirs.text(), List.of(), by);
+    controllers.of(name).update(it -> it.withApplied(version));
+    return journal.with(journal.state().withApplied(version));
+  }
+
+  public void replace(String name, StackFiles files, String by, Saving saving, Progress progress) {
+    change(name, store.journal(name).up(true), files, by, saving, progress);
+  }
+
+  public void apply(String name, String by, Saving saving, Progress progress) {
+    update(name, new StackFiles(new TreeMap<>()), by, saving, progress);
+  }
+
+  public void rollback(String name, int version, Saving saving, Progress progress) {
+    stacks.layers().requireNone(name);
+
+    images(name).adopt();
+    if (store.journal(name).up()) {
+      controllers.runtime(name).fetch(version, progress);
+    }
+    run(name, store.journal(name), version, saving, progress);
+  }
+
+  private StackFiles whole(
+      String name, Journal journal, StackFiles given, Resolver.Resolved resolved) {
+    TreeMap<String, byte[]> all = new TreeMap<>(stacks.current(name, journal).content());
+    all.putAll(given.content());
+    // Those it was made from may have more than was given: passwords that were made.
+    all.putAll(resolved.files().content());
+    return new StackFiles(all);
+  }
+
+  private int keep(
+      String name, Journal journal, StackFiles files, String run, List<ImagePin> pins, String by) {
+    int version =
+        store.versions(name).add(files, run, by, clock.instant(), Set.of(journal.applied()));
+    store.versions(name).images(version, pins);
+    return version;
+  }
+
+  public void up(String name, Progress progress) {
+    Journal journal = store.journal(name);
+    if (journal.applied() != 0) {
+      images(name).adopt();
+      controllers.refresh(controllers.of(name));
+      controllers.of(name).up(progress);
+      return;
+    }
+    int version = stacks.newest(name, journal);
+    if (version == 0) {
+      throw AppliedStacks.neverApplied(name);
+    }
+    // Its first start failed: try again, with what its tags mean by now.
+    store.versions(name).images(version, List.of());
+    run(name, journal.up(true), version, Saving.NONE, progress);
+  }
+
+  /** Moves its volumes to a disk; {@code allow} lets the stack have their folder there. */
+  public void move(String name, Path disk, Consumer<Path> allow, Progress progress) {
+    store.tenancy().requireOwn(name);
+    Journal journal = store.journal(name);
+    if (journal.swarm() || journal.applied() == 0) {
+      throw Moves.refusal(name, Message.of("move-only-own"));
+    }
+    controllers.holds().requireDisks(name);
+    stacks.layers().requireNone(name);
+
+    StackData data = stacks.data(name, journal);
+    List<Place> volumes = stacks.moves().volumes(name, data, disk);
+    Path folder = Moves.folder(disk, name, clock.instant());
+    StackController stack = controllers.of(name);
+    Runnable copy =
+        () -> {
+          stack.halt(progress);
+          stacks.moves().copy(name, volumes, disk, folder, progress);
+          allow.accept(folder);
+        };
+    stack.run(
+        Operation.of(Operation.Kind.MOVE, 0).withPlaces(volumes, folder.toString()),
+        Saving.first(copy),
+        progress);
+    Stream.concat(data.own().stream(), data.others().stream())
+        .filter(place -> place.kind() == Place.Kind.FOLDER)
+        .forEach(place -> progress.note(place + " is no volume, and stays where it is."));
+  }
+
+  /** Removes it after {@code first}, which may back it up. */
+  public void remove(String name, boolean keepData, Runnable first, Progress progress) {
+    StackController stack = controllers.of(name);
+    if (keepData) {
+      stacks.layers().requireNone(name);
+    }
+    stack.admitRemoval(keepData, progress);
+    List<Place> own = stacks.data(name, store.journal(name)).own();
+    stack.run(
+        Operation.of(Operation.Kind.REMOVE, 0).with(Flag.KEEPS_DATA, keepData).withPlaces(own, ""),
+        Saving.first(first),
+        progress);
+  }
+
+  /** Returns the journal of a project whose files give what runs now; nothing is changed. */
+  public Journal adoptable(String name, Adoption adoption, List<Container> containers) {
+    Journal journal = adoption.journal();
+    Resolver.Resolved resolved = resolve(name, journal, adoption.added());
+    ModelComparison model = new ModelComparison(name, Deployment.model(resolved.text()));
+    List<Message> differences =
+        containers.stream()
+            .flatMap(it -> model.differences(engine.containers().inspect(it.id())).stream())
+            .distinct()
+            .toList();
+    if (!differences.isEmpty()) {
+      throw Adoption.unfaithful(name, Message.join("; ", differences));
+    }
+    return journal.madeOf(List.copyOf(resolved.files().content().keySet()));
+  }
+}

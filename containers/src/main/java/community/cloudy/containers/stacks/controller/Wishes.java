@@ -1,0 +1,92 @@
+package community.cloudy.containers.stacks.controller;
+
+import community.cloudy.containers.policy.Exceptions;
+import community.cloudy.containers.policy.Grant;
+import community.cloudy.containers.policy.PolicyException;
+import community.cloudy.containers.stacks.Plan;
+import community.cloudy.containers.stacks.StackFiles;
+import community.cloudy.containers.stacks.StackFolder;
+import community.cloudy.containers.stacks.StackNames;
+import community.cloudy.containers.stacks.Uploads;
+import community.cloudy.containers.stacks.Wanted;
+import community.cloudy.containers.stacks.model.Resolver;
+import community.cloudy.containers.stacks.store.StackStore;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** What is wanted of a stack beside its files, done in the same step as they are. */
+public final class Wishes {
+  private final StackStore store;
+  private final Updates updates;
+  private final InstantSource clock;
+
+  public Wishes(StackStore store, Updates updates, InstantSource clock) {
+    this.store = store;
+    this.updates = updates;
+    this.clock = clock;
+  }
+
+  /** Says what would become of it; nothing is changed. */
+  public Plan plan(String name, Wanted wanted) {
+    Exceptions all = allowed(name, wanted.allow(), "nobody").and(store.exceptions(StackNames.ALL));
+    return updates.plan(name, files(name, wanted), all, wanted.swarm());
+  }
+
+  /**
+   * Does {@code work} with the files, and with what an admin allows for it: that stays only if the
+   * policy agrees with the whole.
+   */
+  public void allowing(String name, Wanted wanted, String by, Consumer<StackFiles> work) {
+    StackFiles files = files(name, wanted);
+    if (wanted.allow().isEmpty()) {
+      work.accept(files);
+      return;
+    }
+    Exceptions before = store.exceptions(name);
+    store.write(name, allowed(name, wanted.allow(), by));
+    try {
+      work.accept(files);
+    } catch (PolicyException e) {
+      store.write(name, before);
+      throw e;
+    }
+  }
+
+  /** Does the same for a new stack, with its upload in its folder: that stays only with a stack. */
+  public void creating(String name, Wanted wanted, String by, Consumer<StackFiles> work) {
+    StackFolder home = store.folder(name);
+    wanted.upload().ifPresent(hash -> new Uploads(store.work()).unpack(name, hash, home.path()));
+    try {
+      allowing(name, wanted, by, work);
+    } finally {
+      if (wanted.upload().isPresent() && !store.exists(name)) {
+        home.delete();
+      }
+    }
+  }
+
+  private Exceptions allowed(String name, List<Grant> more, String by) {
+    Exceptions all = store.exceptions(name);
+    for (Grant grant : more) {
+      all = all.with(grant, by, clock.instant());
+    }
+    return all;
+  }
+
+  private StackFiles files(String name, Wanted wanted) {
+    if (wanted.variables().isEmpty()) {
+      return wanted.files();
+    }
+    Optional<byte[]> env =
+        Optional.ofNullable(wanted.files().content().get(StackFiles.ENV)).or(() -> present(name));
+    return wanted.files().with(StackFiles.ENV, Resolver.completed(env, wanted.variables()));
+  }
+
+  private Optional<byte[]> present(String name) {
+    return store.exists(name)
+        ? store.folder(name, store.journal(name)).read(StackFiles.ENV)
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,171 @@
+package community.cloudy.containers.stacks.store;
+
+import community.cloudy.base.Message;
+import community.cloudy.base.RefusedException.Code;
+import community.cloudy.base.SafeFile;
+import community.cloudy.containers.FileTrouble;
+import community.cloudy.containers.Links;
+import community.cloudy.containers.Mounted;
+import community.cloudy.containers.data.HostData;
+import community.cloudy.containers.policy.Yaml;
+import community.cloudy.containers.stacks.StackException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The disks on which the folders of the node lay that a stack had mounted when it last ran. Where
+ * such a disk is missing its mount point is an empty folder: a stack that started on that would
+ * begin anew, and fill it.
+ */
+public final class Disks {
+  private static final Logger log = LoggerFactory.getLogger(Disks.class);
+  private static final Path MACHINE = Path.of("/etc/machine-id");
+  private static final int MAX_BYTES = 64 * 1024;
+
+  /** What comes and goes with the system, and is nobody's disk. */
+  private static final List<Path> SYSTEM =
+      List.of(Path.of("/dev"), Path.of("/proc"), Path.of("/run"), Path.of("/sys"));
+
+  private static final Path REMOVABLE = Path.of("/run/media");
+
+  private final StackStore store;
+  private final Supplier<List<Mounted>> mounted;
+
+  /**
+   * Keeps its notes in {@code store}.
+   *
+   * @param mounted returns where anything is mounted now
+   */
+  public Disks(StackStore store, Supplier<List<Mounted>> mounted) {
+    this.store = store;
+    this.mounted = mounted;
+  }
+
+  /** Notes on which disks the folders are that {@code run} mounts, since it runs well. */
+  public void note(String name, Yaml.Fields run) {
+    List<Mounted> now = mounted.get();
+    Map<Path, Path> disks = new TreeMap<>();
+    for (Path folder : HostData.folders(run)) {
+      disk(real(folder), now).ifPresent(disk -> disks.put(folder, disk));
+    }
+    String text =
+        machine()
+            + "\n"
+            + disks.entrySet().stream()
+                .map(it -> it.getKey() + "\t" + it.getValue() + "\n")
+                .collect(Collectors.joining());
+    try {
+      if (!disks.isEmpty() || Files.exists(store.disks(name))) {
+        SafeFile.write(store.disks(name), text.getBytes(StandardCharsets.UTF_8), "rw-------");
+      }
+    } catch (IOException e) {
+      // The stack runs, and a full disk must not have it taken back.
+      log.warn("Could not write {}: {}", store.disks(name), FileTrouble.of(e));
+    }
+  }
+
+  /**
+   * Returns the mount point of the disk that a folder lies on; empty for the system's own disk.
+   * What is mounted once more below it, as systemd does for what a service may write, is no other.
+   */
+  public static Optional<Path> disk(Path folder, List<Mounted> mounted) {
+    List<Mounted> above =
+        mounted.stream()
+            .filter(it -> folder.startsWith(it.place()))
+            .sorted(Comparator.comparing(it -> it.place().getNameCount()))
+            .toList();
+    String device = above.isEmpty() ? "" : above.get(above.size() - 1).device();
+    return above.stream()
+        .filter(it -> it.device().equals(device))
+        .map(Mounted::place)
+        .findFirst()
+        .filter(disk -> disk.getNameCount() > 0)
+        .filter(disk -> !isSystem(disk));
+  }
+
+  public static boolean isSystem(Path path) {
+    return !path.startsWith(REMOVABLE) && SYSTEM.stream().anyMatch(path::startsWith);
+  }
+
+  /** Returns where a folder lies when its links are followed; it need not exist. */
+  public static Path real(Path folder) {
+    try {
+      return Links.follow(folder);
+    } catch (UncheckedIOException e) {
+      // It may not be ours to see.
+      return folder.normalize();
+    }
+  }
+
+  /** Tells whether a stack had a disk when it last ran: most have none, and need no look. */
+  public boolean isNoted(String name) {
+    return !noted(name).isEmpty();
+  }
+
+  /** Returns a disk that {@code run} needs, was there when it last ran, and is missing now. */
+  public Optional<Path> missing(String name, Yaml.Fields run) {
+    Map<Path, Path> noted = noted(name);
+    if (noted.isEmpty()) {
+      return Optional.empty();
+    }
+    Set<Path> now = mounted.get().stream().map(Mounted::place).collect(Collectors.toSet());
+    return HostData.folders(run).stream()
+        .flatMap(folder -> Optional.ofNullable(noted.get(folder)).stream())
+        .filter(disk -> !now.contains(disk))
+        .findFirst();
+  }
+
+  /** Takes it that what a stack mounts is right as it is now. */
+  public void forget(String name) {
+    try {
+      Files.deleteIfExists(store.disks(name));
+    } catch (IOException e) {
+      throw new StackException(
+          Code.STORAGE, Message.of("not-deleted", store.disks(name), FileTrouble.message(e)), e);
+    }
+  }
+
+  /** Returns the disks that are noted, by folder; none of another machine, which had others. */
+  private Map<Path, Path> noted(String name) {
+    Path file = store.disks(name);
+    if (!Files.exists(file)) {
+      return Map.of();
+    }
+    try {
+      List<String> lines =
+          new String(SafeFile.read(file, MAX_BYTES), StandardCharsets.UTF_8).lines().toList();
+      return lines.isEmpty() || !lines.get(0).equals(machine())
+          ? Map.of()
+          : lines.stream()
+              .skip(1)
+              .map(line -> line.split("\t", 2))
+              .filter(words -> words.length == 2)
+              .collect(Collectors.toMap(words -> Path.of(words[0]), words -> Path.of(words[1])));
+    } catch (IOException e) {
+      throw new StackException(
+          Code.STORAGE, Message.of("not-read", file, FileTrouble.message(e)), e);
+    }
+  }
+
+  /** Returns which machine this is: another one has other disks. */
+  public static String machine() {
+    try {
+      return Files.readString(MACHINE).strip();
+    } catch (IOException e) {
+      return "";
+    }
+  }
+}

@@ -1,0 +1,104 @@
+package community.cloudy.containers.stacks.store;
+
+import community.cloudy.base.Message;
+import community.cloudy.containers.data.UnnamedVolumes;
+import community.cloudy.containers.engine.Engine;
+import community.cloudy.containers.engine.Volume;
+import community.cloudy.containers.lifecycle.Operation;
+import community.cloudy.containers.lifecycle.StackRecord;
+import community.cloudy.containers.policy.Yaml;
+import community.cloudy.containers.stacks.StackListener;
+import community.cloudy.containers.stacks.deploy.Deployment;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Remembers which volumes each stack has had, because Docker silently creates a missing one anew
+ * and empty. A volume with driver options does not count: its files outlive it. Thread-safe.
+ */
+public record KnownVolumes(StackStore store, Engine engine) implements StackListener {
+  private static final String KNOWN = "volumes";
+
+  /** Those that were missing when a restore began. One that fails leaves them there, but empty. */
+  private static final String LOST = "volumes.lost";
+
+  /** Takes the volumes of the stack with that state folder to be right as they are. */
+  public static void forget(Path state) {
+    Stream.of(KNOWN, LOST).forEach(it -> new LineFile(state.resolve(it)).write(Set.of()));
+  }
+
+  /** Returns the names of those that are gone. */
+  public Set<String> missing(String stack) {
+    Set<String> missing = new TreeSet<>(file(stack, KNOWN).read());
+    if (!missing.isEmpty()) {
+      engine.volumes().list().forEach(it -> missing.remove(it.name()));
+    }
+    missing.addAll(file(stack, LOST).read());
+    return missing;
+  }
+
+  /** Returns what to tell of them, unless a restore is bringing them back. */
+  public Optional<Message> loss(String stack, StackRecord record) {
+    Set<String> missing = isRestoring(record) ? Set.of() : missing(stack);
+    return missing.isEmpty()
+        ? Optional.empty()
+        : Optional.of(Message.of("volume-missing", stack, String.join(", ", missing), stack));
+  }
+
+  private static boolean isRestoring(StackRecord record) {
+    return record.operation().kind() == Operation.Kind.RESTORE
+        && record.operation().step() != Operation.Step.UNDO;
+  }
+
+  @Override
+  public void changing(String stack, StackRecord before, StackRecord after) {
+    if (isRestoring(after) && !isRestoring(before)) {
+      file(stack, LOST).write(missing(stack));
+    } else if (isRestoring(before) && after.operation().kind() == Operation.Kind.NONE) {
+      forget(store.state(stack));
+    }
+  }
+
+  @Override
+  public void turnEnded(String stack, StackRecord record) {
+    if (record.applied() == 0 || record.unfinished()) {
+      return;
+    }
+    Journal journal = store.journal(stack);
+    Set<String> mounted = journal.swarm() || journal.trial() ? Set.of() : mounted(stack);
+    Set<String> known = new TreeSet<>(file(stack, KNOWN).read());
+    for (Volume volume : mounted.isEmpty() ? List.<Volume>of() : engine.volumes().list()) {
+      if (volume.driver().equals("local") && volume.options().isEmpty()) {
+        known.add(volume.name());
+      } else {
+        known.remove(volume.name());
+      }
+    }
+    known.retainAll(mounted);
+    file(stack, KNOWN).write(known);
+  }
+
+  /** One that no service mounts may be pruned while the stack runs, and is no loss. */
+  private Set<String> mounted(String stack) {
+    Yaml.Fields run = store.lastRun(stack);
+    return Deployment.expected(run).stream()
+        .flatMap(service -> UnnamedVolumes.mounts(run.object("services").object(service)).stream())
+        .filter(mount -> mount.kind().equals("volume"))
+        .map(
+            mount ->
+                run.object("volumes")
+                    .object(mount.source())
+                    .text("name")
+                    .orElse(stack + "_" + mount.source()))
+        .collect(Collectors.toSet());
+  }
+
+  private LineFile file(String stack, String name) {
+    return new LineFile(store.state(stack).resolve(name));
+  }
+}

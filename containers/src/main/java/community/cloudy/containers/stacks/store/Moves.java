@@ -1,0 +1,140 @@
+package community.cloudy.containers.stacks.store;
+
+import community.cloudy.base.Message;
+import community.cloudy.base.RefusedException.Code;
+import community.cloudy.containers.FileTrouble;
+import community.cloudy.containers.Progress;
+import community.cloudy.containers.data.Moved;
+import community.cloudy.containers.data.Place;
+import community.cloudy.containers.data.Sizes;
+import community.cloudy.containers.data.StackData;
+import community.cloudy.containers.engine.Engine;
+import community.cloudy.containers.engine.Volume;
+import community.cloudy.containers.policy.Yaml;
+import community.cloudy.containers.stacks.StackException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Moves the volumes of a stack to another disk. They are copied while it stands still; once the
+ * disk has them the stack's record says so, and they are switched even after a crash.
+ */
+public final class Moves {
+  private static final Logger log = LoggerFactory.getLogger(Moves.class);
+  private static final String FOLDER = "cloudy-data";
+
+  private final StackStore store;
+  private final Engine engine;
+
+  public Moves(StackStore store, Engine engine) {
+    this.store = store;
+    this.engine = engine;
+  }
+
+  /** Returns a folder on {@code disk} that nothing else has, nor an earlier try. */
+  public static Path folder(Path disk, String name, Instant now) {
+    return disk.resolve(FOLDER).resolve(name + "." + now.getEpochSecond());
+  }
+
+  /** Returns those of a stack's volumes that can be moved: not what its files place themselves. */
+  public List<Place> volumes(String name, StackData data, Path disk) {
+    List<Place> volumes =
+        data.own().stream()
+            .filter(place -> place.kind() == Place.Kind.VOLUME)
+            .filter(
+                place -> {
+                  Volume volume = engine.volumes().inspect(place.source());
+                  return Moved.folder(volume)
+                      .map(at -> !at.startsWith(disk.resolve(FOLDER)))
+                      .orElse(volume.options().isEmpty());
+                })
+            .toList();
+    if (volumes.isEmpty()) {
+      throw refusal(name, Message.of("move-nothing-left"));
+    }
+    try {
+      long size =
+          Sizes.of(engine, volumes).values().stream().mapToLong(it -> Math.max(0, it)).sum();
+      long free = Files.getFileStore(disk).getUsableSpace();
+      if (size > free) {
+        throw refusal(name, Message.of("move-no-room", size >> 20, free >> 20));
+      }
+    } catch (IOException e) {
+      throw refusal(name, FileTrouble.clauseMessage(e));
+    }
+    return volumes;
+  }
+
+  /** Returns the folder of a moved volume that is missing. */
+  public Optional<Path> lost(String name, Yaml.Fields run) {
+    return Moved.in(name, run).entrySet().stream()
+        .flatMap(
+            moved ->
+                engine
+                    .volumes()
+                    .find(moved.getKey().source())
+                    .map(Moved::folder)
+                    .orElse(Optional.of(moved.getValue()))
+                    .stream())
+        .filter(Files::notExists)
+        .findFirst();
+  }
+
+  /** Tells an engine that lacks them, as that of a new box does, of a stack's moved volumes. */
+  public void reattach(String name) {
+    Moved.in(name, store.lastRun(name))
+        .forEach(
+            (place, folder) -> {
+              if (engine.volumes().find(place.source()).isEmpty()) {
+                Moved.make(engine, name, place, folder);
+              }
+            });
+  }
+
+  public static StackException refusal(String name, Message reason) {
+    return new StackException(Code.CONFLICT, Message.of("stack-not-moved", name, reason));
+  }
+
+  /** Copies them into {@code folder}. Nothing of the stack may run. */
+  public void copy(String name, List<Place> volumes, Path disk, Path folder, Progress progress) {
+    try {
+      Moved.copy(engine, volumes, disk, disk.relativize(folder).toString(), progress);
+    } catch (IOException e) {
+      throw refusal(name, FileTrouble.clauseMessage(e));
+    }
+  }
+
+  /** Puts the copies in the place of the volumes. The stack must have no containers. */
+  public void finish(String name, List<Place> volumes, Path folder) {
+    try {
+      for (Place volume : volumes) {
+        exchange(name, volume, folder.resolve(volume.source()));
+      }
+    } catch (IOException e) {
+      throw refusal(name, FileTrouble.clauseMessage(e));
+    }
+  }
+
+  private void exchange(String name, Place place, Path folder) throws IOException {
+    Optional<Volume> old = engine.volumes().find(place.source());
+    Optional<Path> before = old.flatMap(Moved::folder);
+    if (before.equals(Optional.of(folder))) {
+      return;
+    }
+    if (Files.notExists(folder)) {
+      throw refusal(name, Message.of("move-disk-missing", folder));
+    }
+    old.ifPresent(volume -> Sizes.removeVolume(engine, volume.name()));
+    Moved.make(engine, name, place, folder);
+    log.info("volume moved name={} to={}", place.source(), folder);
+    if (before.isPresent()) {
+      Moved.delete(engine, before.get());
+    }
+  }
+}
