@@ -21,11 +21,12 @@ class Task:
     alone: bool = True
     members: tuple[Task, ...] = ()
     modules: tuple[str, ...] = ()
+    uses: tuple[str, ...] = ()
 
     @property
     def tested(self) -> set[str]:
-        """The folders whose change selects it: its own, and those of the modules that it runs."""
-        return {self.sources, *(f"services/{each}/src" for each in self.modules)}
+        """The folders whose change selects it: its own, those that it uses, and those of its modules."""
+        return {self.sources, *self.uses, *(f"services/{each}/src" for each in self.modules)}
 
 
 def batched(tasks: list[Task], most: int) -> list[Task]:

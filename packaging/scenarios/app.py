@@ -128,7 +128,8 @@ class App:
     def begin_update(self, release: Release) -> Json:
         """Returns the job."""
         if "moving-tag" in self.values:
-            finish(self.home.attic, self.call(f"{self.stack}/pull", method="POST"))
+            attic = self.home.attic
+            finish(attic, attic.api(f"{self.stack}/pull", method="POST"))  # A tenant must ask the host.
             return dict(self.call(f"{self.stack}/up", method="POST"))
         if "adopted" in self.values:
             self.edit_by_hand(self.call(self.stack)["folder"], release)

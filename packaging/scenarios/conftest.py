@@ -1,8 +1,8 @@
 """The options and fixtures of all scenarios."""
 from __future__ import annotations
 
-import os
 import re
+import subprocess
 import tempfile
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, closing
@@ -35,8 +35,9 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 def software(pytestconfig: pytest.Config) -> Software:
     built = next((PROJECT / "packaging/deb/target").glob("cloudy_*_all.deb"), None)
     package = pytestconfig.getoption("package") or built
-    if os.geteuid() or not Path("/dev/loop-control").exists():
-        pytest.exit("The lab needs root and loop devices.", CANNOT)
+    may_unshare = subprocess.run(["unshare", "--mount", "--net", "true"]).returncode == 0
+    if not may_unshare or not Path("/dev/loop-control").exists():
+        pytest.exit("The lab needs root, namespaces and loop devices.", CANNOT)
     if not package:
         pytest.exit("There is no package. Build it: mvn -DskipTests package", CANNOT)
     with tempfile.TemporaryDirectory() as folder:

@@ -8,7 +8,7 @@ from .conftest import Begin
 from .plans import Plan, all_pairs
 from .story import STEPS
 
-FIXED_HOME = "new-address+stack-folder,sso,odd-files"
+FIXED_HOME = "new-address+host-folder,odd-files,moving-tag"
 
 
 def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
