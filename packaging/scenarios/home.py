@@ -119,7 +119,13 @@ class Home:
         if self.members:
             how = re.findall("--invitation .*", self.members[0].sh("cloudy invite"))[0]
         services = {"web": {"enabled": True, "trusted": True}, "bind": {"enabled": True, "recursion": False}}
-        box.sh(f"cloudy setup --yes --name {box.name} {how}")
+        setup = f"cloudy setup --yes --name {box.name} {how}"
+        if box.router:
+            # Setup ends with the doctor, which may fail until the node has learnt its router's address.
+            box.sh(f"{setup} | grep ^Dashboard:")
+            until(f"{box.name} is reachable", lambda: box.api("/v1/network")["way"] == "forwarded")
+        else:
+            box.sh(setup)
         box.sh("cat >/etc/cloudy/conf.d/00.yaml; systemctl reload cloudy", json.dumps({"services": services}))
         self.members.append(box)
 
