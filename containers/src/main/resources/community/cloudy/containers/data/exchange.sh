@@ -37,7 +37,11 @@ set_folders() {
 case $step in
   prepare)
     rm --recursive --force --one-file-system "$folder"
-    mkdir --parents "$after"
+    mkdir "$folder"
+    # Otherwise all that is restored would inherit the place's default ACL. /usr has none.
+    tar --create --no-recursion --format=posix --acls --directory=/usr . |
+      tar --extract --no-same-owner --acls --directory="$folder"
+    mkdir "$after"
     ;;
   change)
     # Here $2 is the folder of what was prepared that is to be the place's. The disk has all of
@@ -68,7 +72,8 @@ case $step in
     save_folders "$place" "$3/folders" "$folder/before.tar"
     save_folders "$after/$2" "$3/folders" "$folder/after.tar"
     sync "$folder/paths" "$folder/before.tar"
-    mkdir "$replaced"
+    # Files lie here without the folders that kept others out.
+    mkdir --mode=700 "$replaced"
     move_listed "$place" "$replaced/#"
     mkdir "$merged"
     move_listed "$after/$2" "$place"

@@ -147,7 +147,8 @@ final class RollbackIT {
 
   @Test
   void aRollbackOnAFullDiskPutsBackOnlyWhatDiffers() throws Exception {
-    shell("head -c 18M /dev/urandom >photo; echo 1 >version; mkdir old; touch old/file");
+    shell(
+        "head -c 18M /dev/urandom >photo; echo 1 >version; mkdir old; touch old/file; setfacl -dm u:1234:rwx .");
     List<String> before = content();
     String photo = shell("stat -c %i photo");
 
@@ -156,6 +157,8 @@ final class RollbackIT {
 
     assertThat(content()).isEqualTo(before);
     assertThat(shell("stat -c %i photo")).isEqualTo(photo);
+    assertThat(shell("getfacl -Rns version old")).as("inherited ACLs").isEmpty();
+    assertThat(shell("getfacl -n .")).contains("default:user:1234:rwx");
     node.backups()
         .writeFile(
             node.backups().rolledBack().get(0).id(), "new/file", OutputStream.nullOutputStream());
