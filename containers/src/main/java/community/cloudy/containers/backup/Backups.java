@@ -202,7 +202,9 @@ public final class Backups {
   public SavedStack create(String stack, String reason, Progress progress) {
     return stacks
         .forBackups()
-        .backUp(stack, () -> save(stack, reason, stacks.files(stack), true, progress));
+        .backUp(
+            stack,
+            () -> saveSurveyed(stack, reason, stacks.files(stack), List.of(), true, progress));
   }
 
   /**
@@ -303,9 +305,13 @@ public final class Backups {
   }
 
   private Optional<SavedStack> saveBeforeUpdate(String stack, Progress progress) {
-    undo.warn(stack, progress);
+    if (stacks.get(stack).applied() == 0) {
+      return Optional.empty();
+    }
+    Coverage.Update update = coverage.ofUpdate(stack);
+    undo.warn(stack, update, progress);
     StackFiles files = stacks.appliedFiles(stack);
-    if (stacks.get(stack).applied() == 0 || survey().wanted(stack, files).isEmpty()) {
+    if (update.added().isEmpty() && survey().wanted(stack, files).isEmpty()) {
       return Optional.empty();
     }
     SavedStack saved;
@@ -313,7 +319,9 @@ public final class Backups {
       saved =
           stacks
               .forBackups()
-              .backUp(stack, () -> save(stack, BEFORE_UPDATE, files, false, progress));
+              .backUp(
+                  stack,
+                  () -> saveSurveyed(stack, BEFORE_UPDATE, files, update.added(), false, progress));
     } catch (BackupException | StackException | EngineException e) {
       RefusedException.Code code =
           e instanceof BackupException refused ? refused.reason() : RefusedException.Code.FAILED;
@@ -339,8 +347,13 @@ public final class Backups {
     }
   }
 
-  private SavedStack save(
-      String name, String reason, StackFiles files, boolean goOn, Progress progress) {
+  private SavedStack saveSurveyed(
+      String name,
+      String reason,
+      StackFiles files,
+      List<Place> more,
+      boolean goOn,
+      Progress progress) {
     if (!stacks.get(name).managed()) {
       throw new BackupException(
           RefusedException.Code.CONFLICT, Message.of("stack-not-adopted-yet", name));
@@ -357,7 +370,17 @@ public final class Backups {
         job ->
             survey()
                 .around(
-                    name, reason, files, places -> save(name, reason, files, places, goOn, job)));
+                    name,
+                    reason,
+                    files,
+                    places ->
+                        save(
+                            name,
+                            reason,
+                            files,
+                            Stream.concat(places.stream(), more.stream()).toList(),
+                            goOn,
+                            job)));
   }
 
   private SavedStack save(

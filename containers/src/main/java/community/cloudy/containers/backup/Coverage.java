@@ -3,8 +3,10 @@ package community.cloudy.containers.backup;
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
 import community.cloudy.base.SafeFile;
+import community.cloudy.containers.data.HostWrites;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.data.Sizes;
+import community.cloudy.containers.data.StackData;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.engine.EngineException;
 import community.cloudy.containers.stacks.StackException;
@@ -46,6 +48,8 @@ public final class Coverage {
           "/usr/lib",
           "/usr/bin",
           "/var/lib/docker");
+
+  private static final long MOST_ADDED_BYTES = 1L << 30;
 
   private final Engine engine;
   private final Stacks stacks;
@@ -154,6 +158,49 @@ public final class Coverage {
       }
     }
     return wanted;
+  }
+
+  /**
+   * What an update may write outside the stack's own places.
+   *
+   * @param added those that only the new version mounts, and that its backup is to hold too
+   * @param unsaved those that its backup will lack
+   */
+  public record Update(List<Place> added, List<Place> unsaved) {}
+
+  /** A large added folder is not saved: its owner has had no chance to exclude it. */
+  Update ofUpdate(String stack) {
+    StackData data = stacks.data(stack);
+    List<Place> saved = wanted(stack);
+    List<Place> added = new ArrayList<>();
+    List<Place> unsaved = new ArrayList<>(shared(stack));
+    unsaved.removeIf(it -> holds(saved, it) && !of(stack).missing().containsKey(it.source()));
+    for (Place place : stacks.storage().nextPlaces(stack).stream().distinct().toList()) {
+      if (holds(data.own(), place)
+          || holds(data.others(), place)
+          || holds(added, place)
+          || !hasData(place)
+          || isEmpty(place)) {
+        continue;
+      }
+      long size = Sizes.of(engine, List.of(place)).getOrDefault(place, Sizes.UNKNOWN);
+      boolean overlaps =
+          Stream.concat(saved.stream(), added.stream()).anyMatch(it -> holds(List.of(place), it));
+      boolean fits = size != Sizes.UNKNOWN && size <= MOST_ADDED_BYTES;
+      (fits && !overlaps && canBeSaved(place) && !of(stack).declined().contains(place.source())
+              ? added
+              : unsaved)
+          .add(keyed(place));
+    }
+    return new Update(added, unsaved);
+  }
+
+  private boolean isEmpty(Place place) {
+    try {
+      return !HostWrites.hasFiles(engine, place);
+    } catch (IOException | EngineException e) {
+      return false;
+    }
   }
 
   /** Returns the host folders that it would hold, and that are not there. */

@@ -5,6 +5,8 @@ import community.cloudy.base.RefusedException.Code;
 import community.cloudy.containers.Mounted;
 import community.cloudy.containers.data.HostData;
 import community.cloudy.containers.data.HostWrites;
+import community.cloudy.containers.data.Place;
+import community.cloudy.containers.data.StackData;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.lifecycle.Hold;
 import community.cloudy.containers.lifecycle.Operation;
@@ -146,6 +148,18 @@ public final class StackStorage {
   /** Tells whether an unfinished operation is undone by that backup. */
   public boolean needsBackup(String name, String id) {
     return store.unlessGone(name, () -> store.journal(name).state().needs(id)).orElse(false);
+  }
+
+  /**
+   * Returns the host folders and external volumes that the version about to be applied may write.
+   */
+  public List<Place> nextPlaces(String name) {
+    Journal journal = store.journal(name);
+    int version = journal.state().operation().version();
+    return version == 0
+        ? List.of()
+        : StackData.declared(
+            applied.placed(name, version), name, store.folder(name, journal).path());
   }
 
   /** Returns what a stack's containers were last made of. */

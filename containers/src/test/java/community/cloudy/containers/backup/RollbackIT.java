@@ -71,6 +71,10 @@ final class RollbackIT {
 
   /** An app that first runs {@code script}, and ends if that fails. */
   private StackFiles app(String script) {
+    return app(script, data);
+  }
+
+  private StackFiles app(String script, Path folder, String... mounts) {
     return StackFiles.of(
         """
         services:
@@ -81,16 +85,20 @@ final class RollbackIT {
             working_dir: /data
             entrypoint: [sh, -ec, "trap 'exit 0' TERM; %s; touch /dev/shm/up; sleep 10000 & wait"]
             healthcheck: {test: [CMD, test, -e, /dev/shm/up], interval: 1s, retries: 60}
-            volumes: ["%s:/data"]
+            volumes: ["%s:/data", %s]
         """
-            .formatted(Dockerd.BUSYBOX, script, data));
+            .formatted(Dockerd.BUSYBOX, script, folder, String.join(", ", mounts)));
   }
 
   private void update(String script, Progress progress) {
+    update(app(script), progress);
+  }
+
+  private void update(StackFiles files, Progress progress) {
     node.stacks()
         .update(
             stack,
-            app(script),
+            files,
             Optional.empty(),
             "ana",
             node.backups().saving(stack, progress),
@@ -357,5 +365,15 @@ final class RollbackIT {
     shell("echo row >database");
     assertThatThrownBy(() -> node.backups().tryOut(empty, Progress.NONE))
         .isInstanceOf(StackException.class);
+  }
+
+  @Test
+  void aFolderThatOnlyTheFailedVersionMountsIsPutBackToo() throws Exception {
+    shell("mkdir ../more; echo mine >../more/letter");
+    StackFiles next = app("echo spoilt >/more/letter; false", data, "'" + disk + "/more:/more'");
+
+    assertThatThrownBy(() -> update(next, Progress.NONE)).hasMessageContaining("Version 1 is back");
+
+    assertThat(disk.resolve("more/letter")).hasContent("mine");
   }
 }

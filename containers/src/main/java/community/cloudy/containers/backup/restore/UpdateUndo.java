@@ -96,12 +96,11 @@ public record UpdateUndo(Backups backups, Engine engine, Stacks stacks) implemen
   }
 
   /** Warns of the places that a rollback would leave as they are. */
-  public void warn(String stack, Progress progress) {
-    Coverage.State coverage = backups.coverage().of(stack);
-    Set<String> left = new TreeSet<>(coverage.declined());
-    left.addAll(coverage.missing().keySet());
+  public void warn(String stack, Coverage.Update update, Progress progress) {
+    Set<String> left = new TreeSet<>();
+    update.unsaved().forEach(it -> left.add(it.source()));
     OtherWriters others = new OtherWriters(engine, stacks, stack);
-    backups.coverage().wanted(stack).stream()
+    Stream.concat(backups.coverage().wanted(stack).stream(), update.added().stream())
         .filter(others::write)
         .forEach(it -> left.add(it.source()));
     if (!left.isEmpty()) {

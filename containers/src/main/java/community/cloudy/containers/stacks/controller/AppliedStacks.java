@@ -242,7 +242,7 @@ public final class AppliedStacks {
   }
 
   /** Returns a version's model with the folders of its moved volumes. */
-  Yaml.Fields placed(String name, int version) {
+  public Yaml.Fields placed(String name, int version) {
     return Moved.placed(engine, name, Deployment.model(store.versions(name).runText(version)));
   }
 
