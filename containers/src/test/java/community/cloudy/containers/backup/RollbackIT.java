@@ -376,4 +376,23 @@ final class RollbackIT {
 
     assertThat(disk.resolve("more/letter")).hasContent("mine");
   }
+
+  @Test
+  void whatTheAppWroteIntoAnUploadedFileSurvivesAFailedUpdate() throws Exception {
+    String mount = "'./users:/users'";
+    node.stacks()
+        .update(
+            stack,
+            app("true", data, mount).with("users", "ana"),
+            Optional.empty(),
+            "ana",
+            Progress.NONE);
+    Path users =
+        Files.writeString(node.stacks().queries().home(stack).resolve("users"), "ana, pau");
+
+    assertThatThrownBy(() -> update(app("false", data, mount), Progress.NONE))
+        .hasMessageContaining("is back");
+
+    assertThat(users).hasContent("ana, pau");
+  }
 }

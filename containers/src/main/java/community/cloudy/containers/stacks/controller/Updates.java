@@ -2,6 +2,7 @@ package community.cloudy.containers.stacks.controller;
 
 import community.cloudy.base.Message;
 import community.cloudy.containers.Progress;
+import community.cloudy.containers.data.HostData;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.data.StackData;
 import community.cloudy.containers.engine.Container;
@@ -213,6 +214,9 @@ public final class Updates {
   }
 
   public void update(String name, StackFiles files, String by, Saving saving, Progress progress) {
+    if (!files.content().isEmpty()) {
+      keepWhatTheAppWrote(name, files, by);
+    }
     Journal journal = store.journal(name);
     // One that never came up is to come up; one that was taken down stays so.
     change(name, journal.applied() == 0 ? journal.up(true) : journal, files, by, saving, progress);
@@ -321,6 +325,42 @@ public final class Updates {
     return journal.with(journal.state().withApplied(version));
   }
 
+  /**
+   * Makes part of the applied version what has changed in files that the app may write, unless they
+   * are {@code given} anew. A rollback would otherwise overwrite it.
+   */
+  private void keepWhatTheAppWrote(String name, StackFiles given, String by) {
+    Journal journal = store.journal(name);
+    if (journal.applied() == 0) {
+      return;
+    }
+    Versions versions = store.versions(name);
+    Path home = store.folder(name, journal).path();
+    Set<Path> writable = HostData.writable(store.lastRun(name));
+    StackFiles applied = versions.files(journal.applied());
+    StackFiles now = applied;
+    for (Map.Entry<String, byte[]> file : stacks.current(name, journal).content().entrySet()) {
+      if (!given.content().containsKey(file.getKey())
+          && applied.content().containsKey(file.getKey())
+          && writable.stream()
+              .anyMatch(it -> !home.startsWith(it) && home.resolve(file.getKey()).startsWith(it))) {
+        now = now.with(file.getKey(), file.getValue());
+      }
+    }
+    if (!now.hash().equals(applied.hash())) {
+      int version =
+          keep(
+              name,
+              journal,
+              now,
+              versions.runText(journal.applied()),
+              versions.images(journal.applied()),
+              by);
+      versions.outcome(version, "applied");
+      controllers.of(name).update(it -> it.withApplied(version));
+    }
+  }
+
   public void replace(String name, StackFiles files, String by, Saving saving, Progress progress) {
     change(name, store.journal(name).up(true), files, by, saving, progress);
   }
@@ -336,6 +376,8 @@ public final class Updates {
     if (store.journal(name).up()) {
       controllers.runtime(name).fetch(version, progress);
     }
+    keepWhatTheAppWrote(name, new StackFiles(new TreeMap<>()), "cloudy");
+    store.versions(name).require(version);
     run(name, store.journal(name), version, saving, progress);
   }
 
