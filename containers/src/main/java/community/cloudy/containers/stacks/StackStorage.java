@@ -99,7 +99,7 @@ public final class StackStorage {
   public Optional<Message> volumeLoss(String name) {
     return store
         .unlessGone(name, () -> store.journal(name).state())
-        .flatMap(record -> applied.volumes().loss(name, record));
+        .flatMap(record -> holds.volumeLoss(name, record));
   }
 
   /**

@@ -423,7 +423,13 @@ public final class Stacks {
   public void up(String name, boolean withoutDisk, Progress progress) {
     if (withoutDisk) {
       managed(name);
-      controllers.inTurn(name, Turn.CHANGE, stack -> applied.disks().forget(name));
+      controllers.inTurn(
+          name,
+          Turn.CHANGE,
+          stack -> {
+            applied.disks().forget(name);
+            applied.volumes().forgetFolders(name);
+          });
     }
     change(
         name,

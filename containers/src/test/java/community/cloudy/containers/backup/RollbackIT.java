@@ -40,6 +40,17 @@ final class RollbackIT {
   private String stack;
   private Path disk;
   private Path data;
+  private final List<String> notes = new ArrayList<>();
+  private final Progress noting =
+      new Progress() {
+        @Override
+        public void report(String step, long done, long total) {}
+
+        @Override
+        public void note(String note) {
+          notes.add(note);
+        }
+      };
 
   @BeforeAll
   static void start() throws Exception {
@@ -56,7 +67,8 @@ final class RollbackIT {
   @BeforeEach
   void mountDisk() throws Exception {
     stack = "app" + ++count;
-    disk = Files.createDirectories(temp.resolve(stack));
+    // Folders in /tmp are expected to vanish.
+    disk = Files.createTempDirectory(Path.of("/mnt"), stack);
     Exec.run("mount", "-t", "tmpfs", "-o", "size=20m", stack, disk.toString());
     data = Files.createDirectory(disk.resolve("data"));
     node.stacks().grant(stack, new Grant(Grant.Kind.BIND, disk.toString()), "ana");
@@ -67,6 +79,7 @@ final class RollbackIT {
   void unmountDisk() throws Exception {
     node.stacks().remove(stack, false, Progress.NONE);
     Exec.run("umount", "--lazy", disk.toString());
+    Files.delete(disk);
   }
 
   /** An app that first runs {@code script}, and ends if that fails. */
@@ -303,17 +316,6 @@ final class RollbackIT {
   void aFolderThatOthersWriteIsNotPutBackAndTheOldVersionMeetsNoNewerData() throws Exception {
     shell("echo 1 >version");
     node.dockerd().docker("create", "-v", disk + ":/all", Dockerd.BUSYBOX, "true");
-    List<String> notes = new ArrayList<>();
-    Progress noting =
-        new Progress() {
-          @Override
-          public void report(String step, long done, long total) {}
-
-          @Override
-          public void note(String note) {
-            notes.add(note);
-          }
-        };
 
     assertThatThrownBy(() -> update("false", noting)).hasMessageContaining("Version 1 is back");
     assertThat(notes).anyMatch(it -> it.contains(data + " will not be put back"));
@@ -394,5 +396,23 @@ final class RollbackIT {
         .hasMessageContaining("is back");
 
     assertThat(users).hasContent("ana, pau");
+  }
+
+  @Test
+  void aFolderThatIsGoneHoldsTheStackUntilAnUpdateSaysWhereItIs() throws Exception {
+    shell("echo row >database");
+    node.stacks().down(stack, Progress.NONE);
+    Path moved = Files.move(data, disk.resolve("moved"));
+
+    assertThatThrownBy(() -> node.stacks().up(stack, Progress.NONE))
+        .hasMessageContaining("are gone: " + data);
+    assertThatThrownBy(this::save).hasMessageContaining("are gone");
+
+    update(app("test -s database", moved), noting);
+    node.stacks().up(stack, Progress.NONE);
+    assertThat(data).doesNotExist();
+
+    update(app("true", disk.resolve("typo")), noting);
+    assertThat(notes).anyMatch(it -> it.contains("no longer mounts " + moved));
   }
 }

@@ -54,9 +54,7 @@ public final class HoldCheck {
                 holds.add(
                     new Hold(
                         Hold.Kind.MISSING_FOLDER, Message.of("moved-data-missing", folder, name))));
-    applied
-        .volumes()
-        .loss(name, record)
+    volumeLoss(name, record)
         .ifPresent(reason -> holds.add(new Hold(Hold.Kind.MISSING_FOLDER, reason)));
     if (awaitsData(name, record)) {
       holds.add(new Hold(Hold.Kind.AWAITS_DATA, Message.of("backup-awaited", name)));
@@ -65,6 +63,13 @@ public final class HoldCheck {
       holds.add(new Hold(Hold.Kind.AWAITS_PEER, Message.of("stack-awaits-peer", name)));
     }
     return holds;
+  }
+
+  /**
+   * Returns what to tell of volumes and folders that are gone, unless a missing disk explains it.
+   */
+  public Optional<Message> volumeLoss(String name, StackRecord record) {
+    return applied.volumes().loss(name, record).filter(any -> missingDisk(name, record).isEmpty());
   }
 
   /** Returns the folder of a moved volume, if it is gone. */

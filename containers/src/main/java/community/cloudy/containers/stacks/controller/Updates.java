@@ -38,6 +38,7 @@ import community.cloudy.containers.stacks.store.StackStore;
 import community.cloudy.containers.stacks.store.Versions;
 import community.cloudy.containers.tenants.TenantPolicy;
 import community.cloudy.containers.tenants.TenantSandbox;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -284,9 +285,24 @@ public final class Updates {
     if (operation.has(Flag.CREATES)) {
       store.write(name, journal.with(StackRecord.NEW.with(operation)));
     }
+    Set<String> mounted = stacks.volumes().mounted(name);
     controllers.of(name).run(operation, saving, progress);
     if (operation.kind() == Operation.Kind.UPDATE) {
       warnIfTied(name, progress);
+      warnIfDataStayBehind(name, mounted, progress);
+    }
+  }
+
+  /** A renamed volume is a new and empty one to Compose. */
+  private void warnIfDataStayBehind(String name, Set<String> before, Progress progress) {
+    Set<String> now = stacks.volumes().mounted(name);
+    List<String> left =
+        before.stream()
+            .filter(
+                it -> !now.contains(it) && (!it.startsWith("/") || Files.isDirectory(Path.of(it))))
+            .toList();
+    if (!left.isEmpty() && !before.containsAll(now)) {
+      progress.note(Message.of("data-stay-behind", name, String.join(", ", left)).toString());
     }
   }
 

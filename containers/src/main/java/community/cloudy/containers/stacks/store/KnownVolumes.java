@@ -6,9 +6,11 @@ import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.engine.Volume;
 import community.cloudy.containers.lifecycle.Operation;
 import community.cloudy.containers.lifecycle.StackRecord;
+import community.cloudy.containers.policy.Mount;
 import community.cloudy.containers.policy.Yaml;
 import community.cloudy.containers.stacks.StackListener;
 import community.cloudy.containers.stacks.deploy.Deployment;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -18,8 +20,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Remembers which volumes each stack has had, because Docker silently creates a missing one anew
- * and empty. A volume with driver options does not count: its files outlive it. Thread-safe.
+ * Remembers which volumes and bound folders each stack has had, because Docker silently creates a
+ * missing one anew and empty. A volume with driver options does not count: its files outlive it.
+ * Thread-safe.
  */
 public record KnownVolumes(StackStore store, Engine engine) implements StackListener {
   private static final String KNOWN = "volumes";
@@ -37,6 +40,7 @@ public record KnownVolumes(StackStore store, Engine engine) implements StackList
     Set<String> missing = new TreeSet<>(file(stack, KNOWN).read());
     if (!missing.isEmpty()) {
       engine.volumes().list().forEach(it -> missing.remove(it.name()));
+      missing.removeIf(it -> it.startsWith("/") && !Files.notExists(Path.of(it)));
     }
     missing.addAll(file(stack, LOST).read());
     return missing;
@@ -44,7 +48,14 @@ public record KnownVolumes(StackStore store, Engine engine) implements StackList
 
   /** Returns what to tell of them, unless a restore is bringing them back. */
   public Optional<Message> loss(String stack, StackRecord record) {
-    Set<String> missing = isRestoring(record) ? Set.of() : missing(stack);
+    Set<String> missing = isRestoring(record) ? new TreeSet<>() : missing(stack);
+    Operation operation = record.operation();
+    if (!missing.isEmpty() && operation.kind() == Operation.Kind.UPDATE) {
+      // Whoever has moved a folder says so by an update, and a rollback brings one back.
+      Set<String> next =
+          operation.step() == Operation.Step.UNDO ? Set.of() : folders(stack, operation.version());
+      missing.removeIf(it -> it.startsWith("/") && !next.contains(it));
+    }
     return missing.isEmpty()
         ? Optional.empty()
         : Optional.of(Message.of("volume-missing", stack, String.join(", ", missing), stack));
@@ -79,15 +90,19 @@ public record KnownVolumes(StackStore store, Engine engine) implements StackList
         known.remove(volume.name());
       }
     }
+    mounted.stream()
+        .filter(it -> it.startsWith("/") && Files.isDirectory(Path.of(it)))
+        .forEach(known::add);
     known.retainAll(mounted);
     file(stack, KNOWN).write(known);
   }
 
   /** One that no service mounts may be pruned while the stack runs, and is no loss. */
-  private Set<String> mounted(String stack) {
+  public Set<String> mounted(String stack) {
     Yaml.Fields run = store.lastRun(stack);
-    return Deployment.expected(run).stream()
-        .flatMap(service -> UnnamedVolumes.mounts(run.object("services").object(service)).stream())
+    // A stack that was changed while it is down has not run its applied version yet.
+    Set<String> all = new TreeSet<>(folders(stack, store.journal(stack).applied()));
+    mounts(run)
         .filter(mount -> mount.kind().equals("volume"))
         .map(
             mount ->
@@ -95,7 +110,33 @@ public record KnownVolumes(StackStore store, Engine engine) implements StackList
                     .object(mount.source())
                     .text("name")
                     .orElse(stack + "_" + mount.source()))
+        .forEach(all::add);
+    return all;
+  }
+
+  /** Leaves out what is gone after each reboot. */
+  private Set<String> folders(String stack, int version) {
+    if (version == 0) {
+      return Set.of();
+    }
+    return mounts(Deployment.model(store.versions(stack).runText(version)))
+        .filter(mount -> mount.kind().equals("bind") && !mount.readOnly())
+        .map(Mount::source)
+        .filter(
+            it -> !Disks.isSystem(Path.of(it)) && !it.matches("(/var)?/(tmp|run(?!/media))(/.*)?"))
         .collect(Collectors.toSet());
+  }
+
+  private static Stream<Mount> mounts(Yaml.Fields run) {
+    return Deployment.expected(run).stream()
+        .flatMap(service -> UnnamedVolumes.mounts(run.object("services").object(service)).stream());
+  }
+
+  /** Takes a stack's folders to be right as they are. */
+  public void forgetFolders(String stack) {
+    LineFile known = file(stack, KNOWN);
+    known.write(
+        known.read().stream().filter(it -> !it.startsWith("/")).collect(Collectors.toSet()));
   }
 
   private LineFile file(String stack, String name) {
