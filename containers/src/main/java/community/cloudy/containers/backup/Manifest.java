@@ -66,7 +66,7 @@ public record Manifest(
   public static final String REPLICA = "for a neighbour";
   public static final String FAILED_UPDATE = "failed update";
   public static final String FAILED_RESTORE = "failed restore";
-  static final Set<String> ROLLED_BACK = Set.of(FAILED_UPDATE, FAILED_RESTORE);
+  public static final Set<String> ROLLED_BACK = Set.of(FAILED_UPDATE, FAILED_RESTORE);
   public static final String FILES = "files/";
   static final String DATA = "data/";
   static final String IMAGES = "images/";

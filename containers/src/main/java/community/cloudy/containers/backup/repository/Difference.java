@@ -40,15 +40,27 @@ public final class Difference implements AutoCloseable {
   /**
    * Compares places with those that the backup has under the same keys.
    *
+   * @param saved the id of a backup that has the places as they are, which spares that snapshot
    * @param reread whether all files are read, which also finds those that the disk has corrupted
    */
   public void compare(
-      Engine engine, Path pipes, List<Place> live, boolean reread, Progress progress)
+      Engine engine,
+      Path pipes,
+      List<Place> live,
+      Optional<String> saved,
+      boolean reread,
+      Progress progress)
       throws IOException {
     List<String> keys = live.stream().map(Place::key).toList();
     List<String> paths = keys.stream().map(key -> Night.place(stack, key)).toList();
-    try (Carrier carrier = Carrier.at(engine, live, paths, pipes, backup.tools())) {
-      present = scratch.take(carrier, stack, reread, progress);
+    Optional<Snapshot> known =
+        saved.isEmpty() ? Optional.empty() : backup.repository().find(saved.get());
+    if (known.isPresent()) {
+      present = known.get().name();
+    } else {
+      try (Carrier carrier = Carrier.at(engine, live, paths, pipes, backup.tools())) {
+        present = scratch.take(carrier, stack, reread, progress);
+      }
     }
     excerpt =
         scratch.trees(

@@ -67,8 +67,8 @@ final class Passes implements AutoCloseable {
     carrier = Carrier.at(engine, places, all, pipes, repository.tools());
   }
 
-  /** Saves all while the app runs; what it returns is no backup. */
-  Snapshot first() throws IOException {
+  /** Refuses devices, and notes what restic does not keep; comes before any pass. */
+  void prepare() throws IOException {
     if (!targets.isEmpty()) {
       String device =
           script(Script.BEFORE_BACKUP, mark, Night.beside(what.stack()) + "/" + Night.HOLES)
@@ -82,6 +82,10 @@ final class Passes implements AutoCloseable {
                 device.substring(Night.home(what.stack()).length() + 1)));
       }
     }
+  }
+
+  /** Saves all while the app runs; what it returns is no backup. */
+  Snapshot first() throws IOException {
     Pass made =
         pass(
             repository,
@@ -109,7 +113,7 @@ final class Passes implements AutoCloseable {
   }
 
   /** Saves what changed since the first pass, with the manifest that lies beside it by now. */
-  Snapshot second(Snapshot first, Manifest manifest) throws IOException {
+  Snapshot second(Optional<Snapshot> first, Manifest manifest) throws IOException {
     String id = SavedStack.idOf(what.stack(), manifest.made());
     repository.notes().begin(id);
     Pass made =
@@ -120,13 +124,12 @@ final class Passes implements AutoCloseable {
             progress,
             Message.of("step-save-changes"),
             Passes::unlessUnread,
-            "--parent",
-            first.name(),
+            "--parent=" + first.map(Snapshot::name).orElse(""),
             "--tag",
             id,
             "--time",
             TIME.format(manifest.made()));
-    long added = first.added() + made.added();
+    long added = first.map(Snapshot::added).orElse(0L) + made.added();
     Snapshot whole = new Snapshot(made.snapshot(), what.stack(), added, Optional.of(manifest));
     repository.notes().add(whole);
     repository.notes().ended(id);

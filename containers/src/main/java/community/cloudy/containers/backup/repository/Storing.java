@@ -19,6 +19,7 @@ import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Saves a stack into the repository, which stands still for what changed since it began alone. */
@@ -57,7 +58,12 @@ public record Storing(
             .write(what, stage, () -> floor.room(stage.folder()), leftOut, progress);
     Path pipes = stacks.work();
     try (Passes passes = new Passes(repository, what, stage, engine, pipes, progress)) {
-      Snapshot first = passes.first();
+      passes.prepare();
+      // Before a rollback the app is down already, and a first pass would only prolong that.
+      Optional<Snapshot> first =
+          Manifest.ROLLED_BACK.contains(what.reason())
+              ? Optional.empty()
+              : Optional.of(passes.first());
       Snapshot made =
           silence.during(
               () -> {

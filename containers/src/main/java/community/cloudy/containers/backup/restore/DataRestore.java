@@ -78,7 +78,7 @@ record DataRestore(
 
   /** Tells whether the places are known to be as in the backup. */
   boolean isUnchanged() {
-    Optional<Difference> difference = compare(places, false);
+    Optional<Difference> difference = compare(places, Optional.empty(), false);
     difference.ifPresent(Difference::close);
     return difference.filter(Difference::isEmpty).isPresent();
   }
@@ -87,6 +87,7 @@ record DataRestore(
    * Restores them.
    *
    * @param fallback the backup that the places get if the exchange cannot be moved back
+   * @param present a backup of the places as they are now
    * @param requireSpace throws unless there is space to unpack everything
    * @param files the stack's own
    */
@@ -94,11 +95,16 @@ record DataRestore(
       Exchanges exchanges,
       Purpose purpose,
       Optional<Manifest> fallback,
+      Optional<Manifest> present,
       Runnable requireSpace,
       Collection<String> files)
       throws IOException {
     List<Place> compared = fallback.map(it -> saved(places, it)).orElse(List.of());
-    Optional<Difference> found = compare(compared, purpose == Purpose.RESTORE);
+    Optional<Difference> found =
+        compare(
+            compared,
+            present.filter(it -> saved(compared, it).equals(compared)).map(DataRestore::id),
+            purpose == Purpose.RESTORE);
     if (found.isEmpty()) {
       requireSpace.run();
       exchange(exchanges, it -> backup.data(it, damaged), key -> Optional.empty(), files);
@@ -120,14 +126,15 @@ record DataRestore(
   }
 
   /** A repository that is read-only or partly damaged can still be unpacked. */
-  private Optional<Difference> compare(List<Place> compared, boolean reread) {
+  private Optional<Difference> compare(
+      List<Place> compared, Optional<String> saved, boolean reread) {
     if (compared.isEmpty() || !(backup instanceof Night night)) {
       return Optional.empty();
     }
     try {
       Difference difference = new Difference(night);
       try {
-        difference.compare(engine, pipes, compared, reread, progress);
+        difference.compare(engine, pipes, compared, saved, reread, progress);
         return Optional.of(difference);
       } catch (IOException | RuntimeException e) {
         difference.close();

@@ -331,7 +331,10 @@ public final class Restoring {
       @Override
       public void before() {
         prepare();
-        exchange(DataRestore.Purpose.RESTORE, first.apply(targets.orElseThrow().overwritten()));
+        exchange(
+            DataRestore.Purpose.RESTORE,
+            first.apply(targets.orElseThrow().overwritten()),
+            Optional.empty());
         if (trial) {
           fillScratch();
         }
@@ -375,7 +378,8 @@ public final class Restoring {
   /**
    * Exchanges the data that are there for those of the archive, as {@link DataRestore#run} does.
    */
-  void exchange(DataRestore.Purpose purpose, Optional<Manifest> fallback) {
+  void exchange(
+      DataRestore.Purpose purpose, Optional<Manifest> fallback, Optional<Manifest> present) {
     List<RestoreTargets.Target> written = targets.orElseThrow().written();
     if (written.isEmpty()) {
       return;
@@ -389,6 +393,7 @@ public final class Restoring {
               made,
               purpose,
               fallback,
+              present,
               () -> targets.orElseThrow().checkSpace(archive.manifest(), floor, written),
               files().content().keySet());
       if (places.stream().anyMatch(it -> it.key().equals(Place.STACK_FOLDER))

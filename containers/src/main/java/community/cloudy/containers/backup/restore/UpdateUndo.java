@@ -22,6 +22,7 @@ import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.Stacks;
 import community.cloudy.containers.stacks.UpdateBackups;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -30,17 +31,35 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Lends the node's backups to controllers that undo an update or a restore. */
-public record UpdateUndo(Backups backups, Engine engine, Stacks stacks) implements UpdateBackups {
+public final class UpdateUndo implements UpdateBackups {
   private static final Logger LOG = LoggerFactory.getLogger(UpdateUndo.class);
 
   /** A rollback only brings back what was on the disk before. */
   private static final DiskFloor ALL_SPACE = new DiskFloor(0);
+
+  /** A rollback follows its backup at once. After any wait, the data may have changed. */
+  private static final Duration AT_ONCE = Duration.ofSeconds(3);
+
+  private final Backups backups;
+  private final Engine engine;
+  private final Stacks stacks;
+  private final Map<String, Saved> justSaved = new ConcurrentHashMap<>();
+
+  private record Saved(String id, long nanos) {}
+
+  /** Lends these backups. */
+  public UpdateUndo(Backups backups, Engine engine, Stacks stacks) {
+    this.backups = backups;
+    this.engine = engine;
+    this.stacks = stacks;
+  }
 
   @Override
   public Optional<String> find(String stack, Instant since) {
@@ -66,7 +85,9 @@ public record UpdateUndo(Backups backups, Engine engine, Stacks stacks) implemen
     if (!shared.isEmpty()) {
       replaced.addAll(DataRestore.saved(shared, backups.manifest(before)));
     }
-    return saveStopped(stack, Manifest.FAILED_UPDATE, replaced, progress);
+    String id = saveStopped(stack, Manifest.FAILED_UPDATE, replaced, progress);
+    justSaved.put(stack, new Saved(id, System.nanoTime()));
+    return id;
   }
 
   @Override
@@ -132,6 +153,10 @@ public record UpdateUndo(Backups backups, Engine engine, Stacks stacks) implemen
 
   @Override
   public void putBack(String stack, String id, Progress progress) {
+    Optional<Manifest> present =
+        Optional.ofNullable(justSaved.remove(stack))
+            .filter(it -> System.nanoTime() - it.nanos() < AT_ONCE.toNanos())
+            .map(it -> backups.manifest(it.id()));
     read(
         id,
         progress,
@@ -147,7 +172,7 @@ public record UpdateUndo(Backups backups, Engine engine, Stacks stacks) implemen
                   Message.of("rollback-shared-data", targets.label(shared), id, id));
             }
           }
-          restoring.exchange(DataRestore.Purpose.ROLLBACK, Optional.of(backup.manifest()));
+          restoring.exchange(DataRestore.Purpose.ROLLBACK, Optional.of(backup.manifest()), present);
         });
     LOG.info("data put back stack={} id={}", stack, id);
   }
@@ -170,6 +195,7 @@ public record UpdateUndo(Backups backups, Engine engine, Stacks stacks) implemen
                 again,
                 DataRestore.Purpose.RECOVERY,
                 Optional.of(backup.manifest()),
+                Optional.empty(),
                 () -> {},
                 List.of());
             again.confirm();
