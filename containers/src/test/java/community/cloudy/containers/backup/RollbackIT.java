@@ -259,8 +259,8 @@ final class RollbackIT {
   }
 
   @Test
-  void aRollbackOfAFileThatFillsTheDiskIsFinishedAfterACrash() throws Exception {
-    shell("head -c 18M /dev/urandom >database");
+  void aRollbackOfASparseFileThatFillsTheDiskIsFinishedAfterACrash() throws Exception {
+    shell("head -c 17M /dev/urandom >database; truncate -s 40M database");
     List<String> before = content();
 
     assertThatThrownBy(() -> update("cat /dev/zero >>database", crashing()))

@@ -6,10 +6,14 @@ import community.cloudy.containers.backup.archive.Opened;
 import community.cloudy.containers.backup.archive.Spot;
 import community.cloudy.containers.data.Carrier;
 import community.cloudy.containers.data.Place;
+import community.cloudy.containers.data.Script;
 import community.cloudy.containers.engine.Engine;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -18,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * How a stopped stack's data differ from a backup in a repository. Restic takes a snapshot of them,
@@ -30,6 +35,9 @@ public final class Difference implements AutoCloseable {
   private final Map<String, TreeDiff.Result> places = new LinkedHashMap<>();
   private String present = "";
   private String excerpt = "";
+
+  /** The same with sparse files left empty, once {@link #keepHoles} has made it. */
+  private Optional<String> holed = Optional.empty();
 
   public Difference(Night backup) throws IOException {
     this.backup = backup;
@@ -111,8 +119,70 @@ public final class Difference implements AutoCloseable {
 
   /** Returns what brings the files that differ, or all of a place that was not compared. */
   public Opened.Data data(Manifest.Data place, Optional<List<String>> damaged) {
-    return backup.data(
-        places.containsKey(place.volume()) ? excerpt : backup.snapshot(), place, damaged);
+    if (!places.containsKey(place.volume())) {
+      return backup.data(place, damaged);
+    }
+    Opened.Data data = backup.data(holed.orElse(excerpt), place, damaged);
+    if (holed.isEmpty()) {
+      return data;
+    }
+    return new Opened.Data(
+        (carrier, folder) -> {
+          data.filling().into(carrier, folder);
+          List<String> argv =
+              new ArrayList<>(
+                  List.of(
+                      Script.FILL_SPARSE.argv(
+                          folder, mountedLists(place.volume()).orElseThrow() + "/sparse")));
+          argv.addAll(
+              backup.repository().restic().runner().inContainer("--no-lock", "dump", excerpt));
+          String unused = carrier.run(argv.toArray(String[]::new));
+        },
+        data.root());
+  }
+
+  /**
+   * Has sparse files written with their holes. That is slower, but restic 0.14 first allocates
+   * their whole length.
+   */
+  public void keepHoles() throws IOException {
+    holed =
+        Optional.of(
+            scratch.trees(
+                (reader, writer) -> {
+                  for (Map.Entry<String, TreeDiff.Result> place : places.entrySet()) {
+                    place.setValue(
+                        withoutSparse(
+                            reader,
+                            writer,
+                            place.getKey(),
+                            place.getValue(),
+                            lists(place.getKey())));
+                  }
+                  return write(reader, writer, places.values());
+                }));
+  }
+
+  private TreeDiff.Result withoutSparse(
+      TreeReader reader, TreeWriter writer, String key, TreeDiff.Result whole, String lists)
+      throws IOException {
+    AtomicLong holes = new AtomicLong();
+    try (Writer list =
+        Files.newBufferedWriter(
+            scratch.folder().resolve(lists + "/sparse"), StandardCharsets.ISO_8859_1)) {
+      EmptiedFiles.Choice sparse =
+          (path, node) -> {
+            if (node.zeros() == 0 || node.hardLink().isPresent()) {
+              return false;
+            }
+            holes.addAndGet(node.zeros());
+            list.append(path).append('\0');
+            return true;
+          };
+      TreeNode wanted =
+          new EmptiedFiles(reader, writer, sparse).in(Night.place(stack, key), whole.wanted());
+      return new TreeDiff.Result(wanted, whole.replaced(), whole.bytes() - holes.get());
+    }
   }
 
   /**
@@ -130,7 +200,7 @@ public final class Difference implements AutoCloseable {
               for (String key : places.keySet()) {
                 TreeDiff.Result back =
                     diff(reader, writer, backup.snapshot(), present, key, "reverse");
-                bytes.put(key, back.bytes());
+                bytes.put(key, withoutSparse(reader, writer, key, back, "reverse").bytes());
                 results.add(back);
               }
               return write(reader, writer, results);

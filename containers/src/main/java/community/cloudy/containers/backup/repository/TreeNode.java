@@ -1,6 +1,7 @@
 package community.cloudy.containers.backup.repository;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import community.cloudy.gossip.discovery.store.Sha256;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -17,6 +18,11 @@ import java.util.regex.Pattern;
  */
 record TreeNode(String name, ObjectNode json) {
   private static final int BLOCK = 4096;
+
+  /** Restic cuts a run of zeros into chunks of its smallest size, whatever the repository. */
+  private static final int ZERO_CHUNK = 512 << 10;
+
+  private static final String ZEROS = Sha256.of(new byte[ZERO_CHUNK]);
   private static final Pattern ESCAPE =
       Pattern.compile(
           "\\\\(x\\p{XDigit}{2}|u\\p{XDigit}{4}|U00(?:0\\p{XDigit}|10)\\p{XDigit}{4}|[abfnrtv\\\\\"])");
@@ -80,6 +86,12 @@ record TreeNode(String name, ObjectNode json) {
   /** Returns about how many bytes it takes on a disk, without what is in a folder. */
   long diskSize() {
     return isFolder() ? BLOCK : (json.path("size").asLong() + BLOCK - 1) / BLOCK * BLOCK;
+  }
+
+  /** Returns how many of its bytes are long runs of zeros, at least. */
+  long zeros() {
+    return ZERO_CHUNK
+        * json.path("content").valueStream().filter(it -> it.asText().equals(ZEROS)).count();
   }
 
   /** Returns the inode of a file that has several names. */

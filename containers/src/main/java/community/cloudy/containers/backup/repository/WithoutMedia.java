@@ -21,14 +21,9 @@ public final class WithoutMedia {
   /** Smaller files save little, and are often part of the app itself. */
   private static final int SMALL = 32 << 10;
 
-  private final TreeReader reader;
-  private final TreeWriter writer;
   private long kept;
 
-  private WithoutMedia(TreeReader reader, TreeWriter writer) {
-    this.reader = reader;
-    this.writer = writer;
-  }
+  private WithoutMedia() {}
 
   /** Returns the view, which must be closed before {@code scratch}. */
   public static Night of(Night backup, ScratchSnapshots scratch) throws IOException {
@@ -38,12 +33,14 @@ public final class WithoutMedia {
             (reader, writer) -> {
               List<TreeNode> places = new ArrayList<>();
               for (Manifest.Data data : backup.manifest().data()) {
-                WithoutMedia walk = new WithoutMedia(reader, writer);
+                WithoutMedia walk = new WithoutMedia();
                 places.add(
-                    walk.reduced(
-                        reader.folder(
-                            backup.snapshot(),
-                            Night.place(backup.manifest().stack(), data.volume()))));
+                    new EmptiedFiles(reader, writer, (path, node) -> walk.empties(node))
+                        .in(
+                            "",
+                            reader.folder(
+                                backup.snapshot(),
+                                Night.place(backup.manifest().stack(), data.volume()))));
                 Manifest.Part part = data.part();
                 parts.put(
                     part.name(),
@@ -54,22 +51,9 @@ public final class WithoutMedia {
     return backup.reduced(excerpt, parts);
   }
 
-  private TreeNode reduced(TreeNode node) throws IOException {
-    if (node.diskSize() > SMALL && MEDIA.matcher(node.name()).matches()) {
-      return node.emptied();
-    }
-    kept += node.diskSize();
-    if (!node.isFolder()) {
-      return node;
-    }
-    return node.withSubtree(
-        writer.tree(
-            tree -> {
-              try (TreeReader.Nodes nodes = reader.nodes(node.subtree())) {
-                while (nodes.hasNext()) {
-                  tree.add(reduced(nodes.next()));
-                }
-              }
-            }));
+  private boolean empties(TreeNode node) {
+    boolean isMedia = node.diskSize() > SMALL && MEDIA.matcher(node.name()).matches();
+    kept += isMedia ? 0 : node.diskSize();
+    return isMedia;
   }
 }

@@ -163,6 +163,8 @@ record DataRestore(
     if (spaces.stream().allMatch(it -> onDisk(it, spaces, written) <= it.free() / 2)) {
       return false;
     }
+    difference.keepHoles();
+    written.replaceAll((key, whole) -> difference.bytes(key).orElse(whole));
     requireSpace(spaces, written);
     if (purpose != Purpose.RECOVERY) {
       progress.report(Message.of("step-check-backup"), 0, Progress.UNKNOWN);
