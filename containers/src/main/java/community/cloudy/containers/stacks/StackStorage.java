@@ -17,7 +17,6 @@ import community.cloudy.containers.stacks.controller.HoldCheck;
 import community.cloudy.containers.stacks.store.Disks;
 import community.cloudy.containers.stacks.store.Journal;
 import community.cloudy.containers.stacks.store.KnownVolumes;
-import community.cloudy.containers.stacks.store.LayerData;
 import community.cloudy.containers.stacks.store.StackStore;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -11,10 +11,10 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** A set of lines in a file, which is absent while the set is empty. */
-record LineFile(Path file) {
+public record LineFile(Path file) {
   private static final int MAX_BYTES = 1 << 20;
 
-  Set<String> read() {
+  public Set<String> read() {
     try {
       return Files.exists(file)
           ? new TreeSet<>(
@@ -28,7 +28,7 @@ record LineFile(Path file) {
     }
   }
 
-  void write(Set<String> lines) {
+  public void write(Set<String> lines) {
     try {
       if (lines.isEmpty()) {
         Files.deleteIfExists(file);

@@ -1,4 +1,4 @@
-package community.cloudy.containers.stacks.store;
+package community.cloudy.containers.stacks;
 
 import community.cloudy.base.Message;
 import community.cloudy.base.Printable;
@@ -9,10 +9,9 @@ import community.cloudy.containers.engine.Container;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.engine.EngineException;
 import community.cloudy.containers.lifecycle.StackRecord;
-import community.cloudy.containers.stacks.StackException;
-import community.cloudy.containers.stacks.StackListener;
-import community.cloudy.containers.stacks.StackNames;
 import community.cloudy.containers.stacks.deploy.Projects;
+import community.cloudy.containers.stacks.store.LineFile;
+import community.cloudy.containers.stacks.store.StackStore;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
