@@ -7,6 +7,7 @@ import community.cloudy.containers.Dockerd;
 import community.cloudy.containers.Exec;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.backup.repository.Restic;
+import community.cloudy.containers.data.Moved;
 import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.containers.policy.Grant;
 import community.cloudy.containers.stacks.Saving;
@@ -414,5 +415,47 @@ final class RollbackIT {
 
     update(app("true", disk.resolve("typo")), noting);
     assertThat(notes).anyMatch(it -> it.contains("no longer mounts " + moved));
+  }
+
+  @Test
+  void aFailedRestoreKeepsWhatAnAppWithItsOwnBackupCommandWroteLast() throws Exception {
+    String hooks =
+        """
+        {id: app, version: "1", title: {en: A}, tagline: {en: A}, description: {en: A},
+         category: documents, licence: MIT, memory: 16m, disk: 1m,
+         backup: {volumes: [], before: {service: app, command: ["true"]},
+                  after: {service: app, command: [touch, /data/late]}}}
+        """;
+    node.stacks()
+        .update(
+            stack,
+            app("test ! -e old").with("app.yaml", hooks),
+            Optional.empty(),
+            "ana",
+            Progress.NONE);
+    shell("touch old database");
+    String id = save();
+    shell("rm old late");
+
+    assertThatThrownBy(() -> restore(id, Progress.NONE)).hasMessageContaining("is back");
+
+    assertThat(shell("ls").lines()).containsExactly("database", "late");
+  }
+
+  @Test
+  void aFailbackFitsOnAFullDisk() throws Exception {
+    node.createIdle("album", "'pics:/pics'", "pics: {}");
+    node.stacks().move("album", disk, "ana", Progress.NONE);
+    data = Moved.folder(node.engine().volumes().inspect("album_pics")).orElseThrow();
+    shell("head -c 18M /dev/urandom >photo; echo theirs >index");
+    Parcel parcel = node.backups().parcel("album", "a password of the two nodes");
+    Parcel.Copy replica = parcel.pack("album", Progress.NONE);
+    String photo = shell("echo ours >index; stat -c %i photo");
+
+    parcel.start(replica, "album", Progress.NONE);
+
+    assertThat(data.resolve("index")).hasContent("theirs");
+    assertThat(shell("stat -c %i photo")).isEqualTo(photo);
+    node.stacks().remove("album", false, Progress.NONE);
   }
 }
