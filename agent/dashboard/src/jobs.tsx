@@ -166,7 +166,7 @@ export function Running({ job, ready }: { job: Job; ready?: () => void }) {
   return (
     <div class="job">
       <p>
-        <strong>{name}</strong> {evidence(newest.step, newest.step_said)}
+        <strong>{name}</strong> {evidence(newest.step, newest.step_said)}{' '}
         <span class="dim">
           <Ago time={newest.begun} />
         </span>
