@@ -415,8 +415,12 @@ final class StandInIT {
                 "{{.HostConfig.RestartPolicy.Name}}",
                 valley.atticEngine.container("pad", "web")))
         .isEqualTo("always");
-    assertThat(valley.atticEngine.inside("curl", "-s", "http://127.0.0.1:18080/"))
-        .contains("left,moved]");
+    until(
+        () ->
+            valley
+                .atticEngine
+                .inside("curl", "-s", "http://127.0.0.1:18080/")
+                .contains("left,moved]"));
     assertThat(valley.curl(valley.mill, own)).contains(" 401 ");
   }
 }
