@@ -60,6 +60,15 @@ public record ResticRunner(Path program) {
     return Stream.concat(Stream.of(path, "--no-cache"), Stream.of(arguments)).toList();
   }
 
+  /**
+   * Returns the same for work that an app waits for: unless the box is small, it trades memory for
+   * time.
+   */
+  public List<String> urgentlyInContainer(String... arguments) {
+    Stream<String> faster = memoryKib() < SMALL_KIB ? Stream.of() : Stream.of("env", "GOGC=100");
+    return Stream.concat(faster, inContainer(arguments).stream()).toList();
+  }
+
   /** Says what to do if restic is missing: somebody removed it, or this is another box. */
   public void requireInstalled() throws IOException {
     if (!Files.isExecutable(program)) {

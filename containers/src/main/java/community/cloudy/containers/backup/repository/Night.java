@@ -237,7 +237,7 @@ public final class Night implements Opened {
               repository
                   .restic()
                   .runner()
-                  .inContainer(
+                  .urgentlyInContainer(
                       "--no-lock",
                       "--quiet",
                       "restore",
