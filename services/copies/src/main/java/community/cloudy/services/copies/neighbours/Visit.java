@@ -191,13 +191,13 @@ final class Visit {
         throw new IOException("it was stopped");
       }
       Trial done = trial;
+      String passed = trial.onlyRead() ? "it was read" : "it started";
       Ledger unused = errand.ledger().change(all -> all.with(stack, done));
       errand
           .works()
           .tell(
               "tried the copy of %s at %s: %s"
-                  .formatted(
-                      stack, node, trial.problem().isEmpty() ? "it passed" : trial.problem()));
+                  .formatted(stack, node, trial.problem().isEmpty() ? passed : trial.problem()));
     }
   }
 }
