@@ -158,7 +158,7 @@ final class DiskIT extends AtticAndCellar {
     archives.keyLost = true;
     copies.add("backpack", disk.toString());
 
-    assertThatThrownBy(() -> done(copies.now())).hasMessageContaining("key is missing");
+    assertThat(done(copies.now())).contains("key is missing");
     assertThat(copies.offSite().newest("wiki")).isPresent();
     assertThat(copies.offSite().lacksNode("backpack")).isTrue();
 
