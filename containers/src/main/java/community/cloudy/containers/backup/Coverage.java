@@ -171,10 +171,11 @@ public final class Coverage {
   /** A large added folder is not saved: its owner has had no chance to exclude it. */
   Update ofUpdate(String stack) {
     StackData data = stacks.data(stack);
+    State state = of(stack);
     List<Place> saved = wanted(stack);
     List<Place> added = new ArrayList<>();
-    List<Place> unsaved = new ArrayList<>(shared(stack));
-    unsaved.removeIf(it -> holds(saved, it) && !of(stack).missing().containsKey(it.source()));
+    List<Place> unsaved = new ArrayList<>(data.others().stream().filter(this::hasData).toList());
+    unsaved.removeIf(it -> holds(saved, it) && !state.missing().containsKey(it.source()));
     for (Place place : stacks.storage().nextPlaces(stack).stream().distinct().toList()) {
       if (holds(data.own(), place)
           || holds(data.others(), place)
@@ -187,10 +188,11 @@ public final class Coverage {
       boolean overlaps =
           Stream.concat(saved.stream(), added.stream()).anyMatch(it -> holds(List.of(place), it));
       boolean fits = size != Sizes.UNKNOWN && size <= MOST_ADDED_BYTES;
-      (fits && !overlaps && canBeSaved(place) && !of(stack).declined().contains(place.source())
-              ? added
-              : unsaved)
-          .add(keyed(place));
+      if (fits && !overlaps && canBeSaved(place) && !state.declined().contains(place.source())) {
+        added.add(keyed(place));
+      } else {
+        unsaved.add(keyed(place));
+      }
     }
     return new Update(added, unsaved);
   }
