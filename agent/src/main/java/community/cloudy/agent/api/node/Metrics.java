@@ -3,14 +3,16 @@ package community.cloudy.agent.api.node;
 import community.cloudy.agent.api.call.Node;
 import community.cloudy.agent.api.call.Reply;
 import community.cloudy.agent.community.Release;
+import community.cloudy.agent.health.Certificates;
+import community.cloudy.agent.health.Issues;
+import community.cloudy.agent.health.Memory;
+import community.cloudy.agent.health.OwnFigures;
+import community.cloudy.agent.health.Verdict;
 import community.cloudy.agent.modules.ModuleState;
 import community.cloudy.services.spi.Issue;
 import community.cloudy.services.spi.json.RecordJson;
-import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -18,14 +20,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** Writes Prometheus's text format, version 0.0.4. */
 public final class Metrics {
   public static final String PATH = "/metrics";
 
   private static final String CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
-  private static final Pattern MEMORY = Pattern.compile("(?m)^(VmSize|VmRSS):\\s+(\\d+) kB$");
 
   private static final Pattern REJECTED = Pattern.compile("rejected_(.+)_total");
 
@@ -168,7 +168,7 @@ public final class Metrics {
             ? system.getProcessCpuTime()
             : 0;
     text.append(String.format(Locale.ROOT, "process_cpu_seconds_total %.2f%n", cpuNanos / 1e9));
-    Map<String, Long> memory = memory();
+    Map<String, Long> memory = Memory.ofAgent();
     number(
         text, "process_virtual_memory_bytes", "Virtual memory.", memory.getOrDefault("VmSize", 0L));
     number(
@@ -180,25 +180,6 @@ public final class Metrics {
         "Heap in use.",
         runtime.totalMemory() - runtime.freeMemory());
     number(text, "jvm_memory_heap_max_bytes", "Heap at most.", runtime.maxMemory());
-  }
-
-  /** Returns how much of the agent is in RAM, in bytes; 0 if the kernel does not tell. */
-  public static long residentBytes() {
-    return memory().getOrDefault("VmRSS", 0L);
-  }
-
-  /** Reads sizes in bytes where the kernel tells them so, not in its pages: those differ by CPU. */
-  private static Map<String, Long> memory() {
-    try {
-      return MEMORY
-          .matcher(Files.readString(Path.of("/proc/self/status")))
-          .results()
-          .collect(
-              Collectors.toMap(
-                  line -> line.group(1), line -> Long.parseLong(line.group(2)) * 1024));
-    } catch (IOException e) {
-      return Map.of();
-    }
   }
 
   private static void number(StringBuilder text, String name, String help, long value) {

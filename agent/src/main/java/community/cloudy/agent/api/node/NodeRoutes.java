@@ -11,6 +11,7 @@ import community.cloudy.agent.api.call.Route;
 import community.cloudy.agent.api.call.Route.Deed;
 import community.cloudy.agent.api.jobs.Jobs;
 import community.cloudy.agent.api.stream.Waiting;
+import community.cloudy.agent.health.Issues;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

@@ -8,6 +8,8 @@ import community.cloudy.agent.api.call.ProblemCode;
 import community.cloudy.agent.api.call.Reply;
 import community.cloudy.agent.api.containers.EngineCalls;
 import community.cloudy.agent.backup.RecoverySheet;
+import community.cloudy.agent.health.BackupEvidence;
+import community.cloudy.agent.health.Verdict;
 import community.cloudy.base.Message;
 import community.cloudy.base.Printable;
 import community.cloudy.containers.FileTrouble;

@@ -5,6 +5,7 @@ import community.cloudy.agent.api.call.Node;
 import community.cloudy.agent.api.community.AnnouncementJson;
 import community.cloudy.agent.events.Event;
 import community.cloudy.agent.events.EventLog;
+import community.cloudy.agent.health.Issues;
 import community.cloudy.gossip.serf.Member;
 import community.cloudy.gossip.serf.MemberStatus;
 import community.cloudy.services.spi.json.Doc;

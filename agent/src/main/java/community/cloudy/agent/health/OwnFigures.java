@@ -1,4 +1,4 @@
-package community.cloudy.agent.api.node;
+package community.cloudy.agent.health;
 
 import community.cloudy.agent.api.call.Node;
 import community.cloudy.agent.community.Services;
@@ -20,16 +20,16 @@ import java.util.TreeMap;
  * The figures of what a node offers, each by the value of one label: what rules for alerts are
  * written with. Looks at the disk.
  */
-record OwnFigures(Node node, Issues.Report report) {
+public record OwnFigures(Node node, Issues.Report report) {
   /** Returns 1 for each enabled module that works or is idle, and 0 for the other enabled ones. */
-  Map<String, Long> modules() {
+  public Map<String, Long> modules() {
     Map<String, Long> all = new TreeMap<>();
     report.modules().forEach(it -> all.put(it.descriptor().id(), flag(it.isOk())));
     return all;
   }
 
   /** Returns 1 for each service of this node that fails. One that is being backed up does not. */
-  Map<String, Long> failingServices() {
+  public Map<String, Long> failingServices() {
     Services services = node.community().services();
     Map<String, Long> all = new TreeMap<>();
     for (ServiceSpec spec : services.own()) {
@@ -40,7 +40,7 @@ record OwnFigures(Node node, Issues.Report report) {
   }
 
   /** Returns 1 for each stack that fails, or should run and has no engine that answers. */
-  Map<String, Long> failingStacks() {
+  public Map<String, Long> failingStacks() {
     Map<String, Long> all = new TreeMap<>();
     for (Stack stack : report.stacks()) {
       boolean isLost = stack.up() && report.fails("stack");
@@ -50,7 +50,7 @@ record OwnFigures(Node node, Issues.Report report) {
   }
 
   /** Returns for how many seconds each stack with a schedule has had no backup. */
-  Map<String, Long> backupAges() {
+  public Map<String, Long> backupAges() {
     Map<String, Long> all = new TreeMap<>();
     node.containers()
         .map(ContainerHost::apps)
@@ -68,7 +68,7 @@ record OwnFigures(Node node, Issues.Report report) {
   }
 
   /** Returns how many seconds lie between two backups of each stack with a schedule. */
-  Map<String, Long> backupPeriods() {
+  public Map<String, Long> backupPeriods() {
     Map<String, Long> all = new TreeMap<>();
     for (Schedules.Entry entry :
         node.containers().map(host -> host.apps().schedules().list()).orElse(List.of())) {
@@ -79,14 +79,14 @@ record OwnFigures(Node node, Issues.Report report) {
   }
 
   /** Returns 1 for each stack with data that would come back on a new box. */
-  static Map<String, Long> comeBack(List<Verdict> verdicts) {
+  public static Map<String, Long> comeBack(List<Verdict> verdicts) {
     Map<String, Long> all = new TreeMap<>();
     verdicts.forEach(it -> all.put(it.stack(), flag(it.comesBack())));
     return all;
   }
 
   /** Returns how many seconds old the data are that a new box would get. */
-  static Map<String, Long> recoveryPoints(List<Verdict> verdicts) {
+  public static Map<String, Long> recoveryPoints(List<Verdict> verdicts) {
     Map<String, Long> all = new TreeMap<>();
     for (Verdict it : verdicts) {
       it.asOf()
@@ -98,7 +98,7 @@ record OwnFigures(Node node, Issues.Report report) {
   }
 
   /** Returns the free bytes of the disk with the node's state; nothing if it does not tell. */
-  Map<String, Long> freeBytes() {
+  public Map<String, Long> freeBytes() {
     try {
       return Map.of("state", Files.getFileStore(node.config().node().data()).getUsableSpace());
     } catch (IOException e) {

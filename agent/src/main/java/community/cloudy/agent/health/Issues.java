@@ -1,4 +1,4 @@
-package community.cloudy.agent.api.node;
+package community.cloudy.agent.health;
 
 import community.cloudy.agent.api.call.Node;
 import community.cloudy.agent.api.hosting.Hosting;
@@ -51,16 +51,16 @@ public final class Issues {
   private final AtomicReference<@Nullable Slow> last = new AtomicReference<>();
 
   /** The results of all checks, with the states that they were derived from. */
-  record Report(
+  public record Report(
       List<Finding> findings,
       List<ModuleState> modules,
       List<Stack> stacks,
       List<Verdict> verdicts) {
-    List<Issue> issues() {
+    public List<Issue> issues() {
       return findings.stream().flatMap(it -> it.issue().stream()).toList();
     }
 
-    boolean fails(String subject) {
+    public boolean fails(String subject) {
       return issues().stream()
           .anyMatch(it -> it.subject().equals(subject) && it.severity() == Issue.Severity.FAILING);
     }
@@ -77,12 +77,12 @@ public final class Issues {
   }
 
   /** Runs every check. */
-  Report fresh() {
+  public Report fresh() {
     return report(Duration.ZERO);
   }
 
   /** Reuses the slow checks for a minute, but is never older than what another reader has seen. */
-  Report recent() {
+  public Report recent() {
     return report(SLOW_CHECKS_LAST);
   }
 

@@ -1,4 +1,4 @@
-package community.cloudy.agent.api.node;
+package community.cloudy.agent.health;
 
 import community.cloudy.base.Message;
 import community.cloudy.services.spi.Issue;
@@ -41,7 +41,7 @@ public record Finding(
   }
 
   /** Tells whether its words are those of its issue, and not of its diagnosis. */
-  boolean isReported() {
+  public boolean isReported() {
     return diagnosis == Diagnosis.REPORTED_FAILURE || diagnosis == Diagnosis.REPORTED_WARNING;
   }
 

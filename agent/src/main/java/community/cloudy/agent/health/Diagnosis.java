@@ -1,4 +1,4 @@
-package community.cloudy.agent.api.node;
+package community.cloudy.agent.health;
 
 import java.util.Locale;
 import java.util.Map;
@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
  * All that the doctor can say, in English, with places for what it has seen. Whoever speaks another
  * language knows it by its {@link #code} and says it in their own words.
  */
-enum Diagnosis {
+public enum Diagnosis {
   CLOCK_SERVED(State.OK, "the time is {time}, confirmed by the time service", ""),
   CLOCK_RUNS(State.OK, "the time is {time}, consistent with the last known time", ""),
   CLOCK_BEHIND(
@@ -283,7 +283,7 @@ enum Diagnosis {
   }
 
   /** How a check went. */
-  enum State {
+  public enum State {
     /** Nothing is wrong. */
     OK,
     /** Something is, and the remedy says what to do. */
@@ -308,20 +308,20 @@ enum Diagnosis {
     static final String LDAP_TEST = "Run cloudy ldap test USER to see each step.";
   }
 
-  State state() {
+  public State state() {
     return state;
   }
 
   /** Returns its name in the API, such as {@code disk-full}. */
-  String code() {
+  public String code() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  String evidence(Map<String, String> seen) {
+  public String evidence(Map<String, String> seen) {
     return filled(evidence, seen);
   }
 
-  String remedy(Map<String, String> seen) {
+  public String remedy(Map<String, String> seen) {
     return filled(remedy, seen);
   }
 

@@ -1,4 +1,4 @@
-package community.cloudy.agent.api.node;
+package community.cloudy.agent.health;
 
 import community.cloudy.agent.community.Community;
 import community.cloudy.agent.config.GossipConfig;

@@ -1,4 +1,4 @@
-package community.cloudy.agent.api.node;
+package community.cloudy.agent.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package community.cloudy.agent.api.node;
+package community.cloudy.agent.health;
 
 import community.cloudy.agent.api.call.Node;
 import community.cloudy.agent.community.Release;
@@ -155,7 +155,7 @@ public final class Doctor {
               "total",
               mebibytes(memory.total()),
               "agent",
-              mebibytes(Metrics.residentBytes())));
+              mebibytes(Memory.residentBytes())));
     } catch (IOException e) {
       return new Finding("memory", Diagnosis.MEMORY_UNKNOWN, Map.of("reason", e.toString()));
     }
@@ -324,7 +324,7 @@ public final class Doctor {
   }
 
   /** Takes from other users what they may do with the agent's secrets. */
-  void closeSecrets() throws IOException {
+  public void closeSecrets() throws IOException {
     for (Path file : secrets().filter(Doctor::isOpen).toList()) {
       Set<PosixFilePermission> modes = new HashSet<>(Files.getPosixFilePermissions(file));
       modes.removeAll(OTHERS);

@@ -1,4 +1,4 @@
-package community.cloudy.agent.api.node;
+package community.cloudy.agent.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -27,6 +27,6 @@ final class MemoryTest {
     Memory memory = Memory.now();
 
     assertThat(memory.available()).isPositive().isLessThanOrEqualTo(memory.total());
-    assertThat(Metrics.residentBytes()).isPositive().isLessThan(memory.total());
+    assertThat(Memory.residentBytes()).isPositive().isLessThan(memory.total());
   }
 }

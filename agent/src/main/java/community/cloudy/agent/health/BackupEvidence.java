@@ -1,4 +1,4 @@
-package community.cloudy.agent.api.node;
+package community.cloudy.agent.health;
 
 import community.cloudy.agent.api.call.Node;
 import community.cloudy.agent.backup.RecoverySheet;
@@ -19,13 +19,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Collects what each app's {@link Verdict} rests on. Reads small files, and asks no engine. */
-record BackupEvidence(Node node) {
-  RecoverySheet sheet() {
+public record BackupEvidence(Node node) {
+  public RecoverySheet sheet() {
     return new RecoverySheet(node.config(), node.modules().offSite().flatMap(OffSite::recoveryKey));
   }
 
   /** Returns one for each stack that has data. */
-  List<Verdict> verdicts() {
+  public List<Verdict> verdicts() {
     return node.containers().map(this::verdicts).orElse(List.of());
   }
 

@@ -1,4 +1,4 @@
-package community.cloudy.agent.api.node;
+package community.cloudy.agent.health;
 
 import community.cloudy.base.Message;
 import community.cloudy.base.Printable;
@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * @param test its last restore test
  * @param sheetSaved when the recovery sheet left the box
  */
-record Verdict(
+public record Verdict(
     String stack,
     Optional<Schedules.Entry> schedule,
     Optional<Schedules.Unsaved> unsaved,
@@ -57,7 +57,7 @@ record Verdict(
    * @param leftOut the places that it does not hold
    * @param exceedsCopy whether it holds a place that the newest copy lacks
    */
-  record Local(
+  public record Local(
       Instant made,
       boolean damaged,
       Optional<Instant> read,
@@ -65,17 +65,17 @@ record Verdict(
       boolean exceedsCopy) {}
 
   /** Tells whether there is evidence for all that it takes. */
-  boolean comesBack() {
+  public boolean comesBack() {
     return finding().diagnosis() == Diagnosis.BACKUPS_WELL;
   }
 
   /** Returns the time of the data that a new box would get; empty if it would get none. */
-  Optional<Instant> asOf() {
+  public Optional<Instant> asOf() {
     return sheetSaved.flatMap(saved -> copy).map(OffSite.Held::made);
   }
 
   /** Returns the places that the owner or the app's author wants in no backup. */
-  List<String> leftOut() {
+  public List<String> leftOut() {
     return Stream.concat(
             places.declined().stream(),
             newest.stream()
@@ -87,7 +87,7 @@ record Verdict(
   }
 
   /** Returns the gravest thing that is lacking, or that nothing is. */
-  Finding finding() {
+  public Finding finding() {
     return findings().get(0);
   }
 
