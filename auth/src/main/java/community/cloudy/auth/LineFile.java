@@ -2,12 +2,10 @@ package community.cloudy.auth;
 
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
-import community.cloudy.base.SafeFile;
+import community.cloudy.base.state.StateFile;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -29,6 +27,7 @@ final class LineFile {
       DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
 
   private final Path path;
+  private final StateFile<String> file;
   private final Message what;
   private final String header;
   private final int fields;
@@ -59,6 +58,7 @@ final class LineFile {
   LineFile(Path path, Message what, String header, int fields, int more, int maxBytes) {
     this.maxBytes = maxBytes;
     this.path = path;
+    file = StateFile.text(path, maxBytes);
     this.what = what;
     this.header = header;
     this.fields = fields;
@@ -66,17 +66,14 @@ final class LineFile {
   }
 
   boolean exists() {
-    return Files.exists(path);
+    return file.exists();
   }
 
   /** Reads the records; none if there is no file. */
   List<List<String>> read() {
     String text;
     try {
-      ByteBuffer bytes = ByteBuffer.wrap(SafeFile.read(path, maxBytes));
-      text = StandardCharsets.UTF_8.newDecoder().decode(bytes).toString();
-    } catch (NoSuchFileException e) {
-      return List.of();
+      text = file.read();
     } catch (IOException e) {
       throw failed(Message.of("action-read"), e);
     }
@@ -107,7 +104,7 @@ final class LineFile {
           new IOException("it would have more than " + maxBytes + " bytes"));
     }
     try {
-      SafeFile.write(path, bytes, "rw-------");
+      file.write(text.toString());
     } catch (IOException e) {
       throw failed(Message.of("action-write"), e);
     }

@@ -1,9 +1,10 @@
 package community.cloudy.containers;
 
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import community.cloudy.base.Mappers;
 import community.cloudy.base.Message;
 import community.cloudy.base.SafeFile;
+import community.cloudy.base.state.StateFile;
+import community.cloudy.base.state.StateFormat;
 import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.containers.engine.ContainerDetail;
 import community.cloudy.containers.engine.Engine;
@@ -12,7 +13,6 @@ import community.cloudy.containers.policy.Exceptions;
 import community.cloudy.containers.policy.PolicyException;
 import community.cloudy.containers.policy.Refusal;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
@@ -29,11 +29,11 @@ import org.slf4j.LoggerFactory;
  */
 public final class Adopted {
   private static final Logger log = LoggerFactory.getLogger(Adopted.class);
-  private static final ObjectMapper JSON = new ObjectMapper();
+
   private static final int MAX_FILE = 256 * 1024;
   private static final int MOST = 500;
 
-  private final Path file;
+  private final StateFile<Entry[]> file;
   private final Engine engine;
   private final Containers containers;
   private final Function<String, Exceptions> granted;
@@ -67,14 +67,14 @@ public final class Adopted {
       Containers containers,
       Function<String, Exceptions> granted,
       InstantSource clock) {
-    this.file = file;
+    this.file =
+        new StateFile<>(
+            file, StateFormat.indentedJson(Mappers.STRICT, Entry[].class), new Entry[0], MAX_FILE);
     this.engine = engine;
     this.containers = containers;
     this.granted = granted;
     this.clock = clock;
-    if (Files.exists(file)) {
-      read();
-    }
+    read();
   }
 
   /** Returns the one with this id, if it was taken over. */
@@ -181,9 +181,7 @@ public final class Adopted {
 
   private void read() {
     try {
-      List<Entry> read =
-          JSON.readValue(SafeFile.read(file, MAX_FILE), new TypeReference<List<Entry>>() {});
-      read.forEach(entry -> entries.put(entry.id(), entry));
+      List.of(file.read()).forEach(entry -> entries.put(entry.id(), entry));
     } catch (IOException e) {
       throw failed(Message.of("action-read"), e);
     }
@@ -191,11 +189,8 @@ public final class Adopted {
 
   private void write() {
     try {
-      SafeFile.createFolder(file.toAbsolutePath().resolveSibling(".").normalize());
-      SafeFile.write(
-          file,
-          JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(entries.values()),
-          "rw-------");
+      SafeFile.createFolder(file.path().toAbsolutePath().resolveSibling(".").normalize());
+      file.write(entries.values().toArray(Entry[]::new));
     } catch (IOException e) {
       throw failed(Message.of("action-write"), e);
     }
@@ -203,6 +198,8 @@ public final class Adopted {
 
   private EngineException failed(Message verb, IOException e) {
     return new EngineException(
-        EngineException.Code.FAILED, Message.of("failed-fix-or-remove-file", verb, file, e), e);
+        EngineException.Code.FAILED,
+        Message.of("failed-fix-or-remove-file", verb, file.path(), e),
+        e);
   }
 }

@@ -1,8 +1,9 @@
 package community.cloudy.agent.backup;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import community.cloudy.base.SafeFile;
+import community.cloudy.base.state.StateFile;
 import community.cloudy.gossip.discovery.store.Sha256;
 import community.cloudy.services.spi.json.Json;
 import java.io.IOException;
@@ -98,9 +99,9 @@ public record RestorePlan(
     Path file = folder.resolve(Fetched.UNFINISHED);
     try {
       return Files.exists(file)
-          ? Optional.of(of(Json.read(SafeFile.read(file, MOST))))
+          ? Optional.of(of(StateFile.object(file, MOST).read()))
           : Optional.empty();
-    } catch (IllegalArgumentException | DateTimeException e) {
+    } catch (JsonProcessingException | IllegalArgumentException | DateTimeException e) {
       return Optional.empty();
     }
   }
@@ -145,7 +146,7 @@ public record RestorePlan(
           .put("backup", part.backup().orElse(""))
           .put("back", part.isBack());
     }
-    SafeFile.write(folder.resolve(Fetched.UNFINISHED), Json.pretty(json), "rw-------");
+    StateFile.object(folder.resolve(Fetched.UNFINISHED), MOST).write(json);
     return this;
   }
 }

@@ -2,6 +2,7 @@ package community.cloudy.agent.community;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import community.cloudy.base.Mappers;
 import community.cloudy.base.Message;
 import community.cloudy.gossip.discovery.Announcement.Offer;
 import community.cloudy.gossip.discovery.Health;
@@ -29,7 +30,7 @@ import java.util.stream.StreamSupport;
 final class OtherList {
   private static final int MOST = 2000;
   private static final int MAX_NAME = 64;
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = Mappers.STRICT;
 
   /** A network, and what a name without a dot lies below there. */
   private enum Network {

@@ -1,9 +1,9 @@
 package community.cloudy.agent.config;
 
 import com.fasterxml.jackson.core.JsonPointer;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import community.cloudy.base.Mappers;
 import community.cloudy.base.SafeFile;
 import community.cloudy.gossip.discovery.store.Sha256;
 import community.cloudy.settings.Origin;
@@ -72,11 +72,12 @@ public record NodeDropIn(ConfigFiles files) {
       flatten("", files.read(file()), wanted);
     }
     wanted.putAll(values);
-    ObjectMapper mapper = new ObjectMapper();
+
     wanted.forEach(
         (key, value) -> {
           JsonPointer at = JsonPointer.compile("/" + key.replace('.', '/'));
-          all.withObject(at.head()).set(at.last().getMatchingProperty(), mapper.valueToTree(value));
+          all.withObject(at.head())
+              .set(at.last().getMatchingProperty(), Mappers.STRICT.valueToTree(value));
         });
     return all;
   }

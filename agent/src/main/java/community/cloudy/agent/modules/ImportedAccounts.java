@@ -1,13 +1,13 @@
 package community.cloudy.agent.modules;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import community.cloudy.auth.AccountExport;
 import community.cloudy.auth.AccountService;
 import community.cloudy.auth.Factors;
 import community.cloudy.auth.Role;
 import community.cloudy.auth.Secret;
+import community.cloudy.base.Mappers;
 import community.cloudy.base.SafeFile;
 import community.cloudy.services.spi.People;
 import community.cloudy.services.spi.carry.PortableAccounts;
@@ -19,8 +19,7 @@ import java.util.UUID;
 
 /** Runs a second, separate login on the accounts that another node has exported. Thread-safe. */
 final class ImportedAccounts implements PortableAccounts.Imported {
-  private static final ObjectMapper JSON =
-      new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+  private static final ObjectMapper JSON = Mappers.LENIENT;
   private static final People NOBODY = (name, password, from) -> new People.Refused();
 
   private final HostPeople host;

@@ -2,14 +2,14 @@ package community.cloudy.agent.revocation;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import community.cloudy.base.SafeFile;
+import community.cloudy.base.state.StateFile;
+import community.cloudy.base.state.StateFormat;
 import community.cloudy.gossip.discovery.NodeKey;
 import community.cloudy.gossip.discovery.store.Sha256;
 import community.cloudy.gossip.serf.SerfException;
 import community.cloudy.services.spi.Seal;
 import community.cloudy.services.spi.json.Json;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -42,16 +42,18 @@ final class RevocationState {
   /** Of the gossip key that this node last used. */
   String proof = "";
 
-  private final Path file;
+  private final StateFile<JsonNode> file;
   private String savedHash = "";
   private boolean failing;
 
   /** Reads the file, if it is there. A damaged one stops the start: it says who must stay out. */
   RevocationState(Path file, Set<String> revokers) {
-    this.file = file;
+    this.file =
+        new StateFile<>(
+            file, new StateFormat<JsonNode>(Json::read, Json::write), Json.object(), MOST_BYTES);
     votes = new Votes(revokers);
     try {
-      seal = Files.exists(file) ? read(Json.read(SafeFile.read(file, MOST_BYTES))) : Seal.make();
+      seal = this.file.exists() ? read(this.file.read()) : Seal.make();
     } catch (IOException | IllegalArgumentException e) {
       throw new SerfException(
           SerfException.Code.STORAGE,
@@ -100,11 +102,11 @@ final class RevocationState {
     ObjectNode names = json.putObject("revoked");
     revoked.forEach((key, node) -> names.put(SignedText.hex(key), node));
     toExclude.stream().map(SignedText::hex).forEach(json.putArray("exclude")::add);
-    byte[] bytes = Json.write(json);
-    String hash = Sha256.of(bytes);
+
+    String hash = Sha256.of(Json.write(json));
     try {
       if (!hash.equals(savedHash)) {
-        SafeFile.write(file, bytes, "rw-------");
+        file.write(json);
         savedHash = hash;
       }
       failing = false;

@@ -1,9 +1,9 @@
 package community.cloudy.containers.access;
 
 import community.cloudy.base.SafeFile;
+import community.cloudy.base.state.StateFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,9 +63,7 @@ public final class AccessStore {
     String name = String.valueOf(file.getFileName());
     String stack = name.substring(0, name.length() - ENDING.length());
     try {
-      stacks.put(
-          stack,
-          StackAccess.read(new String(SafeFile.read(file, MAX_BYTES), StandardCharsets.UTF_8)));
+      stacks.put(stack, StackAccess.read(StateFile.text(file, MAX_BYTES).readExisting()));
     } catch (IOException e) {
       stacks.put(stack, StackAccess.of(AccessRule.CLOSED));
     }
@@ -119,8 +117,8 @@ public final class AccessStore {
     }
     try {
       SafeFile.createFolder(folder);
-      byte[] json = get(stack).orElseThrow().json().toString().getBytes(StandardCharsets.UTF_8);
-      SafeFile.write(folder.resolve(stack + ENDING), json, "rw-------");
+      StateFile.text(folder.resolve(stack + ENDING), MAX_BYTES)
+          .write(get(stack).orElseThrow().json().toString());
       return true;
     } catch (IOException e) {
       log.debug("Access rules not saved yet stack={} reason={}", stack, e.toString());

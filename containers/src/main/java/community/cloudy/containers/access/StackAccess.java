@@ -1,9 +1,9 @@
 package community.cloudy.containers.access;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import community.cloudy.base.Mappers;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -30,8 +30,7 @@ public record StackAccess(
   /** The key of a rule that is known before the stack's services are. */
   private static final String ALL = "*";
 
-  private static final ObjectMapper JSON =
-      new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+  private static final ObjectMapper JSON = Mappers.LENIENT;
 
   /** Where a site's port listens. */
   public enum Binding {

@@ -1,6 +1,6 @@
 package community.cloudy.containers.activation;
 
-import community.cloudy.containers.backup.JsonFile;
+import community.cloudy.base.state.StateFile;
 import community.cloudy.containers.lifecycle.Action;
 import community.cloudy.containers.lifecycle.Operation;
 import community.cloudy.containers.lifecycle.StackRecord;
@@ -166,7 +166,7 @@ public final class Maintenance implements StackListener {
         .join();
   }
 
-  private JsonFile<Saved> file(String stack) {
-    return new JsonFile<>(stacks.storage().stateFile(stack, "maintenance.json"), Saved.class, NONE);
+  private StateFile<Saved> file(String stack) {
+    return StateFile.of(stacks.storage().stateFile(stack, "maintenance.json"), Saved.class, NONE);
   }
 }

@@ -2,6 +2,7 @@ package community.cloudy.containers.apps;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import community.cloudy.base.Mappers;
 import community.cloudy.containers.engine.ImageReference;
 import java.io.IOException;
 import java.io.InputStream;
@@ -29,7 +30,7 @@ public final class NewerTags {
   private static final int MILLIS = 30_000;
   private static final Pattern TAG =
       Pattern.compile("(v?)([0-9]{4}-[0-9]{2}-[0-9]{2}[a-z]?|[0-9]+(?:\\.[0-9]+)*)(.*)");
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = Mappers.STRICT;
   private static final Comparator<String> ORDER =
       ((Comparator<String>) VersionOrder::compare).thenComparing(Comparator.naturalOrder());
 

@@ -1,18 +1,12 @@
 package community.cloudy.containers.apps;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException.Code;
-import community.cloudy.base.SafeFile;
+import community.cloudy.base.state.StateFile;
 import community.cloudy.containers.FileTrouble;
 import community.cloudy.containers.stacks.StackException;
 import community.cloudy.containers.stacks.Stacks;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * An app's update of several steps, as it is stored from its beginning until the next update.
@@ -25,39 +19,28 @@ import org.slf4j.LoggerFactory;
  */
 public record UpgradeRecord(
     String from, String to, String by, String backup, boolean done, String failure, int resumed) {
-  private static final Logger log = LoggerFactory.getLogger(UpgradeRecord.class);
-  private static final ObjectMapper JSON =
-      new ObjectMapper()
-          .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-          .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
+
   static final UpgradeRecord NONE = new UpgradeRecord("", "", "", "", true, "", 0);
 
   /** Returns a stack's; one that is done and has no backup if there is none. */
   public static UpgradeRecord of(Stacks stacks, String stack) {
-    Path file = file(stacks, stack);
-    try {
-      return Files.exists(file)
-          ? JSON.readValue(SafeFile.read(file, 1 << 20), UpgradeRecord.class)
-          : NONE;
-    } catch (IOException e) {
-      log.warn("Could not read {}: {}", file, e.getMessage());
-      return NONE;
-    }
+    return file(stacks, stack).get();
   }
 
-  private static Path file(Stacks stacks, String stack) {
-    return stacks.storage().stateFile(stack, "upgrade.json");
+  private static StateFile<UpgradeRecord> file(Stacks stacks, String stack) {
+    return StateFile.of(
+        stacks.storage().stateFile(stack, "upgrade.json"), UpgradeRecord.class, NONE);
   }
 
   void write(Stacks stacks, String stack) {
-    Path file = file(stacks, stack);
+    StateFile<UpgradeRecord> file = file(stacks, stack);
     try {
       if (stacks.keeps(stack) && !equals(of(stacks, stack))) {
-        SafeFile.write(file, JSON.writeValueAsBytes(this), "rw-------");
+        file.write(this);
       }
     } catch (IOException e) {
       throw new StackException(
-          Code.STORAGE, Message.of("not-written", file, FileTrouble.message(e)), e);
+          Code.STORAGE, Message.of("not-written", file.path(), FileTrouble.message(e)), e);
     }
   }
 

@@ -623,7 +623,7 @@ public final class Backups {
           });
       // The files are as somebody wanted them now, unless the lost ones were left as they are.
       Baseline.file(stacks, stack)
-          .change(
+          .changeIfIntact(
               it ->
                   Collections.disjoint(it.lost(), restoring.result().kept()) ? Baseline.NONE : it);
     } else {

@@ -3,6 +3,7 @@ package community.cloudy.containers.backup;
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
 import community.cloudy.base.SafeFile;
+import community.cloudy.base.state.StateFile;
 import community.cloudy.containers.data.HostWrites;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.data.Sizes;
@@ -87,8 +88,8 @@ public final class Coverage {
     }
   }
 
-  private JsonFile<State> file(String stack) {
-    return new JsonFile<>(
+  private StateFile<State> file(String stack) {
+    return StateFile.of(
         stacks.storage().stateFile(stack, "backup-places.json"),
         State.class,
         new State(false, Set.of(), Map.of()));
@@ -228,7 +229,8 @@ public final class Coverage {
 
   private void noteMissing(String stack, Map<String, Long> missing) {
     missing.keySet().removeAll(of(stack).declined());
-    file(stack).change(it -> new State(it.open() && !missing.isEmpty(), it.declined(), missing));
+    file(stack)
+        .changeIfIntact(it -> new State(it.open() && !missing.isEmpty(), it.declined(), missing));
   }
 
   /** Measures the places that the owner of an upgraded node is asked about, once. */

@@ -1,5 +1,6 @@
 package community.cloudy.containers.backup;
 
+import community.cloudy.base.state.StateFile;
 import community.cloudy.containers.engine.Availability;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.engine.ImageReference;
@@ -24,7 +25,7 @@ public final class ImageEvidence {
   /** Longer than that and the time between two weekly backups, with their way off the box. */
   private static final Duration LASTS = Duration.ofDays(30);
 
-  private final JsonFile<Confirmed> file;
+  private final StateFile<Confirmed> file;
 
   /** When each {@code repository@digest} was last seen at its registry, in epoch seconds. */
   record Confirmed(Map<String, Long> at) {}
@@ -32,7 +33,7 @@ public final class ImageEvidence {
   /** Reads what backups and restore tests of these stacks have found out. */
   public ImageEvidence(Stacks stacks) {
     file =
-        new JsonFile<>(
+        StateFile.of(
             stacks.work().resolveSibling("backups.images"),
             Confirmed.class,
             new Confirmed(Map.of()));

@@ -3,6 +3,7 @@ package community.cloudy.containers.backup;
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
 import community.cloudy.base.SafeFile;
+import community.cloudy.base.state.StateFile;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.backup.archive.Opened;
 import community.cloudy.containers.backup.repository.Repository;
@@ -26,7 +27,7 @@ public final class Integrity {
 
   private final Repository repository;
   private final Shelf shelf;
-  private final JsonFile<Archives> archives;
+  private final StateFile<Archives> archives;
 
   /** IDs of archives that failed a check; they cannot be repaired. */
   record Archives(List<String> damaged) {}
@@ -49,7 +50,7 @@ public final class Integrity {
     this.repository = repository;
     this.shelf = shelf;
     archives =
-        new JsonFile<>(folder.resolve("damaged.json"), Archives.class, new Archives(List.of()));
+        StateFile.of(folder.resolve("damaged.json"), Archives.class, new Archives(List.of()));
   }
 
   /** Returns what is known; reads no backup. */

@@ -2,6 +2,7 @@ package community.cloudy.containers.backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import community.cloudy.base.Mappers;
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
 import community.cloudy.containers.backup.archive.Archive;
@@ -38,7 +39,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class SavedFiles {
   private static final Logger LOG = LoggerFactory.getLogger(SavedFiles.class);
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = Mappers.STRICT;
 
   private final Shelf shelf;
   private final Repository repository;

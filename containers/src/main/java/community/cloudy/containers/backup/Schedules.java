@@ -1,11 +1,12 @@
 package community.cloudy.containers.backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import community.cloudy.base.Mappers;
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
 import community.cloudy.base.SafeFile;
+import community.cloudy.base.state.StateFile;
 import community.cloudy.containers.backup.schedule.Baseline;
 import community.cloudy.containers.backup.schedule.Choices;
 import community.cloudy.containers.backup.schedule.NotNowException;
@@ -51,14 +52,14 @@ public final class Schedules {
 
   private static final String CHOICES = "backup-choices.json";
   private static final Logger LOG = LoggerFactory.getLogger(Schedules.class);
-  private static final ObjectMapper MAPPER = new ObjectMapper();
+
   private static final int MAX_FILE = 64 * 1024;
   private static final int MOST_ATTEMPTS = 3;
 
   /** Data may come into the folder of a stack that had none. */
   private static final Duration LOOK_AGAIN = Duration.ofHours(1);
 
-  private final Path file;
+  private final StateFile<ObjectNode> file;
   private final Backups backups;
   private final Stacks stacks;
   private final Saver saver;
@@ -122,16 +123,14 @@ public final class Schedules {
       InstantSource clock,
       ZoneId zone,
       RandomGenerator random) {
-    this.file = file;
+    this.file = StateFile.object(file, MAX_FILE);
     this.backups = backups;
     this.stacks = stacks;
     this.clock = clock;
     this.zone = zone;
     this.random = random;
     saver = new Saver(backups, room, clock, zone);
-    if (Files.exists(file)) {
-      read();
-    }
+    read();
     Set<String> before = new TreeSet<>(stacks.names());
     before.removeAll(entries.keySet());
     Path chosen = file.resolveSibling(CHOICES);
@@ -147,13 +146,17 @@ public final class Schedules {
    * was restored has yet to get its stacks' data back.
    */
   public static void countFrom(Path file, Instant now) throws IOException {
-    JsonNode root = MAPPER.readTree(SafeFile.read(file, MAX_FILE));
+    StateFile<ObjectNode> stored = StateFile.object(file, MAX_FILE);
+    ObjectNode root = stored.get();
     for (JsonNode schedule : root) {
       if (schedule instanceof ObjectNode fields) {
         fields.put("since", now.toString());
       }
     }
-    Files.write(file, MAPPER.writerWithDefaultPrettyPrinter().writeValueAsBytes(root));
+    if (!root.isEmpty()) {
+      // In place, so that the file keeps its owner.
+      Files.write(file, stored.format().writer().apply(root));
+    }
   }
 
   /** Returns all of them, by stack. What a person has saved since is no problem any more. */
@@ -370,8 +373,8 @@ public final class Schedules {
   /** Whether a stack is to be backed up ahead of its schedule. */
   record Request(boolean due) {}
 
-  private JsonFile<Request> request(String stack) {
-    return new JsonFile<>(
+  private StateFile<Request> request(String stack) {
+    return StateFile.of(
         stacks.storage().stateFile(stack, "backup-due.json"), Request.class, new Request(false));
   }
 
@@ -531,7 +534,7 @@ public final class Schedules {
   }
 
   private void write() {
-    ObjectNode root = MAPPER.createObjectNode();
+    ObjectNode root = Mappers.STRICT.createObjectNode();
     entries.forEach(
         (stack, entry) -> {
           Schedule schedule = entry.schedule();
@@ -549,17 +552,16 @@ public final class Schedules {
           }
         });
     try {
-      SafeFile.createFolder(file.toAbsolutePath().resolveSibling(".").normalize());
-      SafeFile.write(
-          file, MAPPER.writerWithDefaultPrettyPrinter().writeValueAsBytes(root), "rw-------");
+      SafeFile.createFolder(file.path().toAbsolutePath().resolveSibling(".").normalize());
+      file.write(root);
     } catch (IOException e) {
-      throw failed(Message.of("action-write"), file, e);
+      throw failed(Message.of("action-write"), file.path(), e);
     }
   }
 
   private void read() {
     try {
-      JsonNode root = MAPPER.readTree(SafeFile.read(file, MAX_FILE));
+      JsonNode root = file.read();
       for (Map.Entry<String, JsonNode> field : root.properties()) {
         JsonNode node = field.getValue();
         attempts.put(field.getKey(), node.path("attempts").asInt());
@@ -582,7 +584,7 @@ public final class Schedules {
                 node.path("by_itself").asBoolean()));
       }
     } catch (IOException | DateTimeException | IllegalArgumentException e) {
-      throw failed(Message.of("action-read"), file, e);
+      throw failed(Message.of("action-read"), file.path(), e);
     }
   }
 

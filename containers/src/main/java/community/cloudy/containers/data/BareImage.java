@@ -2,6 +2,7 @@ package community.cloudy.containers.data;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import community.cloudy.base.Mappers;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.gossip.discovery.store.Sha256;
 import java.io.ByteArrayInputStream;
@@ -22,7 +23,7 @@ import org.apache.commons.compress.archivers.tar.TarConstants;
  * at the engine, since loading it takes longer than the start of a container.
  */
 final class BareImage {
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = Mappers.STRICT;
   private static final String MARK = Long.toHexString(ThreadLocalRandom.current().nextLong());
   // With the mark the layer is new, too: the engine would take one that a power cut has spoilt.
   private static final List<String> FOLDERS =

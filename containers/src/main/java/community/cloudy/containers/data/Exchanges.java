@@ -2,9 +2,11 @@ package community.cloudy.containers.data;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import community.cloudy.base.Mappers;
 import community.cloudy.base.Message;
 import community.cloudy.base.SafeFile;
+import community.cloudy.base.state.StateFile;
+import community.cloudy.base.state.StateFormat;
 import community.cloudy.containers.FileTrouble;
 import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.containers.engine.Engine;
@@ -30,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * that the next start takes back what a crash left half done.
  */
 public final class Exchanges {
-  private static final ObjectMapper JSON = new ObjectMapper();
+
   private static final String ENDING = ".restoring";
   private static final int MAX_NOTE = 1 << 20;
 
@@ -140,7 +142,7 @@ public final class Exchanges {
 
   /** Reads such a file. */
   public static Note read(Path file) throws IOException {
-    return JSON.readValue(SafeFile.read(file, MAX_NOTE), Note.class);
+    return stored(file).readExisting();
   }
 
   /** Returns those that a crash left in such files. */
@@ -324,10 +326,18 @@ public final class Exchanges {
     return note -> note.ifPresentOrElse(it -> save(file, it), () -> delete(file));
   }
 
+  private static StateFile<Note> stored(Path file) {
+    return new StateFile<>(
+        file,
+        StateFormat.json(Mappers.STRICT, Note.class),
+        new Note("", List.of(), Set.of(), false),
+        MAX_NOTE);
+  }
+
   private static void save(Path file, Note note) {
     try {
       SafeFile.createFolder(file.resolveSibling("."));
-      SafeFile.write(file, JSON.writeValueAsBytes(note), "rw-------");
+      stored(file).write(note);
     } catch (IOException e) {
       throw failed(Message.of("action-write-named", file), e);
     }

@@ -1,11 +1,11 @@
 package community.cloudy.containers.engine;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.ListContainersCmd;
 import com.github.dockerjava.api.command.TopContainerResponse;
 import com.github.dockerjava.api.exception.NotModifiedException;
 import com.github.dockerjava.api.model.Statistics;
+import community.cloudy.base.Mappers;
 import community.cloudy.base.Message;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -144,10 +144,9 @@ public final class ContainerApi {
     // The library's own "no" has an empty name, which the engine takes for no change.
     String[] parts = policy.split(":", 2);
     var parsed =
-        new ObjectMapper()
-            .convertValue(
-                Map.of("Name", parts[0], "MaximumRetryCount", parts.length > 1 ? parts[1] : "0"),
-                com.github.dockerjava.api.model.RestartPolicy.class);
+        Mappers.STRICT.convertValue(
+            Map.of("Name", parts[0], "MaximumRetryCount", parts.length > 1 ? parts[1] : "0"),
+            com.github.dockerjava.api.model.RestartPolicy.class);
     act(
         Message.of("action-change"),
         container,

@@ -2,8 +2,8 @@ package community.cloudy.containers.engine;
 
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.github.dockerjava.api.model.AuthConfig;
+import community.cloudy.base.Mappers;
 import community.cloudy.base.Message;
 import community.cloudy.containers.engine.EngineException.Code;
 import java.io.IOException;
@@ -32,7 +32,7 @@ final class RegistryCredentials {
   static Optional<AuthConfig> find(Path file, Optional<String> registry) {
     String name = registry.orElse(DEFAULT);
     try (InputStream in = Files.newInputStream(file)) {
-      JsonNode auths = new ObjectMapper().readTree(in.readNBytes(MAX_FILE)).path("auths");
+      JsonNode auths = Mappers.STRICT.readTree(in.readNBytes(MAX_FILE)).path("auths");
       String encoded = auths.path(name).path("auth").asText("");
       if (encoded.isEmpty()) {
         return Optional.empty();

@@ -1,12 +1,13 @@
 package community.cloudy.containers.images;
 
 import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import community.cloudy.base.Mappers;
 import community.cloudy.base.SafeFile;
+import community.cloudy.base.state.StateFile;
+import community.cloudy.base.state.StateFormat;
 import community.cloudy.containers.engine.Image;
 import community.cloudy.containers.engine.KeptName;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -23,40 +24,37 @@ import org.slf4j.LoggerFactory;
  */
 final class FetchedImages {
   private static final Logger log = LoggerFactory.getLogger(FetchedImages.class);
-  private static final ObjectMapper JSON = new ObjectMapper();
+
   private static final int MAX_FILE = 4 << 20;
   private static final int MAX_IMAGES = 5_000;
   private static final int MAX_NAMES = 20;
 
-  private final Path file;
+  private final StateFile<Map<String, Entry>> file;
   private final Map<String, Entry> entries = new TreeMap<>();
 
   /** What is known of one; {@code unused} are seconds. */
   private record Entry(Set<String> names, long unused) {}
 
   private FetchedImages(Path file) {
-    this.file = file;
+    this.file =
+        new StateFile<>(
+            file,
+            StateFormat.json(Mappers.STRICT, new TypeReference<Map<String, Entry>>() {}),
+            Map.of(),
+            MAX_FILE);
   }
 
   /** Reads {@code file}. Without one that can be read, nothing is known to be fetched. */
   static FetchedImages read(Path file) {
     FetchedImages images = new FetchedImages(file);
-    if (Files.exists(file)) {
-      try {
-        images.entries.putAll(
-            JSON.readValue(
-                SafeFile.read(file, MAX_FILE), new TypeReference<Map<String, Entry>>() {}));
-      } catch (IOException e) {
-        log.warn("Could not read which images were fetched: {}. They stay.", e.getMessage());
-      }
-    }
+    images.entries.putAll(images.file.get());
     return images;
   }
 
   void write() {
     try {
-      SafeFile.createFolder(file.toAbsolutePath().resolveSibling("."));
-      SafeFile.write(file, JSON.writeValueAsBytes(entries), "rw-------");
+      SafeFile.createFolder(file.path().toAbsolutePath().resolveSibling("."));
+      file.write(entries);
     } catch (IOException e) {
       log.warn("Could not write which images were fetched: {}.", e.getMessage());
     }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import community.cloudy.base.Mappers;
 import community.cloudy.containers.apps.AppCard;
 import community.cloudy.containers.apps.AppId;
 import community.cloudy.containers.apps.Language;
@@ -35,7 +36,7 @@ public record KeptStore(
     Instant fetched,
     List<AppCard> cards,
     List<StoreReading.LeftOut> leftOut) {
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = Mappers.STRICT;
 
   /** Copies the lists. */
   public KeptStore {

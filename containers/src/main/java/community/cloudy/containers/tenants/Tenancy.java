@@ -1,10 +1,10 @@
 package community.cloudy.containers.tenants;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import community.cloudy.base.Mappers;
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException.Code;
-import community.cloudy.base.SafeFile;
+import community.cloudy.base.state.StateFile;
+import community.cloudy.base.state.StateFormat;
 import community.cloudy.settings.Identifiers;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,13 +25,12 @@ import java.util.stream.Stream;
 
 /** The offer, the tenants, and which stacks are theirs. Thread-safe; reading takes no lock. */
 public final class Tenancy {
-  private static final ObjectMapper JSON =
-      new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+
   private static final int MAX_BYTES = 4 << 20;
   private static final int NAMES_EACH = 32;
   private static final int LABEL_LENGTH = 12;
 
-  private final Path file;
+  private final StateFile<Stored> file;
   private volatile Stored stored = new Stored(HostingOffer.OFF, List.of());
   private volatile Optional<Host> host = Optional.empty();
   private volatile Optional<Message> failure = Optional.empty();
@@ -52,11 +51,11 @@ public final class Tenancy {
 
   /** Reads {@code file}. A damaged one is refused: tenants' stacks would run as the owner's. */
   public Tenancy(Path file) {
-    this.file = file;
+    this.file =
+        new StateFile<>(
+            file, StateFormat.indentedJson(Mappers.LENIENT, Stored.class), stored, MAX_BYTES);
     try {
-      if (Files.exists(file)) {
-        stored = JSON.readValue(SafeFile.read(file, MAX_BYTES), Stored.class);
-      }
+      stored = this.file.read();
     } catch (IOException e) {
       throw new TenantException(Code.STORAGE, Message.of("not-read", file, e));
     }
@@ -255,11 +254,10 @@ public final class Tenancy {
       throw new TenantException(Code.FULL, Message.of("hosting-overcommitted"));
     }
     try {
-      SafeFile.write(
-          file, JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(next), "rw-------");
+      file.write(next);
     } catch (IOException e) {
       throw new TenantException(
-          Code.STORAGE, Message.of("part-file-failed", Message.of("action-write"), file, e));
+          Code.STORAGE, Message.of("part-file-failed", Message.of("action-write"), file.path(), e));
     }
     stored = next;
   }
@@ -271,7 +269,7 @@ public final class Tenancy {
 
   /** Returns when the offer, a tenant or their names last changed; empty if they never have. */
   public Optional<Instant> changed() {
-    return Optional.of(file.toFile().lastModified())
+    return Optional.of(file.path().toFile().lastModified())
         .filter(it -> it > 0)
         .map(Instant::ofEpochMilli);
   }

@@ -2,6 +2,7 @@ package community.cloudy.containers.backup.archive;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import community.cloudy.base.Mappers;
 import community.cloudy.containers.engine.EngineException;
 import community.cloudy.containers.engine.ImageReference;
 import java.io.FilterInputStream;
@@ -20,7 +21,7 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
  * which it was saved.
  */
 public final class ImageTar {
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = Mappers.STRICT;
   private static final int MAX_JSON = 1 << 20;
 
   private ImageTar() {}

@@ -3,6 +3,7 @@ package community.cloudy.containers.backup.repository;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import community.cloudy.base.Mappers;
 import community.cloudy.containers.backup.SavedEntry;
 import community.cloudy.containers.backup.archive.RawName;
 import java.io.BufferedInputStream;
@@ -24,7 +25,7 @@ import java.util.function.Consumer;
  * @param root a folder of it
  */
 public record NightFiles(Restic restic, String snapshot, String root) {
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = Mappers.STRICT;
   private static final int MAX_LINE = 64 * 1024;
 
   /**

@@ -2,6 +2,7 @@ package community.cloudy.containers.backup.repository;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import community.cloudy.base.Mappers;
 import community.cloudy.base.SafeFile;
 import community.cloudy.containers.backup.Manifest;
 import java.io.IOException;
@@ -29,7 +30,7 @@ public final class Notes {
   static final String FIRST_PASS = "first-pass";
 
   private static final Logger LOG = LoggerFactory.getLogger(Notes.class);
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = Mappers.STRICT;
   private static final String BEGUN = ".begun";
   private static final int MAX = 2 * Manifest.MAX;
 

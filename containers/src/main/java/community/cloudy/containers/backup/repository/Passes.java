@@ -2,6 +2,7 @@ package community.cloudy.containers.backup.repository;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import community.cloudy.base.Mappers;
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
 import community.cloudy.containers.Progress;
@@ -32,7 +33,7 @@ import java.util.function.UnaryOperator;
  * whatever still runs.
  */
 final class Passes implements AutoCloseable {
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = Mappers.STRICT;
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss").withZone(ZoneOffset.UTC);
   private static final int SOME_UNREAD = 3;

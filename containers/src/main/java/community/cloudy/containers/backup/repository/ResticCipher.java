@@ -1,7 +1,7 @@
 package community.cloudy.containers.backup.repository;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import community.cloudy.base.Mappers;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -44,7 +44,7 @@ public final class ResticCipher {
 
   /** Returns that of a repository's master key. */
   static ResticCipher of(Restic restic) throws IOException {
-    JsonNode key = new ObjectMapper().readTree(restic.run("cat", "masterkey", "--no-lock"));
+    JsonNode key = Mappers.STRICT.readTree(restic.run("cat", "masterkey", "--no-lock"));
     ByteBuffer keys = ByteBuffer.allocate(KEY_BYTES);
     for (String part : List.of("/encrypt", "/mac/k", "/mac/r")) {
       keys.put(Base64.getDecoder().decode(key.at(part).asText()));

@@ -1,7 +1,7 @@
 package community.cloudy.containers.backup.repository;
 
 import community.cloudy.base.SafeFile;
-import community.cloudy.containers.backup.JsonFile;
+import community.cloudy.base.state.StateFile;
 import community.cloudy.containers.backup.SavedStack;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,8 +36,8 @@ public final class Scrub {
   private final Repository repository;
   private final Restic restic;
   private final InstantSource clock;
-  private final JsonFile<Reading> reading;
-  private final JsonFile<Damage> damage;
+  private final StateFile<Reading> reading;
+  private final StateFile<Damage> damage;
 
   /**
    * How far the packs are read, in order of their names. Times are epoch seconds, 0 for never.
@@ -63,12 +63,12 @@ public final class Scrub {
     this.restic = restic;
     this.clock = clock;
     reading =
-        new JsonFile<>(
+        StateFile.of(
             restic.repository().resolveSibling("reading.json"),
             Reading.class,
             new Reading("", 0, 0, 0));
     damage =
-        new JsonFile<>(
+        StateFile.of(
             restic.repository().resolveSibling("damage.json"),
             Damage.class,
             new Damage(0, List.of(), Map.of()));

@@ -3,6 +3,7 @@ package community.cloudy.containers.backup.repository;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import community.cloudy.base.Mappers;
 import community.cloudy.containers.backup.Form;
 import community.cloudy.containers.backup.Manifest;
 import community.cloudy.containers.backup.SavedStack;
@@ -19,7 +20,7 @@ import java.util.Optional;
  * @param manifest what it holds; none of a first pass, which is no backup: an app wrote meanwhile
  */
 public record Snapshot(String name, String stack, long added, Optional<Manifest> manifest) {
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = Mappers.STRICT;
 
   /** Returns it as lists show it; empty if it is no backup. */
   public Optional<SavedStack> saved() {

@@ -1,7 +1,7 @@
 package community.cloudy.containers.backup.schedule;
 
+import community.cloudy.base.state.StateFile;
 import community.cloudy.containers.backup.Backups;
-import community.cloudy.containers.backup.JsonFile;
 import community.cloudy.containers.data.Census;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.stacks.Stacks;
@@ -36,8 +36,8 @@ public record Baseline(
   private static final int FEWEST_FILES = 10;
   private static final int TOLERATED_BACKUPS = 7;
 
-  public static JsonFile<Baseline> file(Stacks stacks, String stack) {
-    return new JsonFile<>(
+  public static StateFile<Baseline> file(Stacks stacks, String stack) {
+    return StateFile.of(
         stacks.storage().stateFile(stack, "backup-baseline.json"), Baseline.class, NONE);
   }
 

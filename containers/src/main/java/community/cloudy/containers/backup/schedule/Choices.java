@@ -1,11 +1,11 @@
 package community.cloudy.containers.backup.schedule;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import community.cloudy.base.Mappers;
 import community.cloudy.base.SafeFile;
+import community.cloudy.base.state.StateFile;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Set;
@@ -19,15 +19,15 @@ import org.slf4j.LoggerFactory;
  */
 public final class Choices {
   private static final Logger LOG = LoggerFactory.getLogger(Choices.class);
-  private static final ObjectMapper MAPPER = new ObjectMapper();
+
   private static final int MAX_FILE = 64 * 1024;
 
-  private final Path file;
+  private final StateFile<ObjectNode> file;
   private final Set<String> off = new TreeSet<>();
   private final Set<String> open = new TreeSet<>();
 
   private Choices(Path file) {
-    this.file = file;
+    this.file = StateFile.object(file, MAX_FILE);
   }
 
   /**
@@ -37,8 +37,8 @@ public final class Choices {
    */
   public static Choices read(Path file, Collection<String> before) throws IOException {
     Choices choices = new Choices(file);
-    if (Files.exists(file)) {
-      JsonNode root = MAPPER.readTree(SafeFile.read(file, MAX_FILE));
+    if (choices.file.exists()) {
+      JsonNode root = choices.file.read();
       root.path("off").forEach(name -> choices.off.add(name.asText()));
       root.path("open").forEach(name -> choices.open.add(name.asText()));
     } else {
@@ -83,16 +83,15 @@ public final class Choices {
   }
 
   private void write() {
-    ObjectNode root = MAPPER.createObjectNode();
+    ObjectNode root = Mappers.STRICT.createObjectNode();
     off.forEach(root.putArray("off")::add);
     open.forEach(root.putArray("open")::add);
     try {
-      SafeFile.createFolder(file.toAbsolutePath().resolveSibling(".").normalize());
-      SafeFile.write(
-          file, MAPPER.writerWithDefaultPrettyPrinter().writeValueAsBytes(root), "rw-------");
+      SafeFile.createFolder(file.path().toAbsolutePath().resolveSibling(".").normalize());
+      file.write(root);
     } catch (IOException e) {
       // The node runs on a full disk, too; the next choice writes all of them.
-      LOG.warn("Could not write {}: {}", file, e.getMessage());
+      LOG.warn("Could not write {}: {}", file.path(), e.getMessage());
     }
   }
 }

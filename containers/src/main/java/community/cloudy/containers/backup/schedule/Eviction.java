@@ -2,8 +2,8 @@ package community.cloudy.containers.backup.schedule;
 
 import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
+import community.cloudy.base.state.StateFile;
 import community.cloudy.containers.backup.Form;
-import community.cloudy.containers.backup.JsonFile;
 import community.cloudy.containers.backup.SavedStack;
 import community.cloudy.containers.backup.Schedules;
 import community.cloudy.containers.backup.Shelf;
@@ -26,14 +26,14 @@ public final class Eviction {
 
   private final Shelf shelf;
   private final Repository repository;
-  private final JsonFile<Schedules.Evicted> last;
+  private final StateFile<Schedules.Evicted> last;
   private final InstantSource clock;
 
   public Eviction(Shelf shelf, Repository repository, Path note, InstantSource clock) {
     this.shelf = shelf;
     this.repository = repository;
     this.clock = clock;
-    last = new JsonFile<>(note, Schedules.Evicted.class, new Schedules.Evicted(0, List.of()));
+    last = StateFile.of(note, Schedules.Evicted.class, new Schedules.Evicted(0, List.of()));
   }
 
   public Schedules.Evicted last() {

@@ -40,7 +40,7 @@ public record Survey(
     List<Place> places = List.copyOf(census.keySet());
     coverage.vanished(stack).forEach(place -> census.put(place, NOTHING));
     SavedStack saved = save.apply(places);
-    Baseline.file(stacks, stack).change(it -> it.after(saved.made(), reason, census));
+    Baseline.file(stacks, stack).changeIfIntact(it -> it.after(saved.made(), reason, census));
     coverage.saved(stack, shelf.manifest(saved.id()));
     return saved;
   }

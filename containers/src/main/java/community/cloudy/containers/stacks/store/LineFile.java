@@ -2,10 +2,8 @@ package community.cloudy.containers.stacks.store;
 
 import community.cloudy.base.Message;
 import community.cloudy.base.Printable;
-import community.cloudy.base.SafeFile;
+import community.cloudy.base.state.StateFile;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.TreeSet;
@@ -16,13 +14,7 @@ public record LineFile(Path file) {
 
   public Set<String> read() {
     try {
-      return Files.exists(file)
-          ? new TreeSet<>(
-              new String(SafeFile.read(file, MAX_BYTES), StandardCharsets.UTF_8)
-                  .lines()
-                  .filter(Printable::isPlain)
-                  .toList())
-          : Set.of();
+      return new TreeSet<>(stored().read().lines().filter(Printable::isPlain).toList());
     } catch (IOException e) {
       throw StackStore.failed(Message.of("action-read"), file, e);
     }
@@ -31,13 +23,16 @@ public record LineFile(Path file) {
   public void write(Set<String> lines) {
     try {
       if (lines.isEmpty()) {
-        Files.deleteIfExists(file);
+        stored().delete();
       } else if (!lines.equals(read())) {
-        SafeFile.write(
-            file, String.join("\n", lines).getBytes(StandardCharsets.UTF_8), "rw-------");
+        stored().write(String.join("\n", lines));
       }
     } catch (IOException e) {
       throw StackStore.failed(Message.of("action-write"), file, e);
     }
+  }
+
+  private StateFile<String> stored() {
+    return StateFile.text(file, MAX_BYTES);
   }
 }

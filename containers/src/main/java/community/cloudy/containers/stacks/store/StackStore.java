@@ -1,11 +1,11 @@
 package community.cloudy.containers.stacks.store;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import community.cloudy.base.Mappers;
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException.Code;
 import community.cloudy.base.SafeFile;
+import community.cloudy.base.state.StateFile;
 import community.cloudy.containers.FileTrouble;
 import community.cloudy.containers.access.AccessStore;
 import community.cloudy.containers.policy.Exceptions;
@@ -40,8 +40,7 @@ import java.util.stream.Stream;
  * any.
  */
 public final class StackStore {
-  private static final ObjectMapper JSON =
-      new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+
   public static final String RECORD = "stack.json";
   static final String WORK = ".work";
   private static final int MAX_RECORD = 1 << 20;
@@ -256,8 +255,9 @@ public final class StackStore {
     }
     Path file = state(name).resolve(RECORD);
     try {
-      ObjectNode json = JSON.readValue(SafeFile.read(file, MAX_RECORD), ObjectNode.class);
-      return new LegacyMarkers(this, name).read(JSON.treeToValue(json, Journal.class), json);
+      ObjectNode json = StateFile.object(file, MAX_RECORD).readExisting();
+      return new LegacyMarkers(this, name)
+          .read(Mappers.LENIENT.treeToValue(json, Journal.class), json);
     } catch (IOException e) {
       throw failed(Message.of("action-read"), file, e);
     }
@@ -267,11 +267,18 @@ public final class StackStore {
     Path file = state(name).resolve(RECORD);
     try {
       SafeFile.createFolder(state(name));
-      ObjectNode json = JSON.valueToTree(journal);
+      ObjectNode json = Mappers.LENIENT.valueToTree(journal);
       // An earlier release finishes an update by this field.
       json.put("intended", journal.state().intended());
-      StackFolder.write(
-          file, JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(json), "rw-------");
+      StateFile<ObjectNode> stored = StateFile.object(file, MAX_RECORD);
+      try {
+        stored.write(json);
+      } catch (IOException e) {
+        // A full disk must not fail what changes nothing.
+        if (!stored.get().toString().equals(json.toString())) {
+          throw e;
+        }
+      }
       unsaved.remove(name);
       new LegacyMarkers(this, name).delete();
     } catch (IOException e) {
@@ -315,7 +322,7 @@ public final class StackStore {
       return Exceptions.NONE;
     }
     try {
-      return Exceptions.parse(new String(SafeFile.read(file, MAX_BYTES), StandardCharsets.UTF_8));
+      return Exceptions.parse(StateFile.text(file, MAX_BYTES).read());
     } catch (IOException | IllegalArgumentException e) {
       throw failed(Message.of("action-read"), file, e);
     }
@@ -326,7 +333,7 @@ public final class StackStore {
     Path file = state(name).resolve("exceptions");
     try {
       SafeFile.createFolder(state(name));
-      SafeFile.write(file, exceptions.format().getBytes(StandardCharsets.UTF_8), "rw-------");
+      StateFile.text(file, MAX_BYTES).write(exceptions.format());
     } catch (IOException e) {
       throw failed(Message.of("action-write"), file, e);
     }

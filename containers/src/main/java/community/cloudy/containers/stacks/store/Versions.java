@@ -1,6 +1,7 @@
 package community.cloudy.containers.stacks.store;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import community.cloudy.base.Mappers;
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException.Code;
 import community.cloudy.base.SafeFile;
@@ -29,7 +30,7 @@ import java.util.stream.Stream;
  */
 public final class Versions {
   static final int KEPT = 20;
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = Mappers.STRICT;
   static final int MAX_RUN = 2 << 20;
 
   private final Path folder;

@@ -1,9 +1,9 @@
 package community.cloudy.services.bind;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import community.cloudy.base.Message;
 import community.cloudy.base.SafeFile;
+import community.cloudy.base.state.StateFile;
 import community.cloudy.services.bind.guifi.Documents;
 import community.cloudy.services.bind.named.ConfigFiles;
 import community.cloudy.services.bind.named.ConfigFiles.Numbered;
@@ -47,7 +47,7 @@ import org.slf4j.LoggerFactory;
  */
 final class Configuration {
   private static final Logger log = LoggerFactory.getLogger(Configuration.class);
-  private static final ObjectMapper JSON = new ObjectMapper();
+
   private static final String SETTINGS = "settings.json";
   private static final int MAX_SETTINGS = 64 << 20;
 
@@ -125,7 +125,7 @@ final class Configuration {
       return Optional.empty();
     }
     try {
-      JsonNode json = JSON.readTree(SafeFile.read(file, MAX_SETTINGS));
+      JsonNode json = StateFile.object(file, MAX_SETTINGS).read();
       return Optional.of(Settings.bind(BindSettings.class, json));
     } catch (SettingsException e) {
       // Another version of Cloudy wrote them.
@@ -231,8 +231,7 @@ final class Configuration {
     inUse = next;
     next.documents().keep(layout.documents());
     if (!isKept) {
-      byte[] settings = JSON.writeValueAsBytes(Settings.json(next.settings()));
-      SafeFile.write(file, settings, "rw-------");
+      StateFile.object(file, MAX_SETTINGS).write(Settings.json(next.settings()));
     }
   }
 

@@ -1,11 +1,12 @@
 package community.cloudy.services.peerstreamer;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import community.cloudy.base.Mappers;
 import community.cloudy.base.Message;
-import community.cloudy.base.SafeFile;
+import community.cloudy.base.state.StateFile;
+import community.cloudy.base.state.StateFormat;
 import community.cloudy.services.peerstreamer.Channel.Kind;
 import community.cloudy.services.peerstreamer.Channel.Origin;
 import community.cloudy.services.peerstreamer.Channel.Peer;
@@ -13,7 +14,6 @@ import community.cloudy.services.peerstreamer.Channel.Ports;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -27,16 +27,14 @@ import java.util.Optional;
  * @param path of the file
  */
 record ChannelFile(Path path) {
-  private static final ObjectMapper JSON = new ObjectMapper();
+
   private static final int MOST = 256 * 1024;
 
   List<Channel> read() {
-    if (!Files.exists(path)) {
-      return List.of();
-    }
+
     try {
       List<Channel> channels = new ArrayList<>();
-      for (JsonNode one : JSON.readTree(SafeFile.read(path, MOST)).path("channels")) {
+      for (JsonNode one : file().read().path("channels")) {
         channels.add(channel(one));
       }
       return channels;
@@ -51,7 +49,7 @@ record ChannelFile(Path path) {
     var list = json.putArray("channels");
     channels.forEach(channel -> list.add(json(channel)));
     try {
-      SafeFile.write(path, JSON.writeValueAsBytes(json), "rw-------");
+      file().write(json);
     } catch (IOException e) {
       throw new ServiceException(Code.FAILED, Message.of("not-written-make-room", path, e), e);
     }
@@ -111,5 +109,13 @@ record ChannelFile(Path path) {
         .put("meter", channel.ports().meter())
         .put("hls", channel.ports().hls());
     return json;
+  }
+
+  private StateFile<JsonNode> file() {
+    return new StateFile<>(
+        path,
+        StateFormat.json(Mappers.STRICT, JsonNode.class),
+        JsonNodeFactory.instance.objectNode(),
+        MOST);
   }
 }

@@ -3,6 +3,7 @@ package community.cloudy.services.peerstreamer;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import community.cloudy.base.Mappers;
 import community.cloudy.base.Message;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
@@ -31,7 +32,7 @@ record Conversion(boolean picture, boolean sound, String why) {
       "stream=codec_type,codec_name,pix_fmt,bit_rate:stream_disposition=attached_pic"
           + ":stream_side_data=rotation:format=bit_rate";
 
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = Mappers.STRICT;
   private static final Set<String> COLOURS = Set.of("yuv420p", "yuvj420p");
 
   /** How much of what a channel may carry is the picture; the rest is sound and packets. */

@@ -2,6 +2,7 @@ package community.cloudy.services.peerstreamer;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import community.cloudy.base.Mappers;
 import community.cloudy.base.Message;
 import community.cloudy.services.peerstreamer.Channel.Peer;
 import community.cloudy.services.spi.ServiceException;
@@ -20,7 +21,7 @@ import java.time.Duration;
  * WebRTC gateway; the daemon forgets who does not say every few seconds that it still watches.
  */
 final class NgDaemon {
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = Mappers.STRICT;
   private static final Duration ANSWERS = Duration.ofSeconds(5);
   private static final int MOST = 256 * 1024;
   private static final int OK = 200;

@@ -1,10 +1,10 @@
 package community.cloudy.services.syncthing;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import community.cloudy.base.Mappers;
 import community.cloudy.base.Message;
-import community.cloudy.base.SafeFile;
+import community.cloudy.base.state.StateFile;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
 import java.io.IOException;
@@ -34,7 +34,7 @@ import org.w3c.dom.Node;
  */
 final class ReceiveFirst {
   private static final Logger log = LoggerFactory.getLogger(ReceiveFirst.class);
-  private static final ObjectMapper JSON = new ObjectMapper();
+
   private static final int MOST = 4 << 20;
   private static final String RECEIVES = "receiveonly";
   private static final String FOLDER = "/rest/config/folders/";
@@ -58,7 +58,8 @@ final class ReceiveFirst {
    */
   record Held(String type, Instant since, Optional<Instant> whole, List<String> heard) {
     private ObjectNode json() {
-      ObjectNode json = JSON.createObjectNode().put("type", type).put("since", since.toString());
+      ObjectNode json =
+          Mappers.STRICT.createObjectNode().put("type", type).put("since", since.toString());
       whole.ifPresent(time -> json.put("whole", time.toString()));
       heard.forEach(json.putArray("heard")::add);
       return json;
@@ -89,7 +90,8 @@ final class ReceiveFirst {
     if (Files.exists(file)) {
       try {
         SortedMap<String, Held> all = new TreeMap<>();
-        JSON.readTree(SafeFile.read(file, MOST))
+        StateFile.object(file, MOST)
+            .read()
             .properties()
             .forEach(one -> all.put(one.getKey(), Held.of(one.getValue())));
         held = all;
@@ -117,10 +119,10 @@ final class ReceiveFirst {
   }
 
   private synchronized void write(SortedMap<String, Held> all) {
-    ObjectNode json = JSON.createObjectNode();
+    ObjectNode json = Mappers.STRICT.createObjectNode();
     all.forEach((id, one) -> json.set(id, one.json()));
     try {
-      SafeFile.write(file, JSON.writeValueAsBytes(json), "rw-------");
+      StateFile.object(file, MOST).write(json);
     } catch (IOException e) {
       throw new ServiceException(Code.FAILED, Message.of("not-written", file, e), e);
     }

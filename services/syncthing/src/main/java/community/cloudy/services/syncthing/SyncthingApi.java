@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import community.cloudy.base.Mappers;
 import community.cloudy.base.Message;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @see <a href="https://docs.syncthing.net/dev/rest.html">REST API</a>
  */
 final class SyncthingApi {
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = Mappers.STRICT;
   private static final int MOST = 16 << 20;
   private static final Duration CONNECT = Duration.ofSeconds(5);
   private static final Duration USUAL = Duration.ofSeconds(20);

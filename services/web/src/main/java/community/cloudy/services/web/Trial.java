@@ -2,6 +2,7 @@ package community.cloudy.services.web;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import community.cloudy.base.Mappers;
 import community.cloudy.base.Message;
 import community.cloudy.base.http.AnyIssuer;
 import community.cloudy.base.http.HttpConnection;
@@ -25,7 +26,7 @@ import javax.net.ssl.SSLSocket;
 
 /** Uses the door as a browser does, and sees whether it has the configuration that it should. */
 record Trial(Path conf) {
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = Mappers.STRICT;
   private static final int MILLIS = 5_000;
   private static final int MAX_ANSWER = 4096;
 

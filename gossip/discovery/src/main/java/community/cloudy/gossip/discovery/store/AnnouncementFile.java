@@ -5,11 +5,11 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
-import community.cloudy.base.SafeFile;
+import community.cloudy.base.state.StateFile;
+import community.cloudy.base.state.StateFormat;
 import community.cloudy.gossip.discovery.ServiceSpec;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
@@ -31,11 +31,16 @@ public final class AnnouncementFile {
                   .build())
           .build();
 
-  private final Path file;
+  private final StateFile<Content> file;
 
   /** Keeps it in {@code file}. */
   public AnnouncementFile(Path file) {
-    this.file = file;
+    this.file =
+        new StateFile<>(
+            file,
+            new StateFormat<Content>(AnnouncementFile::decode, AnnouncementFile::encode),
+            new Content(0, List.of()),
+            MAX_BYTES);
   }
 
   /**
@@ -53,20 +58,24 @@ public final class AnnouncementFile {
 
   /** Writes {@code services}, and that sequences up to {@code sequence} may be used. */
   public void write(long sequence, Collection<ServiceSpec> services) throws IOException {
+    file.write(new Content(sequence, List.copyOf(services)));
+  }
+
+  private static byte[] encode(Content content) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (JsonGenerator out = JSON.createGenerator(bytes)) {
       out.useDefaultPrettyPrinter();
       out.writeStartObject();
-      out.writeNumberField("sequence", sequence);
+      out.writeNumberField("sequence", content.sequence());
       out.writeArrayFieldStart("services");
-      for (ServiceSpec service : services) {
+      for (ServiceSpec service : content.services()) {
         SpecJson.write(service, out);
       }
       out.writeEndArray();
       out.writeEndObject();
       out.writeRaw('\n');
     }
-    SafeFile.write(file, bytes.toByteArray(), "rw-------");
+    return bytes.toByteArray();
   }
 
   /**
@@ -75,13 +84,12 @@ public final class AnnouncementFile {
    * @throws IOException if it cannot be read or is damaged; the message says where
    */
   public Content read() throws IOException {
-    if (!Files.exists(file)) {
-      return new Content(0, List.of());
-    }
-    try (JsonParser in = JSON.createParser(SafeFile.read(file, MAX_BYTES))) {
+    return file.read();
+  }
+
+  private static Content decode(byte[] bytes) throws IOException {
+    try (JsonParser in = JSON.createParser(bytes)) {
       return SpecJson.content(in);
-    } catch (IllegalArgumentException e) {
-      throw new IOException(String.valueOf(e.getMessage()), e);
     }
   }
 }

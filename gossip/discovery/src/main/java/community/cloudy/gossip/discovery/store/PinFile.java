@@ -1,11 +1,9 @@
 package community.cloudy.gossip.discovery.store;
 
-import community.cloudy.base.SafeFile;
+import community.cloudy.base.state.StateFile;
 import community.cloudy.gossip.discovery.NodeKey;
 import community.cloudy.gossip.serf.wire.Bytes;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -22,11 +20,11 @@ public final class PinFile {
   private static final Pattern LINE = Pattern.compile("([0-9a-f]{64}) (.{1,128})");
   private static final int MAX_BYTES = 8 << 20;
 
-  private final Path file;
+  private final StateFile<String> file;
 
   /** Keeps it in {@code file}. */
   public PinFile(Path file) {
-    this.file = file;
+    this.file = StateFile.text(file, MAX_BYTES);
   }
 
   /** Writes {@code pins}. */
@@ -39,7 +37,7 @@ public final class PinFile {
                     .append(' ')
                     .append(node)
                     .append('\n'));
-    SafeFile.write(file, text.toString().getBytes(StandardCharsets.UTF_8), "rw-------");
+    file.write(text.toString());
   }
 
   /**
@@ -49,12 +47,9 @@ public final class PinFile {
    */
   public Map<String, NodeKey> read() throws IOException {
     Map<String, NodeKey> pins = new LinkedHashMap<>();
-    if (!Files.exists(file)) {
-      return pins;
-    }
+
     int number = 0;
-    for (String line :
-        new String(SafeFile.read(file, MAX_BYTES), StandardCharsets.UTF_8).lines().toList()) {
+    for (String line : file.read().lines().toList()) {
       number++;
       Matcher matcher = LINE.matcher(line);
       if (!matcher.matches()) {

@@ -2,6 +2,7 @@ package community.cloudy.services.bind.named;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import community.cloudy.base.Mappers;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -17,7 +18,7 @@ import java.util.Set;
  * @param serial of what it has; empty if it could not load the zone
  */
 public record ServedZone(String name, String view, String type, Optional<Long> serial) {
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = Mappers.STRICT;
   private static final Set<String> VIEWS = Set.of("internal", "external");
 
   /**

@@ -2,6 +2,7 @@ package community.cloudy.services.bind.named;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import community.cloudy.base.Mappers;
 import community.cloudy.base.Message;
 import community.cloudy.services.spi.xml.Xml;
 import java.io.ByteArrayInputStream;
@@ -23,7 +24,7 @@ import java.util.TreeMap;
  */
 public record Statistics(
     SortedMap<String, String> facts, SortedMap<String, SortedMap<String, Long>> counters) {
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = Mappers.STRICT;
   private static final int MAX_ANSWER = 16 << 20;
   private static final Xml.Limits LIMITS = new Xml.Limits(16, 1_000_000, MAX_ANSWER, MAX_ANSWER);
   private static final int MILLIS = 3_000;

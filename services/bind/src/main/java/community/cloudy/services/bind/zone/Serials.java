@@ -1,13 +1,13 @@
 package community.cloudy.services.bind.zone;
 
 import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import community.cloudy.base.SafeFile;
+import community.cloudy.base.Mappers;
+import community.cloudy.base.state.StateFile;
+import community.cloudy.base.state.StateFormat;
 import community.cloudy.gossip.discovery.store.Sha256;
 import community.cloudy.services.bind.settings.View;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -30,7 +30,6 @@ public final class Serials {
   public static final String HERE = "served.json";
 
   private static final int MAX_FILE = 16 << 20;
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   private final Path file;
   private final Path here;
@@ -71,9 +70,15 @@ public final class Serials {
   }
 
   private static Map<String, Given> read(Path file) throws IOException {
-    return Files.exists(file)
-        ? JSON.readValue(SafeFile.read(file, MAX_FILE), new TypeReference<>() {})
-        : new TreeMap<>();
+    return stored(file).read();
+  }
+
+  private static StateFile<Map<String, Given>> stored(Path file) {
+    return new StateFile<>(
+        file,
+        StateFormat.json(Mappers.STRICT, new TypeReference<Map<String, Given>>() {}),
+        new TreeMap<>(),
+        MAX_FILE);
   }
 
   /**
@@ -126,9 +131,8 @@ public final class Serials {
   public void keep() throws IOException {
     given.putAll(next);
     next.clear();
-    byte[] json = JSON.writeValueAsBytes(given);
-    SafeFile.write(file, json, "rw-------");
-    SafeFile.write(here, json, "rw-------");
+    stored(file).write(given);
+    stored(here).write(given);
     isRestored = false;
   }
 

@@ -2,6 +2,7 @@ package community.cloudy.services.copies.neighbours;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import community.cloudy.base.Mappers;
 import community.cloudy.base.Printable;
 import community.cloudy.services.copies.http.Caller;
 import community.cloudy.services.copies.http.Caller.Answer;
@@ -24,7 +25,7 @@ import java.util.function.Supplier;
 /** A neighbour's store, called by the owner of copies there. Thread-safe. */
 final class Remote implements AutoCloseable {
   private static final int UNKNOWN_WORD = 401;
-  private static final ObjectMapper MAPPER = new ObjectMapper();
+  private static final ObjectMapper MAPPER = Mappers.STRICT;
 
   private final String node;
   private final AccessKey access;

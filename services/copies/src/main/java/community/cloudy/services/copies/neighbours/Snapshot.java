@@ -2,6 +2,7 @@ package community.cloudy.services.copies.neighbours;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import community.cloudy.base.Mappers;
 import community.cloudy.base.Message;
 import community.cloudy.containers.backup.SavedStack;
 import community.cloudy.services.spi.restore.Copy;
@@ -37,7 +38,7 @@ public record Snapshot(
   private static final String ARRIVAL = "arrival:";
   // With "stacks/NAME.tar" the first versions wrote a folder, which restic 0.18 does not take.
   private static final Pattern FILE = Pattern.compile("/(?:(node)|stacks[-/]([a-z0-9-]+))\\.tar");
-  private static final ObjectMapper MAPPER = new ObjectMapper();
+  private static final ObjectMapper MAPPER = Mappers.STRICT;
 
   /** Returns what a copy of a stack is called. */
   public static String ofStack(String stack) {

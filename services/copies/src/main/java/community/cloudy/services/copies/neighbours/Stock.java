@@ -2,6 +2,7 @@ package community.cloudy.services.copies.neighbours;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import community.cloudy.base.Mappers;
 import community.cloudy.gossip.discovery.store.Sha256;
 import community.cloudy.services.copies.http.Caller.Answer;
 import community.cloudy.services.copies.http.Caller.Sent;
@@ -20,7 +21,7 @@ import java.util.TreeSet;
  * content, so what a disk has changed shows without restic.
  */
 final class Stock {
-  private static final ObjectMapper MAPPER = new ObjectMapper();
+  private static final ObjectMapper MAPPER = Mappers.STRICT;
   private static final int MOST_LIST = 64 << 20;
   private static final int BUFFER = 64 * 1024;
 

@@ -2,6 +2,7 @@ package community.cloudy.services.copies.store;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import community.cloudy.base.Mappers;
 import community.cloudy.containers.process.Command;
 import community.cloudy.gossip.serf.DaemonThreads;
 import community.cloudy.services.copies.http.Wire;
@@ -51,7 +52,7 @@ final class RcloneStore implements OwnStore.Place {
   private static final int ANSWER_MILLIS = (int) Duration.ofMinutes(10).toMillis();
   private static final int MOST_LIST = 64 << 20;
 
-  private static final ObjectMapper MAPPER = new ObjectMapper();
+  private static final ObjectMapper MAPPER = Mappers.STRICT;
 
   private final Process process;
   private final String authorization;

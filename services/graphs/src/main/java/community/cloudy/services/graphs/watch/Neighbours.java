@@ -1,15 +1,15 @@
 package community.cloudy.services.graphs.watch;
 
 import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import community.cloudy.base.SafeFile;
+import community.cloudy.base.Mappers;
+import community.cloudy.base.state.StateFile;
+import community.cloudy.base.state.StateFormat;
 import community.cloudy.gossip.discovery.Service;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.services.graphs.model.Device;
 import community.cloudy.services.graphs.settings.Address;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,9 +31,8 @@ final class Neighbours {
   private static final Duration AGES = Duration.ofHours(6);
   private static final int MAX_FILE = 4 << 20;
   private static final int MAX_NAME = 30;
-  private static final ObjectMapper JSON = new ObjectMapper();
 
-  private final Path file;
+  private final StateFile<Map<String, Known>> file;
   private final Map<String, Known> known;
 
   /**
@@ -45,11 +44,13 @@ final class Neighbours {
   record Known(String address, long seen) {}
 
   Neighbours(Path file) throws IOException {
-    this.file = file;
-    known =
-        Files.exists(file)
-            ? JSON.readValue(SafeFile.read(file, MAX_FILE), new TypeReference<>() {})
-            : new TreeMap<>();
+    this.file =
+        new StateFile<>(
+            file,
+            StateFormat.json(Mappers.STRICT, new TypeReference<Map<String, Known>>() {}),
+            new TreeMap<>(),
+            MAX_FILE);
+    known = this.file.read();
   }
 
   /**
@@ -73,7 +74,7 @@ final class Neighbours {
     long oldest = now.minus(MEMORY).getEpochSecond();
     changed |= known.values().removeIf(node -> node.seen() < oldest);
     if (changed) {
-      SafeFile.write(file, JSON.writeValueAsBytes(known), "rw-------");
+      file.write(known);
     }
     List<Device> devices = new ArrayList<>();
     known.forEach((name, node) -> devices.add(device(name, node)));

@@ -1,12 +1,12 @@
 package community.cloudy.services.graphs.watch;
 
 import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import community.cloudy.base.SafeFile;
+import community.cloudy.base.Mappers;
+import community.cloudy.base.state.StateFile;
+import community.cloudy.base.state.StateFormat;
 import community.cloudy.services.graphs.model.Device;
 import community.cloudy.services.graphs.model.Port;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -32,7 +32,6 @@ final class Ports {
   private static final int MAX_NAMES = 4096;
   // A container gets another such name at each start.
   private static final Pattern OF_CONTAINER = Pattern.compile("veth[0-9a-f]{6,}");
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   private final Path file;
   private final Path markFile;
@@ -61,26 +60,33 @@ final class Ports {
   }
 
   private static Map<String, SortedMap<Integer, String>> read(Path file) throws IOException {
-    return Files.exists(file)
-        ? JSON.readValue(SafeFile.read(file, MAX_FILE), new TypeReference<>() {})
-        : new TreeMap<>();
+    return stored(file).read();
+  }
+
+  private static StateFile<Map<String, SortedMap<Integer, String>>> stored(Path file) {
+    return new StateFile<>(
+        file,
+        StateFormat.json(
+            Mappers.STRICT, new TypeReference<Map<String, SortedMap<Integer, String>>>() {}),
+        new TreeMap<>(),
+        MAX_FILE);
   }
 
   /** Keeps what is new. */
   void keep() throws IOException {
-    byte[] content;
-    byte[] known;
+    Map<String, SortedMap<Integer, String>> content = new LinkedHashMap<>();
+    Map<String, SortedMap<Integer, String>> known = new LinkedHashMap<>();
     synchronized (this) {
       if (!changed) {
         return;
       }
       changed = false;
-      content = JSON.writeValueAsBytes(names);
-      known = JSON.writeValueAsBytes(marks);
+      names.forEach((device, ports) -> content.put(device, new TreeMap<>(ports)));
+      marks.forEach((device, ports) -> known.put(device, new TreeMap<>(ports)));
     }
     try {
-      SafeFile.write(markFile, known, "rw-------");
-      SafeFile.write(file, content, "rw-------");
+      stored(markFile).write(known);
+      stored(file).write(content);
     } catch (IOException e) {
       synchronized (this) {
         changed = true;

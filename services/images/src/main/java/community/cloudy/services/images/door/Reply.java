@@ -1,6 +1,6 @@
 package community.cloudy.services.images.door;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import community.cloudy.base.Mappers;
 import community.cloudy.services.spi.web.Exchange;
 import java.io.IOException;
 import java.io.InputStream;
@@ -37,7 +37,7 @@ final class Reply {
   void refuse(int status, String reason) throws IOException {
     Map<String, ?> errors = Map.of("errors", List.of(Map.of("code", "DENIED", "message", reason)));
     with("Content-Type", "application/json");
-    bytes(status, new ObjectMapper().writeValueAsString(errors).getBytes(StandardCharsets.UTF_8));
+    bytes(status, Mappers.STRICT.writeValueAsString(errors).getBytes(StandardCharsets.UTF_8));
   }
 
   void bytes(int status, byte[] content) throws IOException {

@@ -2,6 +2,7 @@ package community.cloudy.services.images.fetch;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import community.cloudy.base.Mappers;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -20,7 +21,7 @@ import java.util.regex.Pattern;
  * @see <a href="https://distribution.github.io/distribution/spec/auth/token/">the protocol</a>
  */
 final class Tokens {
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = Mappers.STRICT;
   private static final Pattern FIELD = Pattern.compile("(realm|service|scope)=\"([^\"]{1,500})\"");
   private static final int MOST = 100;
   private static final int MAX_ANSWER = 64 * 1024;

@@ -1,29 +1,25 @@
 package community.cloudy.services.images.store;
 
 import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import community.cloudy.base.SafeFile;
+import community.cloudy.base.Mappers;
+import community.cloudy.base.state.StateFile;
+import community.cloudy.base.state.StateFormat;
 import community.cloudy.services.spi.Tally;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** How many bytes went to and came from whom, by month. Thread-safe. */
 public final class Ledger {
-  private static final Logger log = LoggerFactory.getLogger(Ledger.class);
-  private static final ObjectMapper JSON = new ObjectMapper();
+
   private static final int MAX_FILE = 1 << 20;
   private static final int MONTHS = 12;
   private static final int MOST_NODES = 1000;
 
-  private final Path file;
+  private final StateFile<Map<String, Month>> file;
   private final Supplier<String> month;
   private final Tally tally;
   private final TreeMap<String, Month> months = new TreeMap<>();
@@ -59,17 +55,14 @@ public final class Ledger {
    */
   public Ledger(Path file, Supplier<String> month, Tally tally) {
     this.tally = tally;
-    this.file = file;
+    this.file =
+        new StateFile<>(
+            file,
+            StateFormat.json(Mappers.STRICT, new TypeReference<Map<String, Month>>() {}),
+            new TreeMap<>(),
+            MAX_FILE);
     this.month = month;
-    if (Files.exists(file)) {
-      try {
-        months.putAll(
-            JSON.readValue(
-                SafeFile.read(file, MAX_FILE), new TypeReference<TreeMap<String, Month>>() {}));
-      } catch (IOException e) {
-        log.warn("Could not read what was shared: {}. It is counted anew.", e.getMessage());
-      }
-    }
+    months.putAll(this.file.get());
   }
 
   /** Counts what went to a node. */
@@ -124,11 +117,6 @@ public final class Ledger {
     if (isWritten) {
       return;
     }
-    try {
-      SafeFile.write(file, JSON.writeValueAsBytes(months), "rw-------");
-      isWritten = true;
-    } catch (IOException e) {
-      log.warn("Could not write what was shared: {}.", e.getMessage());
-    }
+    isWritten = file.tryWrite(months);
   }
 }

@@ -2,6 +2,7 @@ package community.cloudy.services.images.store;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import community.cloudy.base.Mappers;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
@@ -19,7 +20,7 @@ public record Manifest(String type, boolean isIndex, Map<Digest, Long> parts) {
   /** The most bytes of one: what registries take, too. */
   public static final int MOST = 4 << 20;
 
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = Mappers.STRICT;
   private static final Pattern TYPE = Pattern.compile("application/[A-Za-z0-9.+-]{1,100}");
 
   /** Copies the map. */

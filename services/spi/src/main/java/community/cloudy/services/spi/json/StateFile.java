@@ -2,17 +2,16 @@ package community.cloudy.services.spi.json;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.deser.std.FromStringDeserializer;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
+import community.cloudy.base.Mappers;
 import community.cloudy.base.Message;
-import community.cloudy.base.SafeFile;
+import community.cloudy.base.state.StateFormat;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -27,8 +26,8 @@ import java.util.function.UnaryOperator;
 public final class StateFile<T extends Record> {
   private static final int MOST = 4 << 20;
   private static final ObjectMapper MAPPER =
-      new ObjectMapper()
-          .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+      Mappers.LENIENT
+          .copy()
           .registerModule(
               new SimpleModule()
                   .addSerializer(Instant.class, ToStringSerializer.instance)
@@ -41,7 +40,7 @@ public final class StateFile<T extends Record> {
     }
   }
 
-  private final Path file;
+  private final community.cloudy.base.state.StateFile<T> file;
   private T now;
 
   private static final class Instants extends FromStringDeserializer<Instant> {
@@ -65,9 +64,11 @@ public final class StateFile<T extends Record> {
    * @throws ServiceException if it cannot be read
    */
   public StateFile(Path file, Class<T> type, T first) {
-    this.file = file;
+    this.file =
+        new community.cloudy.base.state.StateFile<>(
+            file, StateFormat.indentedJson(MAPPER, type), first, MOST);
     try {
-      now = Files.exists(file) ? MAPPER.readValue(SafeFile.read(file, MOST), type) : first;
+      now = this.file.read();
     } catch (IOException e) {
       throw new ServiceException(Code.FAILED, Message.of("state-file-not-read", file, e), e);
     }
@@ -83,10 +84,9 @@ public final class StateFile<T extends Record> {
     T next = change.apply(now);
     if (!next.equals(now)) {
       try {
-        SafeFile.write(
-            file, MAPPER.writerWithDefaultPrettyPrinter().writeValueAsBytes(next), "rw-------");
+        file.write(next);
       } catch (IOException e) {
-        throw new ServiceException(Code.FAILED, Message.of("not-written", file, e), e);
+        throw new ServiceException(Code.FAILED, Message.of("not-written", file.path(), e), e);
       }
       now = next;
     }

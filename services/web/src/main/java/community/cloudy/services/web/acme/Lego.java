@@ -2,7 +2,7 @@ package community.cloudy.services.web.acme;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import community.cloudy.base.Mappers;
 import community.cloudy.base.Message;
 import community.cloudy.base.SafeFile;
 import community.cloudy.containers.process.Command;
@@ -102,7 +102,7 @@ record Lego(Path folder, PublicCertificateSettings settings, ZoneServers servers
       exchange.answer(403);
     } else if (exchange.path().equals("/present")) {
       Optional<Message> problem =
-          servers.publish(new ObjectMapper().readTree(exchange.text()).path("value").asText());
+          servers.publish(Mappers.STRICT.readTree(exchange.text()).path("value").asText());
       exchange.answer(problem.isEmpty() ? 200 : 502, problem.map(Message::toString).orElse(""));
     } else {
       // Nothing to clean up: challenges expire.

@@ -1,12 +1,10 @@
 package community.cloudy.services.web.login;
 
 import community.cloudy.base.Message;
-import community.cloudy.base.SafeFile;
+import community.cloudy.base.state.StateFile;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Supplier;
 
@@ -17,9 +15,7 @@ public record KeptText(Path file) {
   /** Returns it; empty if there is none. */
   public String read() {
     try {
-      return Files.exists(file)
-          ? new String(SafeFile.read(file, MOST), StandardCharsets.UTF_8)
-          : "";
+      return StateFile.text(file, MOST).read();
     } catch (IOException e) {
       throw failed(Message.of("action-read"), e);
     }
@@ -38,7 +34,7 @@ public record KeptText(Path file) {
   /** Puts another in its place. */
   public void write(String text) {
     try {
-      SafeFile.write(file, text.getBytes(StandardCharsets.UTF_8), "rw-------");
+      StateFile.text(file, MOST).write(text);
     } catch (IOException e) {
       throw failed(Message.of("action-write"), e);
     }

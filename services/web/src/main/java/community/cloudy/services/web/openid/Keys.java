@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import community.cloudy.base.Mappers;
 import community.cloudy.services.web.login.KeptText;
 import community.cloudy.services.web.login.Opaque;
 import java.io.IOException;
@@ -35,7 +36,7 @@ final class Keys {
   private static final Duration LIFE = Duration.ofDays(90);
   private static final int SHOWN = 2;
   private static final int BITS = 2048;
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON = Mappers.STRICT;
 
   private final KeptText file;
   private final InstantSource clock;

@@ -1,0 +1,20 @@
+package community.cloudy.base;
+
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+
+/** The shared JSON mappers. Never configure one: derive a reader, a writer or a copy. */
+public final class Mappers {
+  /** Jackson's defaults: an unknown field is an error. */
+  public static final ObjectMapper STRICT = new ObjectMapper();
+
+  /** Ignores unknown fields, which a newer release may have written. */
+  public static final ObjectMapper LENIENT =
+      new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+
+  /** Ignores unknown fields, but no component of a record may be null. */
+  public static final ObjectMapper NON_NULL =
+      LENIENT.copy().enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
+
+  private Mappers() {}
+}
