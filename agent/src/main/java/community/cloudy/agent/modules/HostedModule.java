@@ -21,6 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -38,6 +40,7 @@ final class HostedModule<C extends Record, I extends ServiceInstance<C>> {
   private static final Logger log = LoggerFactory.getLogger(HostedModule.class);
   private static final Duration FIRST_WAIT = Duration.ofSeconds(5);
   private static final Duration LAST_WAIT = Duration.ofMinutes(5);
+  private static final int START_SECONDS = 15;
   private static final int MAX_ISSUES = 1000;
   private static final int MAX_TEXT = 2000;
 
@@ -52,6 +55,7 @@ final class HostedModule<C extends Record, I extends ServiceInstance<C>> {
   private volatile Message reason = Message.of("module-disabled");
   private volatile Shown shown;
   private volatile Map<String, String> notAnnounced = Map.of();
+  private volatile CountDownLatch started = new CountDownLatch(0);
   private int failures;
   private Instant nextStart = Instant.MIN;
 
@@ -101,9 +105,18 @@ final class HostedModule<C extends Record, I extends ServiceInstance<C>> {
       log.info("Module reloaded module={}", id());
       return;
     }
-    end(Phase.WAITING, Message.of("about-to-start"));
-    config = wanted;
-    begin();
+    beginAnew(wanted);
+  }
+
+  private void beginAnew(Optional<ModuleConfig> wanted) {
+    started = new CountDownLatch(1);
+    try {
+      end(Phase.WAITING, Message.of("about-to-start"));
+      config = wanted;
+      begin();
+    } finally {
+      started.countDown();
+    }
   }
 
   /** Has it do the same as before under what has changed around it: the node's address. */
@@ -163,6 +176,10 @@ final class HostedModule<C extends Record, I extends ServiceInstance<C>> {
     if (phase != Phase.RUNNING) {
       begin();
     }
+    demandRunning();
+  }
+
+  private void demandRunning() {
     if (phase != Phase.RUNNING) {
       throw new ServiceException(Code.UNAVAILABLE, reason);
     }
@@ -176,8 +193,8 @@ final class HostedModule<C extends Record, I extends ServiceInstance<C>> {
 
   synchronized void restart() {
     demandEnabled();
-    end(Phase.WAITING, Message.of("about-to-start"));
-    start();
+    beginAnew(config);
+    demandRunning();
   }
 
   private void demandEnabled() {
@@ -210,11 +227,16 @@ final class HostedModule<C extends Record, I extends ServiceInstance<C>> {
   }
 
   /**
-   * Returns it at work.
+   * Returns it at work. Waits briefly for one that is starting, whose service may answer already.
    *
    * @throws ServiceException if it is not
    */
   I atWork() {
+    try {
+      boolean unused = started.await(START_SECONDS, TimeUnit.SECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
     Optional<I> running = instance;
     if (running.isPresent()) {
       return running.get();
