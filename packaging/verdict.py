@@ -6,6 +6,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 CANNOT = 77  # The exit code of a script that says why it cannot run here.
+MOST_SAID = 500
 
 
 def listed(file: Path) -> dict[str, str]:
@@ -32,6 +33,7 @@ class Verdict:
     passed: int = 0
     failed: int = 0
     skipped: list[tuple[str, str]] = field(default_factory=list)
+    failures: list[str] = field(default_factory=list)
 
     def add(self, task: str, code: int, reports: Path, retried: tuple[str, ...] = ()) -> None:
         """Counts a process, except for the classes in it whose second run counts instead."""
@@ -49,10 +51,13 @@ class Verdict:
                 self.passed += 1
             else:
                 self.failed += 1
+                said = " ".join(word for part in case for word in part.get("message", "").split())
+                self.failures.append(f"{owner}#{case.attrib['name']}: {said[:MOST_SAID]}")
         if code == CANNOT:
             self.skipped.append((task, last_line(reports / "output") or "it cannot run here"))
         elif code != 0 and self.failed == before and not retried:
             self.failed += 1
+            self.failures.append(f"{task}: {last_line(reports / 'output')[:MOST_SAID]}")
         elif code == 0 and not cases:
             self.passed += 1
 

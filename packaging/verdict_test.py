@@ -45,6 +45,12 @@ class VerdictTest(unittest.TestCase):
         self.verdict.add("A", 0, self.report(A=""))
         self.assertEqual(str(self.verdict), "1 passed, 1 failed, 0 skipped")
 
+    def test_each_failure_is_named_with_its_reason(self) -> None:
+        (self.folder / "output").write_text("booted\nno answer\n")
+        self.verdict.add("script", 1, self.folder)
+        self.verdict.add("batch", 1, self.report(A='<failure message="too&#10;  few"/>', B=""))
+        self.assertEqual(self.verdict.failures, ["script: no answer", "A#works(): too few"])
+
     def test_a_list_needs_reasons(self) -> None:
         (self.folder / "list").write_text("# A comment\nagent/SyncIT\n")
         with self.assertRaisesRegex(SystemExit, "no reason for agent/SyncIT"):

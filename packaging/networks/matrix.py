@@ -84,13 +84,12 @@ def main() -> int:
             except Failure as failure:
                 for host in lab.hosts:
                     print(host.name, *host.log("agent").splitlines()[-12:], sep="\n  ")
-                print(failure, flush=True)
-                passed.append("FAILED")
+                passed.append(" ".join(f"FAILED: {failure}".split()))
             finally:
                 lab.close()
     for network, passed in results.items():
         print(f"{network:10} {', '.join(passed)}")
-    return int(any("FAILED" in passed for passed in results.values()))
+    return int(any(passed[-1].startswith("FAILED") for passed in results.values()))
 
 
 if __name__ == "__main__":
