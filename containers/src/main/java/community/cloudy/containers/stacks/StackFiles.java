@@ -75,8 +75,13 @@ public record StackFiles(SortedMap<String, byte[]> content) {
 
   /** Returns these with one more, or another content of one. */
   public StackFiles with(String path, byte[] bytes) {
+    return with(Map.of(path, bytes));
+  }
+
+  /** Returns these with {@code others} laid over them. */
+  public StackFiles with(Map<String, byte[]> others) {
     TreeMap<String, byte[]> more = new TreeMap<>(content);
-    more.put(path, bytes);
+    more.putAll(others);
     return new StackFiles(more);
   }
 

@@ -393,10 +393,28 @@ final class RollbackIT {
     Path users =
         Files.writeString(node.stacks().queries().home(stack).resolve("users"), "ana, pau");
 
-    assertThatThrownBy(() -> update(app("false", data, mount), Progress.NONE))
-        .hasMessageContaining("is back");
+    assertThatThrownBy(() -> update(app("echo eva >/users; false", data, mount), Progress.NONE))
+        .hasMessageContainingAll("is back", "kept as version 4");
 
     assertThat(users).hasContent("ana, pau");
+    assertThat(node.stacks().storage().stateFile(stack, "versions/000004/files/users"))
+        .hasContent("eva");
+  }
+
+  @Test
+  void whatTheAppWritesIntoAnUploadedFileAsItStopsSurvivesAnUpdateWithItsOwner() throws Exception {
+    String mount = "'./log:/log'";
+    String logging = "trap 'printf %s >>/log; chown 1234 /log; exit 0' TERM";
+    update(app(logging.formatted("b"), data, mount).with("log", "a"), Progress.NONE);
+    Path log = node.stacks().queries().home(stack).resolve("log");
+
+    update(app(logging.formatted("c"), data, mount), Progress.NONE);
+    assertThat(log).hasContent("ab");
+    assertThat(Files.getAttribute(log, "unix:uid")).isEqualTo(1234);
+
+    assertThatThrownBy(() -> update(app("false", data, mount), Progress.NONE))
+        .hasMessageContaining("is back");
+    assertThat(log).hasContent("abc");
   }
 
   @Test

@@ -151,6 +151,9 @@ final class EngineActions implements StackActions {
   private void apply(Context context) {
     int version = context.record().intended();
     Saving saving = context.saving().orElse(Saving.NONE);
+    if (context.record().operation().has(Flag.STARTED) && context.record().previous() != 0) {
+      keepWritten(context.record());
+    }
     writeFiles(version);
     if (context.record().up()) {
       runtime.bringUp(
@@ -169,7 +172,7 @@ final class EngineActions implements StackActions {
   }
 
   private void writeFiles(int version) {
-    store.folder(name, store.journal(name)).write(store.versions(name).files(version));
+    store.folder(name, store.journal(name)).write(new WritableFiles(name, store).toWrite(version));
   }
 
   private boolean putBack(String backup, Progress progress) {
@@ -193,8 +196,18 @@ final class EngineActions implements StackActions {
 
   private void revert(StackRecord record) {
     if (record.intended() != 0 && record.previous() != 0) {
-      StackFiles files = store.versions(name).files(record.previous());
+      keepWritten(record);
+      StackFiles files = new WritableFiles(name, store).toWrite(record.previous());
       new StackStorage(store, applied, holds, engine).writeBack(name, files);
+    }
+  }
+
+  /** A full disk must not keep the app down. */
+  private void keepWritten(StackRecord record) {
+    try {
+      new WritableFiles(name, store).keepWritten(record.intended(), record.previous());
+    } catch (StackException e) {
+      log.warn("written files not kept name={} reason={}", name, e.getMessage());
     }
   }
 

@@ -2,7 +2,6 @@ package community.cloudy.containers.stacks.controller;
 
 import community.cloudy.base.Message;
 import community.cloudy.containers.Progress;
-import community.cloudy.containers.data.HostData;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.data.StackData;
 import community.cloudy.containers.engine.Container;
@@ -42,6 +41,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -216,7 +216,7 @@ public final class Updates {
 
   public void update(String name, StackFiles files, String by, Saving saving, Progress progress) {
     if (!files.content().isEmpty()) {
-      keepWhatTheAppWrote(name, files, by);
+      keepWhatTheAppWrote(name, files.content().keySet(), by);
     }
     Journal journal = store.journal(name);
     // One that never came up is to come up; one that was taken down stays so.
@@ -246,7 +246,13 @@ public final class Updates {
     images(name).adopt();
     // Before the operation, whose backup stops the stack.
     List<ImagePin> pins = images(name).choose(known, model, all, saving, progress);
-    run(name, known, keep(name, known, all, resolved.text(), pins, by), saving, progress);
+    run(
+        name,
+        known,
+        keep(name, known, all, resolved.text(), pins, by),
+        files.content().keySet(),
+        saving,
+        progress);
   }
 
   private VersionImages images(String name) {
@@ -262,6 +268,7 @@ public final class Updates {
   /** Brings the applied files up with other images, as a new version. */
   public void renew(String name, List<ImagePin> pins, String by, Saving saving, Progress progress) {
     stacks.layers().requireNone(name);
+    keepWhatTheAppWrote(name, Set.of(), by);
     Journal journal = store.journal(name).up(true);
     Versions versions = store.versions(name);
     int version =
@@ -273,10 +280,17 @@ public final class Updates {
             pins,
             by);
     controllers.runtime(name).fetch(version, progress);
-    run(name, journal, version, saving, progress);
+    run(name, journal, version, Set.of(), saving, progress);
   }
 
-  private void run(String name, Journal journal, int version, Saving saving, Progress progress) {
+  /** Applies a version, whose files named {@code given} replace what the app has written. */
+  private void run(
+      String name,
+      Journal journal,
+      int version,
+      Set<String> given,
+      Saving saving,
+      Progress progress) {
     Operation.Kind restore = journal.trial() ? Operation.Kind.RESTORE_TEST : Operation.Kind.RESTORE;
     Operation operation =
         Operation.of(saving.restores() ? restore : Operation.Kind.UPDATE, version)
@@ -286,7 +300,9 @@ public final class Updates {
       store.write(name, journal.with(StackRecord.NEW.with(operation)));
     }
     Set<String> mounted = stacks.volumes().mounted(name);
-    controllers.of(name).run(operation, saving, progress);
+    boolean updates = operation.kind() == Operation.Kind.UPDATE && journal.applied() != 0;
+    Runnable keep = () -> keepLateWrites(name, journal.applied(), version, given, progress);
+    controllers.of(name).run(operation, updates ? new AfterBackup(saving, keep) : saving, progress);
     if (operation.kind() == Operation.Kind.UPDATE) {
       warnIfTied(name, progress);
       warnIfDataStayBehind(name, mounted, progress);
@@ -345,36 +361,41 @@ public final class Updates {
    * Makes part of the applied version what has changed in files that the app may write, unless they
    * are {@code given} anew. A rollback would otherwise overwrite it.
    */
-  private void keepWhatTheAppWrote(String name, StackFiles given, String by) {
+  private void keepWhatTheAppWrote(String name, Set<String> given, String by) {
     Journal journal = store.journal(name);
     if (journal.applied() == 0) {
       return;
     }
     Versions versions = store.versions(name);
-    Path home = store.folder(name, journal).path();
-    Set<Path> writable = HostData.writable(store.lastRun(name));
-    StackFiles applied = versions.files(journal.applied());
-    StackFiles now = applied;
-    for (Map.Entry<String, byte[]> file : stacks.current(name, journal).content().entrySet()) {
-      if (!given.content().containsKey(file.getKey())
-          && applied.content().containsKey(file.getKey())
-          && writable.stream()
-              .anyMatch(it -> !home.startsWith(it) && home.resolve(file.getKey()).startsWith(it))) {
-        now = now.with(file.getKey(), file.getValue());
-      }
-    }
-    if (!now.hash().equals(applied.hash())) {
+    Map<String, byte[]> written = new WritableFiles(name, store).changed(journal.applied());
+    written.keySet().removeAll(given);
+    if (!written.isEmpty()) {
       int version =
           keep(
               name,
               journal,
-              now,
+              versions.files(journal.applied()).with(written),
               versions.runText(journal.applied()),
               versions.images(journal.applied()),
               by);
       versions.outcome(version, "applied");
       controllers.of(name).update(it -> it.withApplied(version));
     }
+  }
+
+  /** The app has run on since the version was made: during the download, and until it stopped. */
+  private void keepLateWrites(
+      String name, int applied, int next, Set<String> given, Progress progress) {
+    WritableFiles files = new WritableFiles(name, store);
+    if (Collections.disjoint(files.changed(applied).keySet(), files.changed(next).keySet())) {
+      return;
+    }
+    controllers.of(name).halt(progress);
+    Map<String, byte[]> written = files.changed(next);
+    written.keySet().retainAll(files.changed(applied).keySet());
+    store.versions(name).amend(applied, written);
+    written.keySet().removeAll(given);
+    store.versions(name).amend(next, written);
   }
 
   public void replace(String name, StackFiles files, String by, Saving saving, Progress progress) {
@@ -392,9 +413,15 @@ public final class Updates {
     if (store.journal(name).up()) {
       controllers.runtime(name).fetch(version, progress);
     }
-    keepWhatTheAppWrote(name, new StackFiles(new TreeMap<>()), "cloudy");
+    keepWhatTheAppWrote(name, Set.of(), "cloudy");
     store.versions(name).require(version);
-    run(name, store.journal(name), version, saving, progress);
+    run(
+        name,
+        store.journal(name),
+        version,
+        store.versions(name).files(version).content().keySet(),
+        saving,
+        progress);
   }
 
   private StackFiles whole(
@@ -428,7 +455,7 @@ public final class Updates {
     }
     // Its first start failed: try again, with what its tags mean by now.
     store.versions(name).images(version, List.of());
-    run(name, journal.up(true), version, Saving.NONE, progress);
+    run(name, journal.up(true), version, Set.of(), Saving.NONE, progress);
   }
 
   /** Moves its volumes to a disk; {@code allow} lets the stack have their folder there. */

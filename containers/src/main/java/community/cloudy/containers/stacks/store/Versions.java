@@ -18,6 +18,7 @@ import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -97,12 +98,24 @@ public final class Versions {
     return number;
   }
 
+  /** Gives some files of a version the content that its app has written into them. */
+  public void amend(int number, Map<String, byte[]> written) {
+    if (!written.isEmpty()) {
+      StackFiles files = files(number).with(written);
+      new StackFolder(path(number).resolve("files")).write(files);
+      describe(number, files.hash(), get(number).outcome());
+    }
+  }
+
   /** Records what became of a version. */
   public void outcome(int number, String outcome) {
+    describe(number, get(number).hash(), outcome);
+  }
+
+  private void describe(int number, String hash, String outcome) {
     Version version = get(number);
     try {
-      about(
-          path(number), new About(version.at().toString(), version.by(), version.hash(), outcome));
+      about(path(number), new About(version.at().toString(), version.by(), hash, outcome));
     } catch (IOException e) {
       throw StackStore.failed(Message.of("action-write"), path(number), e);
     }
