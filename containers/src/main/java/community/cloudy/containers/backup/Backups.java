@@ -176,11 +176,12 @@ public final class Backups {
 
   /** Deletes a backup. What it alone had in the repository is freed soon after. */
   public void delete(String id) {
-    for (String stack : stacks.names()) {
-      if (id.startsWith(stack + "_") && stacks.storage().needsBackup(stack, id)) {
-        throw new BackupException(
-            RefusedException.Code.CONFLICT, Message.of("backup-needed-for-undo", id, stack));
-      }
+    Optional<String> needing =
+        SavedStack.stackOf(id)
+            .filter(stack -> stacks.keeps(stack) && stacks.storage().needsBackup(stack, id));
+    if (needing.isPresent()) {
+      throw new BackupException(
+          RefusedException.Code.CONFLICT, Message.of("backup-needed-for-undo", id, needing.get()));
     }
     shelf.delete(id);
     DaemonThreads.start("backup-tidying", () -> repository.tidy(true));
@@ -238,7 +239,7 @@ public final class Backups {
 
       @Override
       public boolean putBack() {
-        saved.ifPresent(backup -> undo.putBack(stack, backup.id(), progress));
+        saved.ifPresent(backup -> undo.putBack(stack, backup.id(), Optional.empty(), progress));
         return saved.isPresent();
       }
     };

@@ -29,9 +29,10 @@ public interface UpdateBackups {
   /**
    * Exchanges the stopped stack's data for those of a backup.
    *
+   * @param present the id of a backup that has the data exactly as they are
    * @throws StackException with {@link #SHARED_DATA_CHANGED} if only the owner can decide that
    */
-  void putBack(String stack, String id, Progress progress);
+  void putBack(String stack, String id, Optional<String> present, Progress progress);
 
   /** Makes the places of an exchange that cannot be moved back equal to its backup, for good. */
   void recover(String stack, Exchanges.Partial exchange, Progress progress);

@@ -79,7 +79,7 @@ record OtherWriters(Engine engine, Stacks stacks, String stack) {
     return engine
         .volumes()
         .find(volume)
-        .map(it -> it.options().get("device"))
-        .filter(it -> it.startsWith("/"));
+        .flatMap(it -> RestoreTargets.device(it.options()))
+        .map(Path::toString);
   }
 }

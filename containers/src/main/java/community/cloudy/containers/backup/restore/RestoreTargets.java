@@ -158,7 +158,8 @@ final class RestoreTargets {
     return options;
   }
 
-  private static Optional<Path> device(Map<String, String> options) {
+  /** Returns the folder that a volume with these driver options is bound to. */
+  static Optional<Path> device(Map<String, String> options) {
     return Optional.ofNullable(options.get("device"))
         .filter(it -> it.startsWith("/") && options.getOrDefault("o", "").contains("bind"))
         .map(Path::of);

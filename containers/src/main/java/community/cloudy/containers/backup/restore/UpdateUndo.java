@@ -22,7 +22,6 @@ import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.Stacks;
 import community.cloudy.containers.stacks.UpdateBackups;
 import java.io.IOException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -31,8 +30,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,15 +43,9 @@ public final class UpdateUndo implements UpdateBackups {
   /** A rollback only brings back what was on the disk before. */
   private static final DiskFloor ALL_SPACE = new DiskFloor(0);
 
-  /** A rollback follows its backup at once. After any wait, the data may have changed. */
-  private static final Duration AT_ONCE = Duration.ofSeconds(3);
-
   private final Backups backups;
   private final Engine engine;
   private final Stacks stacks;
-  private final Map<String, Saved> justSaved = new ConcurrentHashMap<>();
-
-  private record Saved(String id, long nanos) {}
 
   /** Lends these backups. */
   public UpdateUndo(Backups backups, Engine engine, Stacks stacks) {
@@ -85,9 +78,7 @@ public final class UpdateUndo implements UpdateBackups {
     if (!shared.isEmpty()) {
       replaced.addAll(DataRestore.saved(shared, backups.manifest(before)));
     }
-    String id = saveStopped(stack, Manifest.FAILED_UPDATE, replaced, progress);
-    justSaved.put(stack, new Saved(id, System.nanoTime()));
-    return id;
+    return saveStopped(stack, Manifest.FAILED_UPDATE, replaced, progress);
   }
 
   @Override
@@ -152,13 +143,11 @@ public final class UpdateUndo implements UpdateBackups {
   }
 
   @Override
-  public void putBack(String stack, String id, Progress progress) {
-    Optional<Manifest> present =
-        Optional.ofNullable(justSaved.remove(stack))
-            .filter(it -> System.nanoTime() - it.nanos() < AT_ONCE.toNanos())
-            .map(it -> backups.manifest(it.id()));
+  public void putBack(String stack, String id, Optional<String> present, Progress progress) {
     read(
         id,
+        // The backup that was just made has checked the repository.
+        present.isPresent() ? backups::open : backups.integrity()::open,
         progress,
         (backup, damaged) -> {
           Restoring restoring = restoring(stack, backup, progress).passingOver(damaged);
@@ -172,7 +161,10 @@ public final class UpdateUndo implements UpdateBackups {
                   Message.of("rollback-shared-data", targets.label(shared), id, id));
             }
           }
-          restoring.exchange(DataRestore.Purpose.ROLLBACK, Optional.of(backup.manifest()), present);
+          restoring.exchange(
+              DataRestore.Purpose.ROLLBACK,
+              Optional.of(backup.manifest()),
+              present.map(backups::manifest));
         });
     LOG.info("data put back stack={} id={}", stack, id);
   }
@@ -181,6 +173,7 @@ public final class UpdateUndo implements UpdateBackups {
   public void recover(String stack, Exchanges.Partial exchange, Progress progress) {
     read(
         exchange.backup(),
+        backups.integrity()::open,
         progress,
         (backup, damaged) -> {
           DataRestore restore =
@@ -208,9 +201,13 @@ public final class UpdateUndo implements UpdateBackups {
   }
 
   /** Hands a backup to {@code restore}, and reports the damaged files that this lists. */
-  private void read(String id, Progress progress, BiConsumer<Opened, List<String>> restore) {
+  private void read(
+      String id,
+      Function<String, Opened> opening,
+      Progress progress,
+      BiConsumer<Opened, List<String>> restore) {
     List<String> damaged = new ArrayList<>();
-    try (Opened backup = backups.integrity().open(id)) {
+    try (Opened backup = opening.apply(id)) {
       backup.verify(progress);
       restore.accept(backup, damaged);
     }

@@ -105,10 +105,7 @@ final class EngineActions implements StackActions {
         return start(context);
       }
       case PUT_BACK -> {
-        return context
-            .saving()
-            .map(Saving::putBack)
-            .orElseGet(() -> putBack(record.operation().backup(), progress));
+        return putBack(context);
       }
       case APPLY -> apply(context);
       case STOP -> runtime.stop(progress);
@@ -175,11 +172,13 @@ final class EngineActions implements StackActions {
     store.folder(name, store.journal(name)).write(new WritableFiles(name, store).toWrite(version));
   }
 
-  private boolean putBack(String backup, Progress progress) {
-    if (!backup.isEmpty()) {
-      store.backups().orElseThrow().putBack(name, backup, progress);
+  private boolean putBack(Context context) {
+    String backup = context.record().operation().backup();
+    if (backup.isEmpty()) {
+      return context.saving().map(Saving::putBack).orElse(false);
     }
-    return !backup.isEmpty();
+    store.backups().orElseThrow().putBack(name, backup, context.present(), context.progress());
+    return true;
   }
 
   private void undoExchange(StackRecord record, Progress progress) {

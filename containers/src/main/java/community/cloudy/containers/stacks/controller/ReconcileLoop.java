@@ -41,6 +41,7 @@ final class ReconcileLoop {
   private boolean startDue;
   private boolean cancelled;
   private boolean started;
+  private Action last = Action.NONE;
   private List<Hold> holds = List.of();
   private boolean waits;
   private Optional<Message> outcome = Optional.empty();
@@ -111,6 +112,8 @@ final class ReconcileLoop {
   }
 
   private void perform(Action action, StackRecord record, Observed seen) {
+    Optional<String> present = setAside.filter(any -> last == Action.SET_ASIDE);
+    last = action;
     if (action == Action.ABORT) {
       throw request.isPresent()
           ? StackController.refusal(seen.holds().get(0))
@@ -128,7 +131,8 @@ final class ReconcileLoop {
     } else if (stack
         .actions()
         .perform(
-            action, new StackActions.Context(record, request, progress, () -> starting(action)))) {
+            action,
+            new StackActions.Context(record, request, present, progress, () -> starting(action)))) {
       stack.update(it -> Transitions.done(it, action));
     } else if (action == Action.PUT_BACK) {
       keepFailedVersion(record);

@@ -16,10 +16,15 @@ public interface StackActions {
    * What an action is given.
    *
    * @param saving the request's; empty once its caller is gone
+   * @param present the id of a backup that the previous action made of the data as they are
    * @param starting to be run just before containers start; throws if they must not
    */
   record Context(
-      StackRecord record, Optional<Saving> saving, Progress progress, Runnable starting) {}
+      StackRecord record,
+      Optional<Saving> saving,
+      Optional<String> present,
+      Progress progress,
+      Runnable starting) {}
 
   /** Returns the record; empty if there is no such stack. */
   Optional<StackRecord> load();

@@ -365,7 +365,11 @@ public final class StackController {
         actions.perform(
             action,
             new StackActions.Context(
-                record(), Optional.empty(), progress, () -> requireNoHold(action, true)));
+                record(),
+                Optional.empty(),
+                Optional.empty(),
+                progress,
+                () -> requireNoHold(action, true)));
     update(it -> Transitions.done(it, action));
   }
 }
