@@ -15,6 +15,7 @@ import community.cloudy.containers.data.Place;
 import community.cloudy.containers.data.Script;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.engine.ExecResult;
+import community.cloudy.containers.restic.ResticRunner;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -94,6 +95,7 @@ final class Passes implements AutoCloseable {
             what.stack(),
             progress,
             Message.of("step-save-existing"),
+            true,
             Passes::unlessAllFailed,
             "--tag",
             Notes.FIRST_PASS);
@@ -124,6 +126,7 @@ final class Passes implements AutoCloseable {
             what.stack(),
             progress,
             Message.of("step-save-changes"),
+            false,
             Passes::unlessUnread,
             "--parent=" + first.map(Snapshot::name).orElse(""),
             "--tag",
@@ -143,17 +146,24 @@ final class Passes implements AutoCloseable {
     return carrier.run(argv.toArray(String[]::new));
   }
 
-  /** Saves what a helper container sees at the paths of a stack. */
+  /**
+   * Saves what a helper container sees at the paths of a stack. Unless the app runs, time counts
+   * more than memory.
+   */
   static Pass pass(
       Repository repository,
       Carrier carrier,
       String stack,
       Progress progress,
       Message step,
+      boolean appRuns,
       UnaryOperator<ExecResult> judged,
       String... options)
       throws IOException {
-    List<String> argv = new ArrayList<>(repository.restic().runner().inContainer("--json"));
+    ResticRunner runner = repository.restic().runner();
+    List<String> argv =
+        new ArrayList<>(
+            appRuns ? runner.inContainer("--json") : runner.urgentlyInContainer("--json"));
     argv.addAll(List.of("backup", "--host", stack));
     argv.addAll(List.of("--exclude", Night.home(stack) + "/*/" + Carrier.UNFINISHED));
     argv.addAll(List.of(options));

@@ -64,6 +64,7 @@ public final class ScratchSnapshots implements AutoCloseable {
                 stack,
                 progress,
                 Message.of("step-compare-files"),
+                false,
                 Passes::told,
                 "--tag",
                 tag(),

@@ -386,6 +386,7 @@ public final class Restoring {
     }
     List<Manifest.Data> data = written.stream().map(RestoreTargets.Target::data).toList();
     List<Place> places = written.stream().map(RestoreTargets.Target::place).toList();
+    boolean hasFolder = places.stream().anyMatch(it -> it.key().equals(Place.STACK_FOLDER));
     Exchanges made = stacks.forBackups().exchange(stack, places, archive.tools(), progress);
     try {
       new DataRestore(engine, stacks.work(), archive, data, places, damaged, progress)
@@ -395,9 +396,8 @@ public final class Restoring {
               fallback,
               present,
               () -> targets.orElseThrow().checkSpace(archive.manifest(), floor, written),
-              files().content().keySet());
-      if (places.stream().anyMatch(it -> it.key().equals(Place.STACK_FOLDER))
-          && !Files.isWritable(stacks.queries().home(stack))) {
+              hasFolder ? files().content().keySet() : Set.of());
+      if (hasFolder && !Files.isWritable(stacks.queries().home(stack))) {
         stacks.storage().writeAdopted(stack, files());
       }
     } catch (IOException e) {
