@@ -231,7 +231,7 @@ final class Restic {
       try {
         feed.write(pipe);
       } catch (IOException | RuntimeException e) {
-        process.destroyForcibly();
+        kill(process);
         return pipe.broken ? Optional.empty() : Optional.of(new UnreadableException(e));
       }
     } catch (IOException e) {
@@ -271,7 +271,7 @@ final class Restic {
             .start();
     running = Optional.of(process);
     if (stopped) {
-      process.destroyForcibly();
+      kill(process);
     }
     return process;
   }
@@ -338,7 +338,15 @@ final class Restic {
 
   /** Ends what runs now. */
   void end() {
-    running.ifPresent(Process::destroyForcibly);
+    running.ifPresent(Restic::kill);
+  }
+
+  /**
+   * {@link Process#destroyForcibly} also closes the streams, and their readers' errors hide the
+   * cause.
+   */
+  private static void kill(Process process) {
+    process.toHandle().destroyForcibly();
   }
 
   /** Ends it, and lets it not begin again. */

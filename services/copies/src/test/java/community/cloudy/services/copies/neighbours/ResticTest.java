@@ -1,6 +1,7 @@
 package community.cloudy.services.copies.neighbours;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import community.cloudy.services.copies.settings.OwnSettings;
 import java.io.IOException;
@@ -17,15 +18,19 @@ final class ResticTest {
 
   /** Returns the arguments that a restic with that help is run with. */
   private String arguments(String help) throws IOException {
+    return restic(help).run("backup");
+  }
+
+  private Restic restic(String help) throws IOException {
     Path program = folder.resolve("restic.sh");
     Files.writeString(
         program,
-        "#!/bin/sh\nif [ \"$1\" = --help ]; then echo '%s'; else echo \"$@\"; fi\n"
+        "#!/bin/sh\nif [ \"$1\" = --help ]; then echo '%s'; else echo \"$@\"; exec cat; fi\n"
             .formatted(help));
     Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwx------"));
     OwnSettings settings =
         new OwnSettings(List.of(), Optional.empty(), Optional.empty(), true, program);
-    return new Restic(settings, folder, () -> "rest:", "secret").run("backup");
+    return new Restic(settings, folder, () -> "rest:", "secret");
   }
 
   @Test
@@ -37,5 +42,20 @@ final class ResticTest {
   @Test
   void anOlderOneGetsNoOptionThatItWouldRefuse() throws IOException {
     assertThat(arguments("  --quiet")).contains("backup").doesNotContain("stuck");
+  }
+
+  @Test
+  void aSourceThatFailsAtOnceIsNamedAsTheCause() throws Exception {
+    Restic restic = restic("");
+    for (int i = 0; i < 200; i++) {
+      assertThatThrownBy(
+              () ->
+                  restic.feed(
+                      List.of("backup"),
+                      out -> {
+                        throw new IOException("no key");
+                      }))
+          .isInstanceOf(UnreadableException.class);
+    }
   }
 }
