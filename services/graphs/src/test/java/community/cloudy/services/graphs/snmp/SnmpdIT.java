@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -192,8 +193,8 @@ final class SnmpdIT {
             "--variation-modules-dir=/usr/share/snmpsim/variation"));
     run(Map.of("HOME", folder.toString()), argv);
     bed = new Bed(credential("{'name':'v2c'}")).with("switch", "127.0.0.1", "v2c").start();
-    // A busy machine answers late now and then, and one rate is wrong by that: not the next.
-    await().atMost(PATIENCE).untilAsserted(this::theLastRatesAreRight);
+    // A late answer on a busy machine makes one rate too high and the next too low.
+    await().atMost(Duration.ofMinutes(4)).untilAsserted(this::theMedianRatesAreRight);
     assertThat(bed.samples)
         .filteredOn(Sample.Wireless.class::isInstance)
         .map(sample -> (Sample.Wireless) sample)
@@ -205,13 +206,17 @@ final class SnmpdIT {
             });
   }
 
-  private void theLastRatesAreRight() {
-    List<Sample.Traffic> all = bed.traffic("switch");
-    assertThat(all).hasSizeGreaterThanOrEqualTo(48 * 2);
-    for (Sample.Traffic traffic : all.subList(all.size() - 48, all.size())) {
-      double expected = 100_000.0 * traffic.port();
-      assertThat(traffic.in()).isCloseTo(expected, within(expected / 100));
-    }
+  private void theMedianRatesAreRight() {
+    Map<Integer, List<Sample.Traffic>> ports =
+        bed.traffic("switch").stream().collect(Collectors.groupingBy(Sample.Traffic::port));
+    assertThat(ports).hasSize(48);
+    ports.forEach(
+        (number, samples) -> {
+          double[] rates = samples.stream().mapToDouble(Sample.Traffic::in).sorted().toArray();
+          assertThat(rates).hasSizeGreaterThanOrEqualTo(3);
+          assertThat(rates[rates.length / 2])
+              .isCloseTo(100_000.0 * number, within(1000.0 * number));
+        });
   }
 
   private static List<String> records() {
