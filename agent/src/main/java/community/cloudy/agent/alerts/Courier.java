@@ -2,6 +2,7 @@ package community.cloudy.agent.alerts;
 
 import community.cloudy.agent.config.AlertsConfig;
 import community.cloudy.auth.Secret;
+import community.cloudy.base.Message;
 import community.cloudy.services.spi.json.Json;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -116,7 +117,9 @@ public record Courier(Supplier<AlertsConfig> settings, InstantSource clock) {
 
   /** Sends an app's mail as {@link #sender}. Each character of the text is one byte. */
   public void relay(List<String> to, String text) throws IOException {
-    String unused = mail(sender().orElseThrow(), to, text, "ISO-8859-1");
+    String from =
+        sender().orElseThrow(() -> new IOException(Message.of("app-mail-no-sender").toString()));
+    String unused = mail(from, to, text, "ISO-8859-1");
   }
 
   private String mail(String to, Alert alert) throws IOException {

@@ -6,6 +6,7 @@ import community.cloudy.containers.apps.NodeValues;
 import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.engine.Network;
+import community.cloudy.containers.stacks.StackException;
 import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.Stacks;
 import community.cloudy.gossip.serf.DaemonThreads;
@@ -42,7 +43,7 @@ final class MailRelay implements AutoCloseable {
   private final Courier courier;
   private final Map<String, Integer> sent = new HashMap<>();
   private long hour;
-  private Optional<ServerSocket> server = Optional.empty();
+  private volatile Optional<ServerSocket> server = Optional.empty();
   private boolean closed;
   private volatile Optional<Message> problem = Optional.empty();
 
@@ -62,15 +63,23 @@ final class MailRelay implements AutoCloseable {
           .findFirst()
           .ifPresent(this::listen);
     }
-    return server.map(
+    return server.flatMap(
         it ->
-            new NodeValues.Smtp(
-                it.getInetAddress().getHostAddress(), PORT, courier.sender().orElseThrow()));
+            courier
+                .sender()
+                .map(
+                    from -> new NodeValues.Smtp(it.getInetAddress().getHostAddress(), PORT, from)));
   }
 
-  /** Returns why the last mail was not sent. */
+  /** Returns why apps cannot send mail, or why the last one was not sent. */
   Optional<Message> problem() {
-    return problem;
+    // An owner who never set up mail is not asked to.
+    boolean isExpected = server.isPresent() || courier.config().mailServer().getUserInfo() != null;
+    return isExpected
+            && courier.sender().isEmpty()
+            && stacks.names().stream().anyMatch(this::usesMail)
+        ? Optional.of(Message.of("app-mail-no-sender"))
+        : problem;
   }
 
   private void listen(Network bridge) {
@@ -117,14 +126,19 @@ final class MailRelay implements AutoCloseable {
     }
   }
 
+  private boolean usesMail(String stack) {
+    try {
+      byte[] variables = stacks.files(stack).content().getOrDefault(StackFiles.ENV, new byte[0]);
+      return new String(variables, StandardCharsets.UTF_8).contains("CLOUDY_SMTP_HOST=");
+    } catch (StackException e) {
+      // It is being removed, or its own check reports it.
+      return false;
+    }
+  }
+
   private Optional<String> stackAt(String address) {
     return stacks.names().stream()
-        .filter(
-            name ->
-                new String(
-                        stacks.files(name).content().getOrDefault(StackFiles.ENV, new byte[0]),
-                        StandardCharsets.UTF_8)
-                    .contains("CLOUDY_SMTP_HOST="))
+        .filter(this::usesMail)
         .filter(
             name ->
                 engine.containers().list(Map.of(ComposeLabels.PROJECT, name)).stream()
