@@ -112,6 +112,14 @@ writeFileSync(
   gzipSync(readFileSync('src/favicon.svg'), { level: 9 }),
 );
 
+// The agent renders alerts from the same translations.
+mkdirSync(join(target, 'said'));
+for (const name of ['said/ca.json', 'said/es.json']) {
+  const files = [join('src', name), ...ofModules(join('dashboard', name)).map(([, file]) => file)];
+  const all = Object.assign({}, ...files.map((file) => JSON.parse(readFileSync(file, 'utf8'))));
+  writeFileSync(join(target, `${name}.gz`), gzipSync(JSON.stringify(all), { level: 9 }));
+}
+
 const manual = join(here, '../../docs');
 mkdirSync(join(target, 'docs'));
 const pages = readdirSync(manual)

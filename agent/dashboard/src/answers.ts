@@ -48,6 +48,7 @@ export interface AgreementList {
 export interface AlertRecipients {
   to: string[];
   mail_server: string;
+  language: 'ca' | 'es' | 'en';
   /** Whether somebody has seen a test message arrive with these settings. */
   confirmed: boolean;
 }
@@ -629,10 +630,15 @@ export interface Doctor {
 
 export interface DoctorCheck {
   name: string;
+  /** Its name for people. */
+  title: string;
+  title_said?: Said;
   state: 'ok' | 'failing' | 'warning' | 'unknown';
   evidence: string;
+  evidence_said?: Said;
   /** What to do; empty if nothing is wrong. */
   remedy: string;
+  remedy_said?: Said;
   /** What it says, for who says it in another language. */
   code: string;
   /** What was seen, by the names of its places in those words. */

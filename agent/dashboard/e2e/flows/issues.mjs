@@ -4,7 +4,7 @@ import { chmodSync, existsSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { after, before, describe, it } from 'node:test';
-import { card, visit } from '../browser.mjs';
+import { button, card, field, goTo, visit } from '../browser.mjs';
 import { Agent, cloudy, freePorts, until } from '../community.mjs';
 import { looked, stage } from '../stage.mjs';
 import { words } from '../words.mjs';
@@ -12,6 +12,7 @@ import { words } from '../words.mjs';
 const t = words('ca').overview;
 const alerted = new Set();
 const servers = [];
+const messages = [];
 let barn, mill, page, ports, key;
 
 async function listen(port, answer = (_, response) => response.end()) {
@@ -23,7 +24,8 @@ async function listen(port, answer = (_, response) => response.end()) {
 }
 
 async function webhook(request, response) {
-  const { begun, over } = JSON.parse(Buffer.concat(await request.toArray()));
+  const { begun, over, text } = JSON.parse(Buffer.concat(await request.toArray()));
+  messages.push(text);
   Object.keys(begun).forEach((subject) => alerted.add(subject));
   over.forEach((subject) => alerted.delete(subject));
   response.end();
@@ -161,6 +163,18 @@ describe(
       await allSay(['permissions'], [], 'gossip.key');
       await card(page, t.needs).getByRole('button').click();
       await allWell();
+    });
+
+    it('is sent in the language that the owner chooses', async () => {
+      const { alerts } = words('ca');
+      await goTo(page, 'settings');
+      await field(page, alerts.language).selectOption('ca');
+      await button(page, alerts.send).click();
+      await field(page, alerts.code).waitFor();
+      assert.match(messages.at(-1), /això és una prova.*\nhttp:.*#\/doctor$/);
+      await looked(page, 'alert-language', 'desk');
+      await page.setViewportSize({ width: 360, height: 740 });
+      await looked(page, 'alert-language', 'phone');
     });
   },
 );

@@ -7,6 +7,7 @@ export const alerts = texts(
     untested: 'Not tested yet',
     to: 'Send alerts to',
     toHint: 'An email address, ntfy://server/topic or a webhook URL. Separate several with spaces.',
+    language: 'Write alerts in',
     server: 'Outgoing mail server',
     serverHint: 'As your mail provider gives it, such as smtp.example.org:587.',
     user: 'Mail username',
@@ -25,6 +26,7 @@ export const alerts = texts(
     to: 'Envia els avisos a',
     toHint:
       'Una adreça de correu, ntfy://servidor/tema o l’URL d’un webhook. Si n’hi ha més d’una, separeu-les amb espais.',
+    language: 'Escriu els avisos en',
     server: 'Servidor de correu sortint',
     serverHint: 'El que us indica el proveïdor de correu, com ara smtp.example.org:587.',
     user: 'Usuari del correu',
@@ -43,6 +45,7 @@ export const alerts = texts(
     to: 'Enviar los avisos a',
     toHint:
       'Una dirección de correo, ntfy://servidor/tema o la URL de un webhook. Si hay varias, sepárelas con espacios.',
+    language: 'Escribir los avisos en',
     server: 'Servidor de correo saliente',
     serverHint: 'El que le indica su proveedor de correo, como smtp.example.org:587.',
     user: 'Usuario del correo',

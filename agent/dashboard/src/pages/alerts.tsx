@@ -1,6 +1,7 @@
 /** Where alerts go. It is green only once somebody has typed the code of a test message. */
 import { useRef, useState } from 'preact/hooks';
 import { call } from '../api';
+import { language, LANGUAGES } from '../i18n';
 import { type Live, useLive } from '../live';
 import type { AlertRecipients, TriedAlerts } from '../types';
 import { Await, Button, Card, Field, State } from '../ui';
@@ -28,6 +29,8 @@ function Form({ now, reload }: { now: AlertRecipients; reload: () => Promise<voi
   const t = alerts();
   const form = useRef<HTMLFormElement>(null);
   const [typed, type] = useState(now.to.join(' '));
+  const isNew = now.to.length === 0 && now.language === 'en';
+  const [chosen, choose] = useState<string>(isNew ? language() : now.language);
   const [sent, setSent] = useState(false);
   const to = typed.split(/[,;]?\s+/).filter(Boolean);
   const usesMail = to.some((one) => /^[^/]*@/.test(one));
@@ -41,6 +44,7 @@ function Form({ now, reload }: { now: AlertRecipients; reload: () => Promise<voi
     await call('PUT', PATH, {
       to,
       mail_server: server ? `smtp${tls ? 's' : ''}://${login && `${login}@`}${server}` : undefined,
+      language: chosen,
       mail_password: given.password || undefined,
     });
     await reload();
@@ -66,6 +70,15 @@ function Form({ now, reload }: { now: AlertRecipients; reload: () => Promise<voi
             autocapitalize="none"
             onInput={(event) => type(event.currentTarget.value)}
           />
+        </Field>
+        <Field label={t.language}>
+          <select value={chosen} onChange={(event) => choose(event.currentTarget.value)}>
+            {Object.entries(LANGUAGES).map(([code, name]) => (
+              <option key={code} value={code} lang={code}>
+                {name}
+              </option>
+            ))}
+          </select>
         </Field>
         {usesMail && (
           <>

@@ -52,10 +52,10 @@ export function Attention({
   const checks = found.filter((check) => check.state !== 'ok' && check.code !== 'module-idle');
   const advice = checks.filter((check) => ADVICE.includes(check.code));
   // An issue is left out only while another line stands for it.
-  const hasOtherLine = ({ code, seen }: Check) =>
+  const hasOtherLine = ({ code }: Check) =>
     (code === 'backups-open' && backups.length > 0) ||
     (code === 'key-claimed' && keys.length > 0) ||
-    (code === 'service-ill' && checks.some((one) => one.name === `stack ${seen.stack}`));
+    code === 'check-blocked';
   const faults = checks.filter((check) => !advice.includes(check) && !hasOtherLine(check));
   const lineOf = (check: Check): Line => ({
     ...ofCheck(check, operator, live.reload),

@@ -5,41 +5,24 @@ import type { Said } from '../types';
 /** Sentences by their codes, in which {} or {2} stands for a value. */
 type Words = Record<string, string>;
 
-/** What the doctor finds and advises, by its codes. */
-type Findings = Record<string, string[]>;
-
-type Catalogue = [
-  own: { default: Words },
-  rooms?: { default: Record<string, Words> },
-  findings?: { default: Findings },
-];
+type Catalogue = [own: { default: Words }, rooms?: { default: Record<string, Words> }];
 
 const CATALOGUES: Record<Language, () => Promise<Catalogue>> = {
   // Steps of work as people say them, and sentences without their commands.
   en: () => Promise.all([import('./en.json')]),
-  ca: () =>
-    Promise.all([import('./ca.json'), import('rooms:said/ca.json'), import('../checks/ca.json')]),
-  es: () =>
-    Promise.all([import('./es.json'), import('rooms:said/es.json'), import('../checks/es.json')]),
+  ca: () => Promise.all([import('./ca.json'), import('rooms:said/ca.json')]),
+  es: () => Promise.all([import('./es.json'), import('rooms:said/es.json')]),
 };
 
-let known: { language: string; words: Words; findings: Findings } = {
-  language: '',
-  words: {},
-  findings: {},
-};
-
-export function findings(): Findings {
-  return known.language === language() ? known.findings : {};
-}
+let known: { language: string; words: Words } = { language: '', words: {} };
 
 /** Fetches what the reader's language needs; until then the node's own words are shown. */
 export async function learn(): Promise<void> {
   const wanted = language();
   if (wanted === known.language) return;
-  const [own, rooms, found] = await CATALOGUES[wanted]();
+  const [own, rooms] = await CATALOGUES[wanted]();
   const words: Words = Object.assign({}, own.default, ...Object.values(rooms?.default ?? {}));
-  known = { language: wanted, words, findings: found?.default ?? {} };
+  known = { language: wanted, words };
 }
 
 /** Returns a text of the node in the reader's language, or as it is if nobody knows what it says. */

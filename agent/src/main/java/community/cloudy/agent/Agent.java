@@ -3,8 +3,8 @@ package community.cloudy.agent;
 import community.cloudy.agent.alerts.AlertSettings;
 import community.cloudy.agent.alerts.Alerts;
 import community.cloudy.agent.alerts.Courier;
-import community.cloudy.agent.alerts.HostMessenger;
 import community.cloudy.agent.api.ApiServer;
+import community.cloudy.agent.api.call.DashboardUrl;
 import community.cloudy.agent.api.call.Node;
 import community.cloudy.agent.api.hosting.Hosting;
 import community.cloudy.agent.backup.HostArchives;
@@ -29,6 +29,7 @@ import community.cloudy.agent.identity.MachineName;
 import community.cloudy.agent.identity.NodeClock;
 import community.cloudy.agent.identity.StateFolder;
 import community.cloudy.agent.invite.Invitations;
+import community.cloudy.agent.modules.HostMessenger;
 import community.cloudy.agent.modules.ModuleEvents;
 import community.cloudy.agent.modules.ModuleHost;
 import community.cloudy.agent.pages.FirstSetup;
@@ -239,7 +240,9 @@ final class Agent implements AutoCloseable {
         Alerts.start(
             identity.name(),
             () -> alerts.config().to(),
-            courier::send,
+            (to, alert) ->
+                courier.send(
+                    to, alert.forOwner(alerts.config().language(), DashboardUrl.forOwner(node))),
             api::problems,
             state.file("alerts.json")));
     Notices notices = Notices.of(community, config.discovery(), clock);

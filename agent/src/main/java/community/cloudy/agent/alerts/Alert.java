@@ -1,7 +1,13 @@
 package community.cloudy.agent.alerts;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import community.cloudy.agent.text.Subjects;
+import community.cloudy.agent.text.Translation;
+import community.cloudy.base.Message;
+import community.cloudy.containers.apps.Language;
 import community.cloudy.services.spi.json.Json;
+import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.stream.Collectors;
@@ -11,34 +17,82 @@ import java.util.stream.Stream;
  * One message.
  *
  * @param node of which it tells
- * @param begun what stopped working, by name, each with a sentence
- * @param over what works again, by name
+ * @param begun what stopped working, by subject
+ * @param over what works again
+ * @param removed what failed and is no longer checked
+ * @param link to the page that shows the node's issues
  */
-public record Alert(String node, SortedMap<String, String> begun, SortedSet<String> over) {
+public record Alert(
+    String node,
+    SortedMap<String, Message> begun,
+    SortedSet<String> over,
+    SortedSet<String> removed,
+    Language language,
+    Optional<String> link) {
+  private static final int IN_TITLE = 3;
+
+  /** Makes one in English, without a link. */
+  public Alert(
+      String node,
+      SortedMap<String, Message> begun,
+      SortedSet<String> over,
+      SortedSet<String> removed) {
+    this(node, begun, over, removed, Language.EN, Optional.empty());
+  }
+
+  /** Returns it as the node's owner gets it. */
+  public Alert forOwner(Language wanted, Optional<String> dashboard) {
+    return new Alert(node, begun, over, removed, wanted, dashboard.map(url -> url + "#/doctor"));
+  }
+
+  boolean isEmpty() {
+    return begun.isEmpty() && over.isEmpty() && removed.isEmpty();
+  }
+
   /** Returns the whole of it on one line. */
   String title() {
-    String names =
-        Stream.concat(begun.keySet().stream(), over.stream().map(name -> name + " works again"))
-            .limit(3)
-            .collect(Collectors.joining(", "));
-    int more = begun.size() + over.size() - 3;
-    return node + ": " + names + (more > 0 ? " and " + more + " more" : "");
+    List<Message> all = Stream.concat(begun.keySet().stream().map(this::name), endings()).toList();
+    Message first = Message.join(", ", all.stream().limit(IN_TITLE).toList());
+    int more = all.size() - IN_TITLE;
+    return node
+        + ": "
+        + Translation.into(language)
+            .of(more > 0 ? Message.of("part-alert-more", first, more) : first);
   }
 
   String text() {
-    return Stream.concat(
-            begun.entrySet().stream().map(one -> one.getKey() + ": " + one.getValue()),
-            over.stream().map(name -> name + " works again."))
+    Stream<Message> lines =
+        Stream.concat(
+            begun.entrySet().stream()
+                .map(it -> Message.of("part-labelled", name(it.getKey()), it.getValue())),
+            endings().map(it -> Message.of("part-sentence", it)));
+    return Stream.concat(lines.map(Translation.into(language)::of), link.stream())
         .collect(Collectors.joining("\n"));
+  }
+
+  private Stream<Message> endings() {
+    return Stream.concat(
+        over.stream().map(it -> Message.of("part-alert-recovered", name(it))),
+        removed.stream().map(it -> Message.of("part-alert-removed", name(it))));
+  }
+
+  /** English has the subject itself, which mail filters may match. */
+  private Message name(String subject) {
+    return language == Language.EN ? Message.uncoded(subject) : Subjects.title(subject);
   }
 
   /** Returns what webhooks get; chat programs show {@code text}. */
   ObjectNode json() {
+    String title = title();
     ObjectNode json =
-        Json.object().put("text", title() + "\n" + text()).put("title", title()).put("node", node);
+        Json.object().put("text", title + "\n" + text()).put("title", title).put("node", node);
     ObjectNode problems = json.putObject("begun");
-    begun.forEach(problems::put);
-    over.forEach(json.putArray("over")::add);
+    Translation translation = Translation.into(language);
+    begun.forEach((subject, text) -> problems.put(subject, translation.of(text)));
+    // Receivers close their own incidents by this list, so it has every alert that ends.
+    Stream.concat(over.stream(), removed.stream()).forEach(json.putArray("over")::add);
+    removed.forEach(json.putArray("removed")::add);
+    link.ifPresent(url -> json.put("link", url));
     return json;
   }
 }

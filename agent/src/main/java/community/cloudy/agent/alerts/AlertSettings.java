@@ -5,6 +5,7 @@ import community.cloudy.agent.config.AlertsConfig;
 import community.cloudy.agent.config.DropIns;
 import community.cloudy.agent.config.NodeDropIn;
 import community.cloudy.base.SafeFile;
+import community.cloudy.containers.apps.Language;
 import community.cloudy.gossip.discovery.store.Sha256;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -42,7 +43,10 @@ public final class AlertSettings {
 
   /** Saves and applies new settings. A saved password is never sent to another server. */
   public synchronized void change(
-      List<String> to, Optional<String> server, Optional<String> password) {
+      List<String> to,
+      Optional<String> server,
+      Optional<String> password,
+      Optional<Language> language) {
     NodeDropIn file = dropIns.node();
     Map<String, Object> keys = new TreeMap<>(Map.of("alerts.to", to));
     server
@@ -51,6 +55,9 @@ public final class AlertSettings {
             it -> keys.putAll(Map.of("alerts.mail_server", it, "alerts.mail_password_file", "")));
     password.ifPresent(
         it -> keys.put("alerts.mail_password_file", file.keepPassword(it).toString()));
+    language
+        .filter(it -> it != config.language())
+        .ifPresent(it -> keys.put("alerts.language", it.code()));
     file.set(keys);
     AlertsConfig read = dropIns.read().alerts();
     if (!digest(read).equals(digest(config))) {

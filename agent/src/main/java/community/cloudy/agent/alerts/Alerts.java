@@ -3,6 +3,7 @@ package community.cloudy.agent.alerts;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.agent.timing.Recurring;
+import community.cloudy.base.Message;
 import community.cloudy.base.SafeFile;
 import community.cloudy.gossip.serf.DaemonThreads;
 import community.cloudy.services.spi.json.Json;
@@ -17,17 +18,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Looks once a minute for what does not work, and tells each place once of each thing: when it has
- * lasted for two looks, and when it has been over for two. What was told is kept, so that a restart
- * repeats nothing; what could not be sent is sent as soon as the link is back.
+ * lasted for two looks, and when its check has passed for two. What was told is kept, so that a
+ * restart repeats nothing; what could not be sent is sent as soon as the link is back.
  */
 public final class Alerts implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(Alerts.class);
@@ -35,17 +38,22 @@ public final class Alerts implements AutoCloseable {
   private static final int MOST = 256 * 1024;
   private static final int MOST_CAUSES = 3;
 
+  /** In the file, precedes the name of a check. Older releases take that for an unused address. */
+  private static final String CHECK = "check:";
+
   private final String node;
   private final Supplier<List<URI>> to;
   private final Sender sender;
-  private final Supplier<SortedMap<String, String>> problems;
+  private final Supplier<Observation> problems;
   private final Path file;
   private final Map<String, Set<String>> told = new HashMap<>();
   private final Map<URI, Map<String, Set<String>>> causes = new HashMap<>();
   private final Set<URI> silent = new HashSet<>();
   private final ScheduledThreadPoolExecutor timer =
       new ScheduledThreadPoolExecutor(1, new DaemonThreads("alerts"));
-  private SortedMap<String, String> before = new TreeMap<>();
+  private final Map<String, String> checkBySubject = new HashMap<>();
+  private Map<String, Message> before = Map.of();
+  private Map<String, Outcome> outcomesBefore = Map.of();
 
   /** Sends an alert to one place. */
   @FunctionalInterface
@@ -59,7 +67,7 @@ public final class Alerts implements AutoCloseable {
       String node,
       Supplier<List<URI>> to,
       Sender sender,
-      Supplier<SortedMap<String, String>> problems,
+      Supplier<Observation> problems,
       Path file) {
     this.node = node;
     this.to = to;
@@ -72,14 +80,14 @@ public final class Alerts implements AutoCloseable {
   /**
    * Begins to look, whenever there is somebody to tell.
    *
-   * @param problems what does not work now, by name, each with a sentence
+   * @param problems runs the checks
    * @param file what was told before
    */
   public static Alerts start(
       String node,
       Supplier<List<URI>> to,
       Sender sender,
-      Supplier<SortedMap<String, String>> problems,
+      Supplier<Observation> problems,
       Path file) {
     Alerts alerts = new Alerts(node, to, sender, problems, file);
 
@@ -94,41 +102,71 @@ public final class Alerts implements AutoCloseable {
     if (to.get().isEmpty()) {
       return;
     }
-    SortedMap<String, String> now = problems.get();
-    for (URI place : to.get()) {
-      Set<String> known = told.computeIfAbsent(place.toString(), unused -> new HashSet<>());
-      SortedMap<String, String> begun = new TreeMap<>(now);
-      begun.keySet().retainAll(before.keySet());
-      Map<String, Set<String>> said = causes.computeIfAbsent(place, unused -> new HashMap<>());
-      said.keySet().retainAll(known);
-      begun.entrySet().removeIf(it -> known.contains(it.getKey()) && !hasOtherCause(it, said));
-      TreeSet<String> over = new TreeSet<>(known);
-      over.removeAll(now.keySet());
-      over.removeAll(before.keySet());
-      if ((!begun.isEmpty() || !over.isEmpty()) && isSent(place, new Alert(node, begun, over))) {
-        known.addAll(begun.keySet());
-        known.removeAll(over);
-        begun.forEach(
-            (name, text) -> said.computeIfAbsent(name, any -> new HashSet<>()).add(cause(text)));
-        write();
-      }
-    }
+    Observation seen = problems.get();
+    Map<String, Message> now = new HashMap<>();
+    Map<String, Outcome> outcomes = new HashMap<>();
+    told.values().stream()
+        .flatMap(Set::stream)
+        .distinct()
+        .forEach(
+            name ->
+                outcomes.put(
+                    name, seen.outcome().apply(name, checkBySubject.getOrDefault(name, ""))));
+    checkBySubject.keySet().retainAll(outcomes.keySet());
+    seen.failures()
+        .forEach(
+            (name, failure) -> {
+              now.put(name, failure.text());
+              checkBySubject.put(name, failure.check());
+            });
+    to.get().forEach(place -> tell(place, now, outcomes));
     before = now;
+    outcomesBefore = outcomes;
+  }
+
+  private void tell(URI place, Map<String, Message> now, Map<String, Outcome> outcomes) {
+    Set<String> known = told.computeIfAbsent(place.toString(), unused -> new HashSet<>());
+    SortedMap<String, Message> begun = new TreeMap<>(now);
+    begun.keySet().retainAll(before.keySet());
+    Map<String, Set<String>> said = causes.computeIfAbsent(place, unused -> new HashMap<>());
+    said.keySet().retainAll(known);
+    begun.entrySet().removeIf(it -> known.contains(it.getKey()) && !hasOtherCause(it, said));
+    Alert alert =
+        new Alert(
+            node,
+            begun,
+            twice(Outcome.PASSES, known, outcomes),
+            twice(Outcome.REMOVED, known, outcomes));
+    if (!alert.isEmpty() && isSent(place, alert)) {
+      known.addAll(begun.keySet());
+      known.removeAll(alert.over());
+      known.removeAll(alert.removed());
+      begun.forEach(
+          (name, text) -> said.computeIfAbsent(name, any -> new HashSet<>()).add(cause(text)));
+      write();
+    }
+  }
+
+  private SortedSet<String> twice(
+      Outcome wanted, Set<String> subjects, Map<String, Outcome> outcomes) {
+    return subjects.stream()
+        .filter(it -> outcomes.get(it) == wanted && outcomesBefore.get(it) == wanted)
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 
   /** What fails for one reason must not hide that it fails for another by now. */
-  private boolean hasOtherCause(Map.Entry<String, String> problem, Map<String, Set<String>> said) {
+  private boolean hasOtherCause(Map.Entry<String, Message> problem, Map<String, Set<String>> said) {
     String cause = cause(problem.getValue());
     // After a restart nobody knows what was said: it is taken to be this.
     Set<String> all = said.computeIfAbsent(problem.getKey(), any -> new HashSet<>(Set.of(cause)));
-    return cause.equals(cause(before.getOrDefault(problem.getKey(), "")))
+    return cause.equals(cause(before.getOrDefault(problem.getKey(), Message.EMPTY)))
         && !all.contains(cause)
         && all.size() < MOST_CAUSES;
   }
 
   /** Figures, times and ids change while a trouble lasts. */
-  private static String cause(String text) {
-    return text.replaceAll("[0-9a-f.]*[0-9][0-9a-f.]*", "");
+  private static String cause(Message text) {
+    return text.toString().replaceAll("[0-9a-f.]*[0-9][0-9a-f.]*", "");
   }
 
   private boolean isSent(URI place, Alert alert) {
@@ -155,7 +193,11 @@ public final class Alerts implements AutoCloseable {
       for (Map.Entry<String, JsonNode> place : Json.read(SafeFile.read(file, MOST)).properties()) {
         Set<String> names = new HashSet<>();
         place.getValue().forEach(name -> names.add(name.asText()));
-        told.put(place.getKey(), names);
+        if (place.getKey().startsWith(CHECK)) {
+          names.forEach(name -> checkBySubject.put(name, place.getKey().substring(CHECK.length())));
+        } else {
+          told.put(place.getKey(), names);
+        }
       }
     } catch (IOException | IllegalArgumentException e) {
       log.warn("Alerts may come twice: {} cannot be read: {}", file, e.getMessage());
@@ -169,6 +211,12 @@ public final class Alerts implements AutoCloseable {
           .sorted()
           .forEach(json.withArrayProperty(place.toString())::add);
     }
+    checkBySubject.forEach(
+        (name, check) -> {
+          if (told.values().stream().anyMatch(it -> it.contains(name))) {
+            json.withArrayProperty(CHECK + check).add(name);
+          }
+        });
     try {
       SafeFile.write(file, Json.write(json), "rw-------");
     } catch (IOException e) {

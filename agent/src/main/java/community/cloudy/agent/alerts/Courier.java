@@ -18,6 +18,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -64,13 +65,17 @@ public record Courier(Supplier<AlertsConfig> settings, InstantSource clock) {
               ntfy(to),
               "text/plain; charset=utf-8",
               alert.text().getBytes(StandardCharsets.UTF_8),
-              Map.of(
-                  "Title",
-                  String.join(" ", Mail.words(alert.title())),
-                  "Tags",
-                  alert.begun().isEmpty() ? "white_check_mark" : "warning"));
+              ntfyHeaders(alert));
       default -> post(to, "application/json", Json.write(alert.json()), Map.of());
     };
+  }
+
+  private static Map<String, String> ntfyHeaders(Alert alert) {
+    Map<String, String> headers = new TreeMap<>();
+    headers.put("Title", String.join(" ", Mail.words(alert.title())));
+    headers.put("Tags", alert.begun().isEmpty() ? "white_check_mark" : "warning");
+    alert.link().ifPresent(url -> headers.put("Click", url));
+    return headers;
   }
 
   /** Returns the web address behind one of ntfy's own links. */

@@ -1,5 +1,6 @@
 package community.cloudy.agent.api;
 
+import community.cloudy.agent.alerts.Observation;
 import community.cloudy.agent.api.call.Blocking;
 import community.cloudy.agent.api.call.Node;
 import community.cloudy.agent.api.jobs.Jobs;
@@ -25,7 +26,6 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.eclipse.jetty.server.AbstractConnector;
@@ -233,9 +233,9 @@ public final class ApiServer implements AutoCloseable {
     return !start.hasRemaining();
   }
 
-  /** Returns what does not work now, by name, each with a sentence; looks at the disk. */
-  public SortedMap<String, String> problems() {
-    return issues.alerts();
+  /** Returns the results of all checks; looks at the disk. */
+  public Observation problems() {
+    return issues.fresh().forAlerts();
   }
 
   /** Stops answering and deletes the socket. */

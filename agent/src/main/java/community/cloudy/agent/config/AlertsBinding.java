@@ -2,8 +2,10 @@ package community.cloudy.agent.config;
 
 import community.cloudy.base.InvalidValueException;
 import community.cloudy.base.Message;
+import community.cloudy.containers.apps.Language;
 import community.cloudy.services.spi.settings.AlertAddress;
 import community.cloudy.settings.Section;
+import community.cloudy.settings.Values;
 import java.net.URI;
 import java.util.Locale;
 import java.util.Set;
@@ -21,7 +23,8 @@ final class AlertsBinding {
             alerts.valueOr("mail_server", "smtp://127.0.0.1", AlertsBinding::server),
             alerts.optional("mail_password_file", text -> KeyFile.secret(Binding.path(text))),
             alerts.optional("mail_password_file", Binding::path),
-            alerts.optional("mail_from", AlertsBinding::address));
+            alerts.optional("mail_from", AlertsBinding::address),
+            alerts.value("language", Language.EN, text -> Values.choice(Language.class, text)));
     if (config.mailPassword().isPresent() && config.mailServer().getUserInfo() == null) {
       alerts.problem("mail_server", "needs the user of the password, as in smtps://user@host");
     }

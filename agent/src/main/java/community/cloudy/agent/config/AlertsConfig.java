@@ -1,6 +1,7 @@
 package community.cloudy.agent.config;
 
 import community.cloudy.auth.Secret;
+import community.cloudy.containers.apps.Language;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,13 +16,25 @@ import java.util.Optional;
  * @param mailPasswordFile where it was read from
  * @param mailFrom the sender's address; empty means that of the mail server's user, if it is one,
  *     or else who gets the mail
+ * @param language of the alerts
  */
 public record AlertsConfig(
     List<URI> to,
     URI mailServer,
     Optional<Secret> mailPassword,
     Optional<Path> mailPasswordFile,
-    Optional<String> mailFrom) {
+    Optional<String> mailFrom,
+    Language language) {
+  /** Makes one for alerts in English. */
+  public AlertsConfig(
+      List<URI> to,
+      URI mailServer,
+      Optional<Secret> mailPassword,
+      Optional<Path> mailPasswordFile,
+      Optional<String> mailFrom) {
+    this(to, mailServer, mailPassword, mailPasswordFile, mailFrom, Language.EN);
+  }
+
   /** Copies the list. */
   public AlertsConfig {
     to = List.copyOf(to);

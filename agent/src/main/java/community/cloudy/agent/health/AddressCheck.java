@@ -2,6 +2,7 @@ package community.cloudy.agent.health;
 
 import community.cloudy.agent.community.Community;
 import community.cloudy.agent.config.GossipConfig;
+import community.cloudy.gossip.serf.HostAddress;
 import community.cloudy.gossip.serf.OwnAddress;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -37,9 +38,21 @@ public record AddressCheck(Community community, GossipConfig config) {
     }
   }
 
+  /**
+   * Tells whether a link to other machines is up. A tunnel stays up when the link below it is gone.
+   */
+  static boolean hasNetwork() {
+    try {
+      return HostAddress.all().stream()
+          .anyMatch(it -> it.use() == HostAddress.Use.OTHERS || it.outward());
+    } catch (SocketException e) {
+      // Java also throws if no interface has an address.
+      return false;
+    }
+  }
+
   /** Returns it in English. */
   public String text() {
-    Finding found = look();
-    return found.diagnosis().evidence(found.seen());
+    return look().evidence().toString();
   }
 }

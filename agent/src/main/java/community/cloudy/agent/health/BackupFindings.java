@@ -1,5 +1,6 @@
 package community.cloudy.agent.health;
 
+import community.cloudy.agent.alerts.Outcome;
 import community.cloudy.agent.api.call.Node;
 import community.cloudy.agent.backup.RecoverySheet;
 import community.cloudy.agent.containers.AppsHost;
@@ -22,7 +23,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What the doctor says of backups: the verdict of each app, and what concerns all of them. */
 final class BackupFindings {
@@ -33,8 +37,40 @@ final class BackupFindings {
 
   private BackupFindings() {}
 
-  /** Returns what is found on a node, and hands the verdicts behind that to {@code judged}. */
-  static List<Finding> of(Node node, Consumer<List<Verdict>> judged) {
+  /**
+   * Checks the backups. While their disk is missing, nothing is known of any stack's.
+   *
+   * @param verdicts gets the status of each stack with data
+   * @param needs returns the subjects that a stack's backup depends on
+   */
+  static Check check(Node node, List<Verdict> verdicts, Function<String, List<String>> needs) {
+    UnaryOperator<Finding> dependent =
+        it ->
+            it.is(Diagnosis.BACKUP_MISSED)
+                ? it.needing(needs.apply(it.seen().getOrDefault("stack", "")))
+                : it;
+    List<Finding> found = new ArrayList<>();
+    return Check.run(
+        "backup",
+        node.clock().instant(),
+        () -> {
+          of(node, verdicts::addAll).stream().map(dependent).forEach(found::add);
+          return found;
+        },
+        subject ->
+            found.stream().anyMatch(it -> it.is(Diagnosis.BACKUP_DISK))
+                ? Outcome.UNRESOLVED
+                : unlisted(subject, verdicts));
+  }
+
+  private static Outcome unlisted(String subject, List<Verdict> verdicts) {
+    boolean isScheduled =
+        verdicts.stream()
+            .anyMatch(it -> subject.equals("backup " + it.stack()) && it.schedule().isPresent());
+    return isScheduled || !subject.startsWith("backup ") ? Outcome.PASSES : Outcome.REMOVED;
+  }
+
+  private static List<Finding> of(Node node, Consumer<List<Verdict>> judged) {
     Optional<AppsHost> apps = node.containers().map(ContainerHost::apps);
     Optional<BackupDisk> disk = apps.map(it -> it.backups().disk());
     Optional<Path> missing = disk.flatMap(BackupDisk::missing);
@@ -52,10 +88,14 @@ final class BackupFindings {
     if (missing.isPresent()) {
       return List.of(
           new Finding(
-              "backup",
-              Diagnosis.BACKUP_DISK,
-              Map.of(
-                  "disk", missing.get().toString(), "file", disk.orElseThrow().note().toString())));
+                  "backup",
+                  Diagnosis.BACKUP_DISK,
+                  Map.of(
+                      "disk",
+                      missing.get().toString(),
+                      "file",
+                      disk.orElseThrow().note().toString()))
+              .needing(List.of("disk " + missing.get())));
     }
     Set<Finding> found = new LinkedHashSet<>(grouped(verdicts));
     RecoverySheet sheet = evidence.sheet();
@@ -130,11 +170,11 @@ final class BackupFindings {
     Set<Finding> found = new LinkedHashSet<>();
     Map<Diagnosis, Map<String, String>> groups = new EnumMap<>(Diagnosis.class);
     for (Finding one : verdicts.stream().flatMap(it -> it.findings().stream()).toList()) {
-      if (one.diagnosis().evidence(Map.of()).contains("{stacks}")) {
-        groups.merge(one.diagnosis(), one.seen(), BackupFindings::merged);
-      } else {
-        found.add(one);
-      }
+      Stream.of(Diagnosis.values())
+          .filter(it -> it.listsStacks() && one.is(it))
+          .findFirst()
+          .ifPresentOrElse(
+              it -> groups.merge(it, one.seen(), BackupFindings::merged), () -> found.add(one));
     }
     groups.forEach((diagnosis, seen) -> found.add(new Finding("backup", diagnosis, seen)));
     verdicts.stream()

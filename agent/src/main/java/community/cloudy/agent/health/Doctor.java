@@ -1,5 +1,6 @@
 package community.cloudy.agent.health;
 
+import community.cloudy.agent.alerts.Outcome;
 import community.cloudy.agent.api.call.Node;
 import community.cloudy.agent.community.Release;
 import community.cloudy.agent.config.AgentConfig;
@@ -7,6 +8,7 @@ import community.cloudy.agent.config.ApiConfig;
 import community.cloudy.agent.config.ConfigException;
 import community.cloudy.agent.identity.NodeClock;
 import community.cloudy.agent.identity.StateFolder;
+import community.cloudy.agent.peers.NetworkStatus;
 import community.cloudy.agent.people.FirstAdmin;
 import community.cloudy.agent.revocation.Revocations;
 import community.cloudy.agent.setup.EngineSetting;
@@ -58,15 +60,70 @@ public final class Doctor {
   }
 
   /** Returns the checks that are cheap enough for each scrape of the metrics. */
-  List<Finding> running() {
+  List<Check> running(Instant now) {
+    return List.of(
+        Check.run("node", now, () -> List.of(clock(), disk(), memory())),
+        Check.run(Check.NETWORK, now, this::network),
+        Check.run("gossip", now, this::community).needing(Check.NETWORK),
+        Check.run("peers", now, () -> Finding.ofAll(node.peers().issues()), this::unlistedOfPeers)
+            .needing(Check.NETWORK),
+        Check.run(
+                "ldap",
+                now,
+                () -> ldapServers().map(Doctor::ldap).toList(),
+                it -> it.startsWith("ldap ") ? Outcome.REMOVED : Outcome.PASSES)
+            .needing(Check.NETWORK),
+        Check.run(
+            "certificate",
+            now,
+            () -> certificates.ends().stream().map(this::certificate).toList(),
+            this::unlistedCertificate),
+        Check.run("app", now, this::apps));
+  }
+
+  /** A node that runs on loopback, or that hears others, misses no network. */
+  private List<Finding> network() {
+    if (config.gossip().bind().isLoopback() || AddressCheck.hasNetwork()) {
+      return List.of();
+    }
+    Finding gossip = gossip();
+    boolean isMissed =
+        gossip.is(Diagnosis.GOSSIP_SILENT)
+            || (gossip.is(Diagnosis.GOSSIP_ALONE)
+                && !node.community().ownAddress().address().isLoopbackAddress());
+    return isMissed
+        ? List.of(new Finding(Check.NETWORK, Diagnosis.NETWORK_DOWN, Map.of()))
+        : List.of();
+  }
+
+  private Outcome unlistedOfPeers(String subject) {
+    return subject.equals("reachability")
+            && node.peers().status().way() == NetworkStatus.Way.UNKNOWN
+        ? Outcome.UNRESOLVED
+        : Outcome.PASSES;
+  }
+
+  /** A certificate that is in use and not listed could not be read, or was not shown yet. */
+  private Outcome unlistedCertificate(String subject) {
+    List<String> used =
+        Stream.concat(
+                config.api().tls().map(any -> "api.tls").stream(),
+                ldapServers().map(Directory.ServerState::server))
+            .toList();
+    return Check.nameIn(subject, "certificate")
+        .map(name -> used.contains(name) ? Outcome.UNRESOLVED : Outcome.REMOVED)
+        .orElse(Outcome.PASSES);
+  }
+
+  private Stream<Directory.ServerState> ldapServers() {
+    return node.people().directory().stream().flatMap(it -> it.servers().stream());
+  }
+
+  private List<Finding> community() {
     List<Finding> found = new ArrayList<>();
-    found.add(clock());
-    found.add(disk());
-    found.add(memory());
-    found.add(gossip());
+    found.add(gossip().needing(List.of("address")));
     catalogue().ifPresent(found::add);
     found.add(address.look());
-    node.peers().issues().forEach(issue -> found.add(Finding.of(issue)));
     node.community().services().pins().stream()
         .filter(pin -> pin.claimed().isPresent())
         .map(pin -> Printable.of(pin.node()))
@@ -74,10 +131,11 @@ public final class Doctor {
             name ->
                 found.add(
                     new Finding("gossip " + name, Diagnosis.KEY_CLAIMED, Map.of("node", name))));
-    node.people()
-        .directory()
-        .ifPresent(directory -> directory.servers().forEach(server -> found.add(ldap(server))));
-    certificates.ends().forEach(end -> found.add(certificate(end)));
+    return found;
+  }
+
+  private List<Finding> apps() {
+    List<Finding> found = new ArrayList<>();
     node.containers().ifPresent(host -> found.add(compose(host.stacks().queries().compose())));
     node.containers()
         .ifPresent(host -> host.apps().issues().forEach(it -> found.add(Finding.of(it))));

@@ -20,7 +20,7 @@ import java.util.TreeMap;
  * The figures of what a node offers, each by the value of one label: what rules for alerts are
  * written with. Looks at the disk.
  */
-public record OwnFigures(Node node, Issues.Report report) {
+public record OwnFigures(Node node, HealthReport report) {
   /** Returns 1 for each enabled module that works or is idle, and 0 for the other enabled ones. */
   public Map<String, Long> modules() {
     Map<String, Long> all = new TreeMap<>();

@@ -1,26 +1,42 @@
 package community.cloudy.agent.health;
 
+import community.cloudy.agent.alerts.Outcome;
 import community.cloudy.agent.api.call.Node;
 import community.cloudy.agent.containers.StackState;
 import community.cloudy.agent.modules.ModuleState;
 import community.cloudy.base.Printable;
-import community.cloudy.containers.stacks.ServiceState;
 import community.cloudy.containers.stacks.Stack;
 import community.cloudy.gossip.discovery.Health;
 import community.cloudy.gossip.discovery.Seen;
 import community.cloudy.gossip.discovery.Service;
 import community.cloudy.gossip.discovery.ServiceSpec;
 import community.cloudy.gossip.discovery.health.Report;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** What the doctor finds of what the node offers: modules, services and stacks. */
+/** What the doctor finds of what the node offers: modules and services. */
 record OwnFindings(Node node, List<ModuleState> modules, List<Stack> stacks) {
-  static List<Finding> ofModule(ModuleState state) {
+  /** A module's silence about a subject counts only while it works and can list its issues. */
+  static Check ofModule(ModuleState state, Instant now) {
+    boolean isReliable =
+        (state.idle() || state.status().health().state() == Health.State.OK)
+            && state.issues().stream().noneMatch(it -> it.code().equals("it-failed"));
+    Check check =
+        Check.run(
+                "module " + state.descriptor().id(),
+                now,
+                () -> findings(state),
+                any -> isReliable ? Outcome.PASSES : Outcome.UNRESOLVED)
+            .needing(Check.NETWORK);
+    return state.evidence().has("engine-unreachable") ? check.needing(Check.ENGINE) : check;
+  }
+
+  private static List<Finding> findings(ModuleState state) {
     String id = state.descriptor().id();
     if (!state.issues().isEmpty()) {
       return state.issues().stream().map(it -> Finding.of(it, Map.of("module", id))).toList();
@@ -33,7 +49,7 @@ record OwnFindings(Node node, List<ModuleState> modules, List<Stack> stacks) {
             Map.of("module", id, "evidence", state.evidence().toString())));
   }
 
-  private static List<Finding> orWell(List<Finding> found, String name, Diagnosis well, int count) {
+  static List<Finding> orWell(List<Finding> found, String name, Diagnosis well, int count) {
     return found.isEmpty()
         ? List.of(new Finding(name, well, Map.of("count", Integer.toString(count))))
         : found;
@@ -49,12 +65,56 @@ record OwnFindings(Node node, List<ModuleState> modules, List<Stack> stacks) {
       ModuleState owner = owners.get(spec.id());
       if (owner == null) {
         count++;
-        failingService(spec).or(() -> outOfReach(spec)).ifPresent(found::add);
+        failingService(spec)
+            .or(() -> outOfReach(spec))
+            .ifPresent(it -> found.add(it.needing(needs(spec))));
       } else if (owner.health() != Health.State.FAILING) {
         failingService(spec).ifPresent(found::add);
       }
     }
     return orWell(found, "service", Diagnosis.SERVICES_WELL, count);
+  }
+
+  private List<String> needs(ServiceSpec spec) {
+    return spec.offer().attributes().containsKey("container")
+        ? Stream.concat(
+                Stream.of(Check.ENGINE), stackOf(spec).map(it -> "stack " + it.name()).stream())
+            .toList()
+        : List.of();
+  }
+
+  /** Returns the outcome for a service that {@link #services} does not list. */
+  Outcome unlisted(String subject) {
+    return Check.nameIn(subject, "service").map(this::outcome).orElse(Outcome.PASSES);
+  }
+
+  private Outcome outcome(String id) {
+    Optional<Health.State> state =
+        node.community().services().report(id).map(it -> it.health().state());
+    if (state.isEmpty()) {
+      // The services of a stack are also withdrawn while it has no containers.
+      boolean mayReturn =
+          stacks.stream()
+              .anyMatch(
+                  it ->
+                      id.startsWith("container-" + it.name() + "-")
+                          && it.up()
+                          && StackState.of(it) != StackState.OK);
+      return mayReturn ? Outcome.UNRESOLVED : Outcome.REMOVED;
+    }
+    // Of a service without a health check, only neighbours can tell.
+    boolean isReached =
+        state.get() == Health.State.UNKNOWN
+            && !id.startsWith("container-")
+            && seenByOthers(id).filter(it -> !it.by().isEmpty()).isPresent();
+    return state.get() == Health.State.OK || isReached ? Outcome.PASSES : Outcome.UNRESOLVED;
+  }
+
+  private Optional<Seen> seenByOthers(String id) {
+    return node.community()
+        .services()
+        .one(node.community().localMember().name(), id)
+        .flatMap(Service::seen);
   }
 
   private Optional<Finding> failingService(ServiceSpec spec) {
@@ -79,10 +139,7 @@ record OwnFindings(Node node, List<ModuleState> modules, List<Stack> stacks) {
 
   /** Nobody reaches a stack that is stopped for its backup, and that is no failure. */
   private Optional<Finding> outOfReach(ServiceSpec spec) {
-    return node.community()
-        .services()
-        .one(node.community().localMember().name(), spec.id())
-        .flatMap(Service::seen)
+    return seenByOthers(spec.id())
         .filter(Seen::isOutOfReach)
         .filter(seen -> stackOf(spec).filter(Stack::saving).isEmpty())
         .map(seen -> Printable.of(String.join(", ", seen.notBy())))
@@ -98,63 +155,5 @@ record OwnFindings(Node node, List<ModuleState> modules, List<Stack> stacks) {
                 stack.services().orElse(List.of()).stream()
                     .anyMatch(service -> container.equals(stack.name() + "-" + service.name())))
         .findFirst();
-  }
-
-  static List<Finding> ofStacks(List<Stack> all) {
-    if (all.stream().anyMatch(stack -> stack.services().isEmpty())) {
-      return List.of(new Finding("stack", Diagnosis.STACKS_UNKNOWN, Map.of()));
-    }
-    return orWell(
-        all.stream().flatMap(stack -> ofStack(stack).stream()).toList(),
-        "stack",
-        Diagnosis.STACKS_WELL,
-        all.size());
-  }
-
-  private static Optional<Finding> ofStack(Stack stack) {
-    if (StackState.of(stack) == StackState.FAILING) {
-      return Optional.of(ill(stack));
-    }
-    String name = Printable.of(stack.name());
-    return Optional.of(Printable.plain(stack.problem()))
-        .filter(problem -> stack.up() && !problem.isEmpty())
-        .map(
-            problem ->
-                new Finding(
-                    "stack " + name,
-                    Diagnosis.STACK_PROBLEM,
-                    Map.of("reason", problem, "stack", name)));
-  }
-
-  /** Of a stack that does not run at all, the reason says more than its log. */
-  private static Finding ill(Stack stack) {
-    String name = Printable.of(stack.name());
-    if (!stack.siteProblem().isEmpty()) {
-      return new Finding(
-          "stack " + name,
-          Diagnosis.STACK_UNREACHABLE,
-          Map.of("reason", Printable.of(stack.siteProblem()), "stack", name));
-    }
-    boolean isDown =
-        stack.services().orElse(List.of()).stream()
-            .flatMap(service -> service.containers().stream())
-            .noneMatch(container -> container.state().isUp());
-    return isDown && !stack.problem().isEmpty()
-        ? new Finding(
-            "stack " + name, Diagnosis.STACK_DOWN, Map.of("reason", Printable.of(stack.problem())))
-        : new Finding(
-            "stack " + name,
-            Diagnosis.STACK_ILL,
-            Map.of("services", failing(stack), "stack", name));
-  }
-
-  private static String failing(Stack stack) {
-    return stack.services().orElse(List.of()).stream()
-        .filter(
-            service ->
-                service.state() == ServiceState.State.FAILING
-                    || service.state() == ServiceState.State.ABSENT)
-        .map(service -> Printable.of(service.name()))
-        .collect(Collectors.joining(", "));
   }
 }

@@ -66,7 +66,7 @@ public record Verdict(
 
   /** Tells whether there is evidence for all that it takes. */
   public boolean comesBack() {
-    return finding().diagnosis() == Diagnosis.BACKUPS_WELL;
+    return finding().is(Diagnosis.BACKUPS_WELL);
   }
 
   /** Returns the time of the data that a new box would get; empty if it would get none. */
@@ -106,7 +106,7 @@ public record Verdict(
     Optional<Finding> offSite =
         gap.isEmpty() && schedule.isPresent() ? offSiteGap() : Optional.empty();
     // A first backup that is only due is less grave than a folder that it will leave out.
-    boolean isDue = gap.filter(it -> it.diagnosis() == Diagnosis.BACKUPS_DUE).isPresent();
+    boolean isDue = gap.filter(it -> it.is(Diagnosis.BACKUPS_DUE)).isPresent();
     List<Finding> all =
         (isDue ? Stream.of(unsavedPlaces(), gap) : Stream.of(gap, unsavedPlaces(), offSite))
             .flatMap(Optional::stream)

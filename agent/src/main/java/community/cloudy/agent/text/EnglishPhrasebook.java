@@ -22,7 +22,7 @@ public final class EnglishPhrasebook implements Phrasebook {
   private static final String VALUE = "{}";
 
   /** These fit too much, or make sense only inside another message. */
-  private static final Pattern FRAGMENT = Pattern.compile("(action|part)-");
+  private static final Pattern FRAGMENT = Pattern.compile("(action|doctor|part|subject)-");
 
   /** Reasons stand in sentences, and theirs in those. */
   private static final int DEEPEST = 4;

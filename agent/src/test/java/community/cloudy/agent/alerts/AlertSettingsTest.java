@@ -30,14 +30,15 @@ final class AlertSettingsTest {
   @Test
   void aConfirmationSurvivesARestartButNoChangeOfAddress() throws IOException {
     AlertSettings settings = start();
-    settings.change(ANA, Optional.empty(), Optional.empty());
+    settings.change(ANA, Optional.empty(), Optional.empty(), Optional.empty());
     String code = settings.newCode();
     assertThat(settings.confirm("0000")).isFalse();
     assertThat(settings.isConfirmed()).isFalse();
     assertThat(settings.confirm(" " + code + ".")).isTrue();
     assertThat(start().isConfirmed()).isTrue();
 
-    settings.change(List.of("pere@example.org"), Optional.empty(), Optional.empty());
+    settings.change(
+        List.of("pere@example.org"), Optional.empty(), Optional.empty(), Optional.empty());
     assertThat(settings.isConfirmed()).isFalse();
     assertThat(settings.confirm(code)).isFalse();
   }
@@ -46,12 +47,13 @@ final class AlertSettingsTest {
   void aPasswordStaysWithItsServer() throws IOException {
     AlertSettings settings = start();
     Optional<String> server = Optional.of("smtp://ana%40example.org@mail.example:587");
-    settings.change(ANA, server, Optional.of("pa: amb #oli"));
-    settings.change(ANA, server, Optional.empty());
+    settings.change(ANA, server, Optional.of("pa: amb #oli"), Optional.empty());
+    settings.change(ANA, server, Optional.empty(), Optional.empty());
     assertThat(settings.config().mailPassword().orElseThrow().revealText())
         .isEqualTo("pa: amb #oli");
 
-    settings.change(ANA, Optional.of("smtp://ana@other.example"), Optional.empty());
+    settings.change(
+        ANA, Optional.of("smtp://ana@other.example"), Optional.empty(), Optional.empty());
     assertThat(settings.config().mailPassword()).isEmpty();
   }
 
@@ -59,9 +61,9 @@ final class AlertSettingsTest {
   void aPasswordFileHasARandomNameAndGoesOnceItIsReplaced() throws IOException {
     AlertSettings settings = start();
     Optional<String> server = Optional.of("smtp://ana@mail.example:587");
-    settings.change(ANA, server, Optional.of("same"));
+    settings.change(ANA, server, Optional.of("same"), Optional.empty());
     Path first = settings.config().mailPasswordFile().orElseThrow();
-    settings.change(ANA, server, Optional.of("same"));
+    settings.change(ANA, server, Optional.of("same"), Optional.empty());
 
     new NodeDropIn(new ConfigFiles(Optional.of(folder.resolve("cloudy.yaml")), List.of()))
         .confirm();

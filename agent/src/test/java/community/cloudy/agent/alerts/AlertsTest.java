@@ -2,11 +2,14 @@ package community.cloudy.agent.alerts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import community.cloudy.base.Message;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
@@ -21,6 +24,7 @@ final class AlertsTest {
   private final SortedMap<String, String> problems = new TreeMap<>();
   private final List<String> sent = new ArrayList<>();
   private final List<URI> cut = new ArrayList<>();
+  private final Map<String, Outcome> outcomeByCheck = new TreeMap<>();
   private Alerts alerts;
 
   @BeforeEach
@@ -30,8 +34,20 @@ final class AlertsTest {
             "attic",
             () -> List.of(ANA, CHAT),
             this::send,
-            () -> new TreeMap<>(problems),
+            this::observe,
             folder.resolve("alerts.json"));
+  }
+
+  private Observation observe() {
+    SortedMap<String, Observation.Failure> failures = new TreeMap<>();
+    problems.forEach(
+        (name, text) -> failures.put(name, new Observation.Failure("node", Message.uncoded(text))));
+    return new Observation(
+        failures,
+        (name, check) ->
+            failures.containsKey(name)
+                ? Outcome.UNRESOLVED
+                : outcomeByCheck.getOrDefault(check, Outcome.PASSES));
   }
 
   private void send(URI to, Alert alert) throws IOException {
@@ -124,5 +140,28 @@ final class AlertsTest {
     assertThat(look(4)).isEmpty();
     problems.clear();
     assertThat(look(3)).hasSize(2);
+  }
+
+  @Test
+  void keepsAnAlertWhileItsCheckIsUnknownAlsoAcrossARestart() {
+    problems.put("disk", "3 MiB are free.");
+    look(2);
+    problems.clear();
+    outcomeByCheck.put("node", Outcome.UNRESOLVED);
+    assertThat(look(4)).isEmpty();
+    start();
+    assertThat(look(4)).isEmpty();
+
+    outcomeByCheck.put("node", Outcome.REMOVED);
+    assertThat(look(4))
+        .containsExactly(
+            "mailto attic: disk is no longer checked", "https attic: disk is no longer checked");
+  }
+
+  @Test
+  void endsAnAlertThatAnOlderReleaseStored() throws IOException {
+    Files.writeString(folder.resolve("alerts.json"), "{\"%s\": [\"disk\"]}".formatted(ANA));
+    start();
+    assertThat(look(4)).containsExactly("mailto attic: disk works again");
   }
 }

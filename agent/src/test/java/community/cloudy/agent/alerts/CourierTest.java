@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import community.cloudy.agent.config.AlertsConfig;
+import community.cloudy.base.Message;
 import community.cloudy.services.spi.json.Json;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -31,8 +32,9 @@ final class CourierTest {
   private static final Alert ALERT =
       new Alert(
           "attic",
-          new TreeMap<>(Map.of("stack música", "not working: db.")),
-          new TreeSet<>(List.of("disk")));
+          new TreeMap<>(Map.of("stack música", Message.uncoded("not working: db."))),
+          new TreeSet<>(List.of("disk")),
+          new TreeSet<>());
 
   private static String heard(String to, Dialogue dialogue) throws Exception {
     return heard(to, Optional.empty(), dialogue);

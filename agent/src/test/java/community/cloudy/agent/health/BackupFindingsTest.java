@@ -68,15 +68,15 @@ final class BackupFindingsTest {
   private static void lacks(String code, Consumer<App> change) {
     Verdict verdict = verdict("photos", change);
     Finding found = verdict.finding();
-    assertThat(found.diagnosis().code()).isEqualTo(code);
-    assertThat(found.diagnosis().state()).isNotEqualTo(Diagnosis.State.OK);
-    assertThat(Issues.text(found.at(NOW).issue().orElseThrow())).doesNotContain("{");
+    assertThat(found.code()).isEqualTo(code);
+    assertThat(found.state()).isNotEqualTo(Finding.State.OK);
+    assertThat(found.text().toString()).doesNotContain("{");
     assertThat(OwnFigures.comeBack(List.of(verdict))).containsEntry("photos", 0L);
   }
 
   private static List<String> said(Verdict... verdicts) {
     return BackupFindings.grouped(List.of(verdicts)).stream()
-        .map(it -> it.diagnosis().evidence(it.seen()))
+        .map(it -> it.evidence().toString())
         .toList();
   }
 
@@ -86,7 +86,7 @@ final class BackupFindingsTest {
     lacks(
         "backup-loss",
         app -> app.loss = Optional.of(new Schedules.Loss(List.of("pics"), "id", NIGHT, false)));
-    lacks("reported-failure", app -> app.inContainer = Optional.of(Message.uncoded("db:/data")));
+    lacks("module-alert", app -> app.inContainer = Optional.of(Message.uncoded("db:/data")));
     lacks("backup-missed", app -> app.problem = "no room");
     lacks("backup-damaged", app -> app.damaged = true);
     lacks(
@@ -144,9 +144,7 @@ final class BackupFindingsTest {
             "photos",
             change.andThen(
                 app -> app.places = new Coverage.State(true, Set.of(), Map.of("/srv", 1L))));
-    return BackupFindings.grouped(List.of(verdict)).stream()
-        .map(it -> it.diagnosis().code())
-        .toList();
+    return BackupFindings.grouped(List.of(verdict)).stream().map(it -> it.code()).toList();
   }
 
   @Test

@@ -21,7 +21,8 @@ final class RemediesTest {
   @ParameterizedTest
   @EnumSource(Diagnosis.class)
   void namesWhatThereIs(Diagnosis diagnosis) throws IOException {
-    String remedy = diagnosis.remedy(Map.of("stack", "notes", "module", "web", "service", "shop"));
+    String remedy =
+        diagnosis.fix(Map.of("stack", "notes", "module", "web", "service", "shop")).toString();
 
     Pattern.compile("cloudy ([a-z].*?)(?:[.:](?: |$)|$| to | and | reports )")
         .matcher(remedy)

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -84,14 +85,18 @@ public final class StackQueries {
         .collect(Collectors.toSet());
   }
 
+  /** Returns the mount point of the disk that a stack which should be up waits for. */
+  public Optional<Path> awaitedDisk(String name) {
+    return ifUp(name, journal -> controllers.holds().missingDisk(name, journal.state()));
+  }
+
   private Optional<Path> missingDisk(String name) {
+    return awaitedDisk(name).or(() -> ifUp(name, any -> controllers.holds().missingFolder(name)));
+  }
+
+  private Optional<Path> ifUp(String name, Function<Journal, Optional<Path>> find) {
     try {
-      Journal journal = store.journal(name);
-      return controllers
-          .holds()
-          .missingDisk(name, journal.state())
-          .or(() -> controllers.holds().missingFolder(name))
-          .filter(any -> journal.up());
+      return Optional.of(store.journal(name)).filter(Journal::up).flatMap(find);
     } catch (StackException e) {
       // Others need not suffer from a stack whose files are damaged, or that is being removed.
       return Optional.empty();

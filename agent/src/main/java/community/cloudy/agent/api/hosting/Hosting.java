@@ -1,6 +1,7 @@
 package community.cloudy.agent.api.hosting;
 
 import community.cloudy.agent.api.call.ApiException;
+import community.cloudy.agent.api.call.DashboardUrl;
 import community.cloudy.agent.api.call.Node;
 import community.cloudy.agent.api.call.ProblemCode;
 import community.cloudy.agent.community.HostingOffers;
@@ -9,7 +10,6 @@ import community.cloudy.agent.timing.Recurring;
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
 import community.cloudy.containers.apps.AppInstaller;
-import community.cloudy.containers.apps.FrontDoor;
 import community.cloudy.containers.tenants.HostingOffer;
 import community.cloudy.containers.tenants.Isolation;
 import community.cloudy.containers.tenants.Quota;
@@ -104,10 +104,7 @@ public record Hosting(Node node, ContainerHost host) {
 
   /** Returns where members log in: the reverse proxy, once it serves the dashboard by HTTPS. */
   private Optional<URI> url() {
-    FrontDoor door = host.apps().door();
-    return door.login("cloudy")
-        .filter(any -> door.isOpen() && node.modules().dashboard().isServed())
-        .map(it -> URI.create(it.issuer()).resolve("/"));
+    return DashboardUrl.proxied(node);
   }
 
   /** Returns why the node cannot host now, as far as it has checked. */

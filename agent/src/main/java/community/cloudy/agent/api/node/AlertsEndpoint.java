@@ -6,12 +6,14 @@ import community.cloudy.agent.api.call.ApiException;
 import community.cloudy.agent.api.call.Blocking;
 import community.cloudy.agent.api.call.Body;
 import community.cloudy.agent.api.call.Call;
+import community.cloudy.agent.api.call.DashboardUrl;
 import community.cloudy.agent.api.call.Node;
 import community.cloudy.agent.api.call.ProblemCode;
 import community.cloudy.agent.api.call.Reply;
 import community.cloudy.agent.config.AlertsConfig;
 import community.cloudy.base.Message;
 import community.cloudy.base.Printable;
+import community.cloudy.containers.apps.Language;
 import community.cloudy.services.spi.json.Doc;
 import community.cloudy.services.spi.settings.AlertAddress;
 import java.io.IOException;
@@ -41,6 +43,7 @@ final class AlertsEndpoint {
   record AlertRecipients(
       List<String> to,
       String mailServer,
+      Language language,
       @Doc("Whether somebody has seen a test message arrive with these settings.")
           boolean confirmed) {}
 
@@ -49,6 +52,7 @@ final class AlertsEndpoint {
       @Doc("alerts.mail_server. Another server does not get the saved password.")
           Optional<String> mailServer,
       @Doc("The password of the mail server's user.") Optional<String> mailPassword,
+      @Doc("alerts.language.") Optional<Language> language,
       @Doc("Ignored, so that an answer can be sent back.") boolean confirmed) {}
 
   record AlertConfirmation(@Doc("The code in a test message.") String code) {}
@@ -67,7 +71,8 @@ final class AlertsEndpoint {
     List<String> to =
         config.to().stream().map(it -> new AlertAddress(it.toString()).text()).toList();
     return Reply.json(
-        new AlertRecipients(to, config.mailServer().toString(), node.alerts().isConfirmed()));
+        new AlertRecipients(
+            to, config.mailServer().toString(), config.language(), node.alerts().isConfirmed()));
   }
 
   CompletableFuture<Reply> change(Call call) {
@@ -80,7 +85,7 @@ final class AlertsEndpoint {
     }
     return blocking.run(
         () -> {
-          node.alerts().change(to, asked.mailServer(), asked.mailPassword());
+          node.alerts().change(to, asked.mailServer(), asked.mailPassword(), asked.language());
           return recipients();
         });
   }
@@ -115,9 +120,11 @@ final class AlertsEndpoint {
     String code = node.alerts().newCode();
     Alert alert =
         new Alert(
-            node.community().localMember().name(),
-            new TreeMap<>(Map.of("test", "this is a test; all is well. Its code is " + code + ".")),
-            new TreeSet<>());
+                node.community().localMember().name(),
+                new TreeMap<>(Map.of("test", Message.of("alert-test", code))),
+                new TreeSet<>(),
+                new TreeSet<>())
+            .forOwner(courier.config().language(), DashboardUrl.forOwner(node));
     String to = Printable.of(place.toString());
     try {
       String answer = Printable.of(courier.send(place, alert));

@@ -9,11 +9,12 @@ import community.cloudy.agent.api.call.Reply;
 import community.cloudy.agent.health.Diagnosis;
 import community.cloudy.agent.health.Doctor;
 import community.cloudy.agent.health.Finding;
+import community.cloudy.agent.health.HealthReport;
 import community.cloudy.agent.health.Issues;
+import community.cloudy.agent.text.Subjects;
 import community.cloudy.auth.Role;
 import community.cloudy.base.Message;
 import community.cloudy.containers.FileTrouble;
-import community.cloudy.services.spi.Issue;
 import community.cloudy.services.spi.json.Doc;
 import community.cloudy.services.spi.json.Sentence;
 import java.io.IOException;
@@ -32,6 +33,7 @@ final class DoctorEndpoint {
       Set.of(
           Diagnosis.SERVICE_ILL,
           Diagnosis.SERVICE_OUT_OF_REACH,
+          Diagnosis.DATA_DISK_MISSING,
           Diagnosis.STACK_ILL,
           Diagnosis.STACK_DOWN,
           Diagnosis.STACK_PROBLEM,
@@ -55,48 +57,46 @@ final class DoctorEndpoint {
 
   record DoctorCheck(
       String name,
-      Diagnosis.State state,
-      String evidence,
-      @Doc("What to do; empty if nothing is wrong.") String remedy,
+      @Doc("Its name for people.") @Sentence Message title,
+      Finding.State state,
+      @Sentence Message evidence,
+      @Doc("What to do; empty if nothing is wrong.") @Sentence Message remedy,
       @Doc("What it says, for who says it in another language.") String code,
       @Doc("What was seen, by the names of its places in those words.") @Sentence
           Map<String, Message> seen,
       @Doc("When the evidence was observed; only of an issue, which fails or warns.")
           Optional<Instant> observed) {
-    static DoctorCheck of(Finding finding) {
-      Diagnosis diagnosis = finding.diagnosis();
+    static DoctorCheck of(Finding finding, Instant checked) {
       Map<String, Message> seen = new TreeMap<>();
       finding.seen().forEach((name, text) -> seen.put(name, Message.uncoded(text)));
-      if (finding.issue().isEmpty()) {
-        return new DoctorCheck(
-            finding.name(),
-            diagnosis.state(),
-            diagnosis.evidence(finding.seen()),
-            diagnosis.remedy(finding.seen()),
-            diagnosis.code(),
-            seen,
-            Optional.empty());
-      }
-      Issue issue = finding.issue().get();
-      Message fix = issue.fix().orElse(Message.EMPTY);
-      if (finding.isReported()) {
-        seen.putAll(Map.of("evidence", issue.evidence(), "fix", fix));
+      if (finding.observed().isPresent()) {
+        // Released clients take the texts of a reported issue from here.
+        seen.putAll(Map.of("evidence", finding.evidence(), "fix", finding.fix()));
       }
       return new DoctorCheck(
-          issue.subject(),
-          diagnosis.state(),
-          issue.evidence().toString(),
-          fix.toString(),
-          issue.code(),
+          finding.name(),
+          Subjects.title(finding.name()),
+          finding.state(),
+          finding.evidence(),
+          finding.fix(),
+          finding.code(),
           seen,
-          Optional.of(issue.observed()));
+          Optional.of(finding.observed().orElse(checked)).filter(any -> finding.isIssue()));
     }
 
-    static DoctorCheck forViewers(Finding finding) {
-      DoctorCheck all = of(finding);
-      return FOR_VIEWERS.contains(finding.diagnosis()) || finding.seen().containsKey("module")
+    static DoctorCheck forViewers(Finding finding, Instant checked) {
+      DoctorCheck all = of(finding, checked);
+      return FOR_VIEWERS.stream().anyMatch(finding::is) || finding.seen().containsKey("module")
           ? all
-          : new DoctorCheck(all.name, all.state, "", "", all.code, Map.of(), all.observed);
+          : new DoctorCheck(
+              all.name,
+              all.title,
+              all.state,
+              Message.EMPTY,
+              Message.EMPTY,
+              all.code,
+              Map.of(),
+              all.observed);
     }
   }
 
@@ -109,14 +109,16 @@ final class DoctorEndpoint {
         () ->
             Reply.json(
                 new IssueList(
-                    issues.recent().findings().stream()
-                        .filter(it -> it.issue().isPresent())
+                    issues
+                        .recent()
                         .map(isOperator ? DoctorCheck::of : DoctorCheck::forViewers)
+                        .stream()
+                        .filter(it -> it.observed().isPresent())
                         .toList())));
   }
 
   CompletableFuture<Reply> answer(Call call) {
-    return blocking.run(() -> Reply.json(new Findings(list(issues.fresh().findings()))));
+    return blocking.run(() -> Reply.json(new Findings(list(issues.fresh()))));
   }
 
   CompletableFuture<Reply> closeSecrets(Call call) {
@@ -130,7 +132,7 @@ final class DoctorEndpoint {
                 ProblemCode.CONFLICT,
                 Message.of("permissions-not-changed", FileTrouble.message(e)));
           }
-          return Reply.json(new Findings(list(issues.fresh().findings())));
+          return Reply.json(new Findings(list(issues.fresh())));
         });
   }
 
@@ -138,7 +140,7 @@ final class DoctorEndpoint {
     return blocking.run(() -> Reply.json(bundle.make(issues.fresh())));
   }
 
-  static List<DoctorCheck> list(List<Finding> findings) {
-    return findings.stream().map(DoctorCheck::of).toList();
+  static List<DoctorCheck> list(HealthReport report) {
+    return report.map(DoctorCheck::of);
   }
 }

@@ -4,12 +4,12 @@ import community.cloudy.agent.api.call.Node;
 import community.cloudy.agent.api.call.Reply;
 import community.cloudy.agent.community.Release;
 import community.cloudy.agent.health.Certificates;
-import community.cloudy.agent.health.Issues;
+import community.cloudy.agent.health.Finding;
+import community.cloudy.agent.health.HealthReport;
 import community.cloudy.agent.health.Memory;
 import community.cloudy.agent.health.OwnFigures;
 import community.cloudy.agent.health.Verdict;
 import community.cloudy.agent.modules.ModuleState;
-import community.cloudy.services.spi.Issue;
 import community.cloudy.services.spi.json.RecordJson;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
@@ -37,7 +37,7 @@ public final class Metrics {
     certificates = new Certificates(node);
   }
 
-  Reply answer(Issues.Report report) {
+  Reply answer(HealthReport report) {
     StringBuilder text = new StringBuilder(4096);
     header(text, "cloudy_build_info", "gauge", "The version, as a label.");
     text.append("cloudy_build_info{version=\"").append(escaped(node.version())).append("\"} 1\n");
@@ -72,9 +72,9 @@ public final class Metrics {
     return new Reply(200, CONTENT_TYPE, text.toString().getBytes(StandardCharsets.UTF_8));
   }
 
-  private static void issues(StringBuilder text, List<Issue> issues) {
+  private static void issues(StringBuilder text, List<Finding> issues) {
     Map<String, Long> counts = new TreeMap<>(Map.of("failing", 0L, "warning", 0L));
-    issues.forEach(it -> counts.merge(RecordJson.word(it.severity()), 1L, Long::sum));
+    issues.forEach(it -> counts.merge(RecordJson.word(it.state()), 1L, Long::sum));
     family(text, "cloudy_issues", "severity", "How many things are wrong.", counts);
     if (!issues.isEmpty()) {
       header(text, "cloudy_issue", "gauge", "1 for each thing that is wrong.");
@@ -83,13 +83,13 @@ public final class Metrics {
         .map(
             it ->
                 "cloudy_issue{code=\"%s\",severity=\"%s\",subject=\"%s\"} 1\n"
-                    .formatted(it.code(), RecordJson.word(it.severity()), escaped(it.subject())))
+                    .formatted(it.code(), RecordJson.word(it.state()), escaped(it.name())))
         .distinct()
         .forEach(text::append);
   }
 
   /** Prometheus drops the names of what it computes with, so rules cannot tell those apart. */
-  private void labelled(StringBuilder text, Issues.Report report) {
+  private void labelled(StringBuilder text, HealthReport report) {
     Map<String, Long> rejected = new TreeMap<>();
     node.community()
         .metrics()

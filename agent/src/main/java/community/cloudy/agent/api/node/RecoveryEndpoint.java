@@ -46,7 +46,7 @@ record RecoveryEndpoint(Node node, Blocking blocking) {
           it.stack(),
           it.comesBack(),
           it.asOf(),
-          DoctorEndpoint.DoctorCheck.of(it.finding()),
+          DoctorEndpoint.DoctorCheck.of(it.finding(), it.now()),
           it.newest().map(Verdict.Local::made),
           it.newest().flatMap(Verdict.Local::read),
           it.copy().map(OffSite.Held::made),

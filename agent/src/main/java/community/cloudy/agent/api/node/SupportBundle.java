@@ -5,7 +5,7 @@ import community.cloudy.agent.api.call.Node;
 import community.cloudy.agent.api.community.AnnouncementJson;
 import community.cloudy.agent.events.Event;
 import community.cloudy.agent.events.EventLog;
-import community.cloudy.agent.health.Issues;
+import community.cloudy.agent.health.HealthReport;
 import community.cloudy.gossip.serf.Member;
 import community.cloudy.gossip.serf.MemberStatus;
 import community.cloudy.services.spi.json.Doc;
@@ -71,13 +71,13 @@ final class SupportBundle {
     }
   }
 
-  Bundle make(Issues.Report report) {
+  Bundle make(HealthReport report) {
     return new Bundle(
         node.clock().instant(),
         AgentEndpoint.answer(node),
         AgentRuntime.now(),
         ConfigJson.of(node.config()),
-        DoctorEndpoint.list(report.findings()),
+        DoctorEndpoint.list(report),
         node.community().members().stream().map(KnownMember::of).toList(),
         node.community().services().own().stream().map(AnnouncementJson.Said::of).toList(),
         events(),

@@ -2,16 +2,15 @@ package community.cloudy.agent.api.people;
 
 import community.cloudy.agent.api.call.ApiException;
 import community.cloudy.agent.api.call.Call;
+import community.cloudy.agent.api.call.DashboardUrl;
 import community.cloudy.agent.api.call.Node;
 import community.cloudy.agent.api.call.ProblemCode;
 import community.cloudy.agent.api.call.Reply;
-import community.cloudy.agent.config.ApiConfig;
 import community.cloudy.agent.people.People;
 import community.cloudy.auth.Person;
 import community.cloudy.auth.SignIn;
 import community.cloudy.base.Message;
 import community.cloudy.services.spi.json.Doc;
-import community.cloudy.settings.HostPort;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.concurrent.CompletableFuture;
@@ -39,15 +38,8 @@ record LoginLinksEndpoint(Node node) {
   }
 
   private String dashboard() {
-    ApiConfig api = node.config().api();
-    HostPort at =
-        api.listen()
-            .filter(any -> api.mayListen())
-            .orElseThrow(
-                () -> new ApiException(ProblemCode.CONFLICT, Message.of("login-link-no-port")));
-    if (at.host().matches("[0.:]+")) {
-      at = new HostPort(node.community().listenAddress().getHostAddress(), at.port());
-    }
-    return (api.tls().isPresent() ? "https://" : "http://") + at + "/";
+    return DashboardUrl.direct(node)
+        .orElseThrow(
+            () -> new ApiException(ProblemCode.CONFLICT, Message.of("login-link-no-port")));
   }
 }

@@ -1,0 +1,179 @@
+package community.cloudy.agent.health;
+
+import community.cloudy.agent.alerts.Outcome;
+import community.cloudy.agent.containers.ContainerHost;
+import community.cloudy.agent.containers.StackState;
+import community.cloudy.base.Printable;
+import community.cloudy.containers.Mounted;
+import community.cloudy.containers.engine.EngineStatus;
+import community.cloudy.containers.stacks.ServiceState;
+import community.cloudy.containers.stacks.Stack;
+import community.cloudy.services.spi.Issue;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** One run of the check of Docker, the stacks and the disks that they wait for. */
+final class StackCheck {
+  private final ContainerHost host;
+  private final Instant now;
+  private final Map<String, String> missingDisks = new TreeMap<>();
+  private List<Stack> stacks = List.of();
+  private Set<Path> mounted = Set.of();
+
+  StackCheck(ContainerHost host, Instant now) {
+    this.host = host;
+    this.now = now;
+  }
+
+  Check run() {
+    return Check.run("stack", now, this::findings, this::unlisted);
+  }
+
+  /** Returns the stacks that {@link #run} saw. */
+  List<Stack> stacks() {
+    return stacks;
+  }
+
+  private List<Finding> findings() {
+    stacks = host.stacks().list();
+    mounted = Mounted.all().stream().map(Mounted::place).collect(Collectors.toSet());
+    stacks.stream()
+        .filter(Stack::managed)
+        .map(Stack::name)
+        .forEach(
+            name ->
+                host.stacks()
+                    .queries()
+                    .awaitedDisk(name)
+                    .ifPresent(disk -> missingDisks.put(name, Printable.of(disk.toString()))));
+    List<Finding> found = new ArrayList<>();
+    missingDisks.values().stream().distinct().map(this::ofDisk).forEach(found::add);
+    List<Stack> wanted = stacks.stream().filter(it -> !isSuspended(it)).toList();
+    if (wanted.stream().anyMatch(it -> it.services().isEmpty())) {
+      found.add(new Finding(Check.ENGINE, Diagnosis.STACKS_UNKNOWN, Map.of()));
+      return found;
+    }
+    for (Stack stack : stacks) {
+      volumeLoss(stack)
+          .or(() -> ofStack(stack).filter(any -> !isSuspended(stack)))
+          .ifPresent(it -> found.add(it.needing(needs(stack.name()))));
+    }
+    return OwnFindings.orWell(found, "stack", Diagnosis.STACKS_WELL, wanted.size());
+  }
+
+  /** Returns the subjects without which a stack can neither run nor be backed up. */
+  List<String> needs(String stack) {
+    return Stream.concat(
+            Stream.of(Check.ENGINE),
+            Stream.ofNullable(missingDisks.get(stack)).map(disk -> "disk " + disk))
+        .toList();
+  }
+
+  /** A suspended tenant's stacks are stopped on purpose. */
+  private boolean isSuspended(Stack stack) {
+    return host.stacks().tenancy().hold(stack.name()).isPresent();
+  }
+
+  private Finding ofDisk(String disk) {
+    List<String> names =
+        missingDisks.keySet().stream().filter(it -> disk.equals(missingDisks.get(it))).toList();
+    return new Finding(
+        "disk " + disk,
+        Diagnosis.DATA_DISK_MISSING,
+        Map.of("disk", disk, "stack", names.get(0), "stacks", String.join(", ", names)));
+  }
+
+  /** A volume that is gone also concerns a stack that is down, and says more than that it fails. */
+  private Optional<Finding> volumeLoss(Stack stack) {
+    return Optional.of(stack.name())
+        .filter(any -> stack.managed() && stack.services().isPresent())
+        .flatMap(host.stacks().storage()::volumeLoss)
+        .map(
+            loss ->
+                Finding.of(
+                    Issue.failing("stack " + stack.name(), loss, now),
+                    Map.of("stack", stack.name())));
+  }
+
+  private Outcome unlisted(String subject) {
+    if (subject.startsWith("disk /")) {
+      return mounted.stream().anyMatch(it -> subject.equals("disk " + Printable.of(it.toString())))
+          ? Outcome.PASSES
+          : Outcome.REMOVED;
+    }
+    return Check.nameIn(subject, "stack").map(this::outcome).orElse(Outcome.PASSES);
+  }
+
+  private Outcome outcome(String name) {
+    // Without Docker, the stacks that others made are not even listed.
+    if (!(host.engine().status() instanceof EngineStatus.Ok) || missingDisks.containsKey(name)) {
+      return Outcome.UNRESOLVED;
+    }
+    StackState state =
+        stacks.stream()
+            .filter(it -> Printable.of(it.name()).equals(name) && !isSuspended(it))
+            .findFirst()
+            .map(StackState::of)
+            .orElse(StackState.DOWN);
+    return switch (state) {
+      case OK -> Outcome.PASSES;
+      case STOPPED, DOWN -> Outcome.REMOVED;
+      case STARTING, SAVING, FAILING, UNKNOWN -> Outcome.UNRESOLVED;
+    };
+  }
+
+  private static Optional<Finding> ofStack(Stack stack) {
+    if (StackState.of(stack) == StackState.FAILING) {
+      return Optional.of(ill(stack));
+    }
+    String name = Printable.of(stack.name());
+    return Optional.of(Printable.plain(stack.problem()))
+        .filter(problem -> stack.up() && !problem.isEmpty())
+        .map(
+            problem ->
+                new Finding(
+                    "stack " + name,
+                    Diagnosis.STACK_PROBLEM,
+                    Map.of("reason", problem, "stack", name)));
+  }
+
+  /** Of a stack that does not run at all, the reason says more than its log. */
+  private static Finding ill(Stack stack) {
+    String name = Printable.of(stack.name());
+    if (!stack.siteProblem().isEmpty()) {
+      return new Finding(
+          "stack " + name,
+          Diagnosis.STACK_UNREACHABLE,
+          Map.of("reason", Printable.of(stack.siteProblem()), "stack", name));
+    }
+    boolean isDown =
+        stack.services().orElse(List.of()).stream()
+            .flatMap(service -> service.containers().stream())
+            .noneMatch(container -> container.state().isUp());
+    return isDown && !stack.problem().isEmpty()
+        ? new Finding(
+            "stack " + name, Diagnosis.STACK_DOWN, Map.of("reason", Printable.of(stack.problem())))
+        : new Finding(
+            "stack " + name,
+            Diagnosis.STACK_ILL,
+            Map.of("services", failing(stack), "stack", name));
+  }
+
+  private static String failing(Stack stack) {
+    return stack.services().orElse(List.of()).stream()
+        .filter(
+            service ->
+                service.state() == ServiceState.State.FAILING
+                    || service.state() == ServiceState.State.ABSENT)
+        .map(service -> Printable.of(service.name()))
+        .collect(Collectors.joining(", "));
+  }
+}

@@ -1,0 +1,49 @@
+package community.cloudy.agent.text;
+
+import community.cloudy.base.Message;
+
+/** Turns the subjects of checks, such as {@code stack wiki}, into titles that can be translated. */
+public final class Subjects {
+  private Subjects() {}
+
+  /** Returns the title; a subject of an unknown kind stays as it is. */
+  public static Message title(String subject) {
+    String name = subject.replaceFirst("^access to ", "access ");
+    String kind = name.split(" ", 2)[0];
+    return Message.of("part-joined", ofKind(kind), name.substring(kind.length()));
+  }
+
+  private static Message ofKind(String kind) {
+    return switch (kind) {
+      case "access" -> Message.of("subject-access");
+      case "address" -> Message.of("subject-address");
+      case "agreement" -> Message.of("subject-agreement");
+      case "app" -> Message.of("subject-app");
+      case "backup" -> Message.of("subject-backup");
+      case "box" -> Message.of("subject-box");
+      case "box-address" -> Message.of("subject-box-address");
+      case "certificate" -> Message.of("subject-certificate");
+      case "clock" -> Message.of("subject-clock");
+      case "compose" -> Message.of("subject-compose");
+      case "config" -> Message.of("subject-config");
+      case "disk" -> Message.of("subject-disk");
+      case "gossip" -> Message.of("subject-gossip");
+      case "ldap" -> Message.of("subject-ldap");
+      case "memory" -> Message.of("subject-memory");
+      case "module" -> Message.of("subject-module");
+      case "network" -> Message.of("subject-network");
+      case "node" -> Message.of("subject-node");
+      case "peers" -> Message.of("subject-peers");
+      case "permissions" -> Message.of("subject-permissions");
+      case "reachability" -> Message.of("subject-reachability");
+      case "reboot" -> Message.of("subject-reboot");
+      case "release" -> Message.of("subject-release");
+      case "router" -> Message.of("subject-router");
+      case "service" -> Message.of("subject-service");
+      case "stack" -> Message.of("subject-stack");
+      case "test" -> Message.of("subject-test");
+      case "tunnel" -> Message.of("subject-tunnel");
+      default -> Message.of("part-joined", kind, "");
+    };
+  }
+}

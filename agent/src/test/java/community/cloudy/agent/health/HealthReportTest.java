@@ -1,0 +1,75 @@
+package community.cloudy.agent.health;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import community.cloudy.agent.alerts.Outcome;
+import community.cloudy.base.Message;
+import community.cloudy.services.spi.Issue;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class HealthReportTest {
+  private static final Instant NOW = Instant.EPOCH;
+
+  private static Finding failing(String subject, String... needs) {
+    return Finding.of(Issue.failing(subject, Message.uncoded("broken"), NOW))
+        .needing(List.of(needs));
+  }
+
+  private static Check check(String name, Finding... findings) {
+    return Check.run(name, NOW, () -> List.of(findings));
+  }
+
+  private static HealthReport report(Check... checks) {
+    return new HealthReport(List.of(checks), List.of(), List.of(), List.of());
+  }
+
+  private static Outcome outcome(String subject, String check, Check... checks) {
+    return report(checks).forAlerts().outcome().apply(subject, check);
+  }
+
+  @Test
+  void aChainOfFailuresIsOneIssueAndHidesNoOther() {
+    HealthReport report =
+        report(
+            check(
+                "service",
+                failing("service wiki", "stack wiki"),
+                failing("service shop", "stack shop")),
+            check("stack", failing("stack wiki", "disk /srv"), failing("disk /srv")));
+
+    assertThat(report.issues()).map(Finding::name).containsExactly("service shop", "disk /srv");
+    assertThat(report.fails("stack wiki")).as("for its metric").isTrue();
+    assertThat(report.forAlerts().outcome().apply("stack wiki", "stack"))
+        .isEqualTo(Outcome.UNRESOLVED);
+  }
+
+  @Test
+  void aCheckThatThrowsKeepsItsOwnAlertsOnly() {
+    Check thrown =
+        Check.run(
+            "backup",
+            NOW,
+            () -> {
+              throw new IllegalStateException();
+            });
+
+    assertThat(report(thrown).issues()).map(Finding::code).containsExactly("check-failed");
+    assertThat(outcome("backup wiki", "backup", thrown, check("box")))
+        .isEqualTo(Outcome.UNRESOLVED);
+    assertThat(outcome("backup wiki", "", thrown, check("box"))).isEqualTo(Outcome.UNRESOLVED);
+    assertThat(outcome("disk sda", "box", thrown, check("box"))).isEqualTo(Outcome.PASSES);
+  }
+
+  @Test
+  void silenceIsNoRecoveryWhileADependencyFailsOrTheModuleIsOff() {
+    Check graphs = check("module graphs").needing(Check.NETWORK);
+
+    assertThat(
+            outcome("device mast", graphs.name(), graphs, check("network", failing(Check.NETWORK))))
+        .isEqualTo(Outcome.UNRESOLVED);
+    assertThat(outcome("device mast", graphs.name(), check("network"))).isEqualTo(Outcome.REMOVED);
+    assertThat(outcome("device mast", graphs.name(), graphs)).isEqualTo(Outcome.PASSES);
+  }
+}
