@@ -175,6 +175,7 @@ final class Agent implements AutoCloseable {
         parts.add(
             ModuleHost.start(
                 config.modules(),
+                dropIns,
                 state.path().resolve("services"),
                 community,
                 changes,

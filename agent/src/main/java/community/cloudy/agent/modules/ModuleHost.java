@@ -3,6 +3,8 @@ package community.cloudy.agent.modules;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.agent.community.Changes;
 import community.cloudy.agent.community.Community;
+import community.cloudy.agent.config.ConfigException;
+import community.cloudy.agent.config.DropIns;
 import community.cloudy.agent.config.ModulesConfig;
 import community.cloudy.agent.config.ModulesConfig.ModuleConfig;
 import community.cloudy.agent.containers.ContainerHost;
@@ -23,6 +25,7 @@ import community.cloudy.services.spi.ServiceInstance;
 import community.cloudy.services.spi.ServiceModule;
 import community.cloudy.services.spi.Tally;
 import community.cloudy.services.spi.carry.Apps;
+import community.cloudy.services.spi.json.Json;
 import community.cloudy.services.spi.peer.Agreements;
 import community.cloudy.services.spi.render.ManagedFolder;
 import community.cloudy.services.spi.restore.OffSite;
@@ -46,13 +49,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
@@ -81,27 +83,27 @@ public final class ModuleHost implements AutoCloseable {
   private final AtomicReference<List<InetAddress>> address;
 
   /** Modules that have yet to find what they ran before the agent started: it is still offered. */
-  private final AtomicInteger starting = new AtomicInteger();
+  private final Set<String> starting = ConcurrentHashMap.newKeySet();
 
   private final HostTally tally = new HostTally();
   private final DashboardWay dashboard = new DashboardWay();
   private volatile Supplier<Optional<ServiceEndpoint>> publicPage = Optional::empty;
-  private volatile BiConsumer<String, ObjectNode> configure =
-      (id, keys) -> {
-        throw new ServiceException(Code.UNAVAILABLE, Message.of("node-starting"));
-      };
+  private final DropIns dropIns;
+  private final Object configuring = new Object();
   private boolean begun;
   private volatile boolean runsContainers;
   private volatile Map<String, String> notAnnounced = Map.of();
 
   private ModuleHost(
       ModulesConfig config,
+      DropIns dropIns,
       Path folder,
       Community community,
       Changes changes,
       KeyPair keys,
       ModuleEvents events) {
     this.config = config;
+    this.dropIns = dropIns;
     this.folder = folder;
     this.events = events;
     addresses = () -> List.of(community.address(), community.listenAddress());
@@ -132,6 +134,7 @@ public final class ModuleHost implements AutoCloseable {
    */
   public static ModuleHost start(
       ModulesConfig config,
+      DropIns dropIns,
       Path folder,
       Community community,
       Changes changes,
@@ -149,7 +152,7 @@ public final class ModuleHost implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    ModuleHost host = new ModuleHost(config, folder, community, changes, keys, events);
+    ModuleHost host = new ModuleHost(config, dropIns, folder, community, changes, keys, events);
     host.runsContainers = containers.isPresent();
     Shared shared =
         new Shared(
@@ -172,7 +175,7 @@ public final class ModuleHost implements AutoCloseable {
             host.dashboard,
             () -> host.publicPage.get(),
             host::atWork,
-            (id, changed) -> host.configure.accept(id, changed));
+            host::configure);
     config
         .plugins()
         .modules()
@@ -234,9 +237,14 @@ public final class ModuleHost implements AutoCloseable {
     publicPage = endpoint;
   }
 
-  /** Sets what applies and stores the keys that a module changes in its own settings. */
-  public void configureBy(BiConsumer<String, ObjectNode> writer) {
-    configure = writer;
+  /** Tells whether a module has yet to take the settings that the agent started with. */
+  public boolean isStarting(String id) {
+    return starting.contains(id);
+  }
+
+  /** Returns how a module is set; one that is not named in the configuration, by its defaults. */
+  public ModuleConfig settingsOrDefaults(String id) {
+    return settings(id).orElseGet(() -> ModulesConfig.read(module(id), Json.object()));
   }
 
   /** Returns how a module is set, if the configuration names it. */
@@ -246,7 +254,29 @@ public final class ModuleHost implements AutoCloseable {
 
   /** Changes some of a module's settings, as an admin would. */
   public void configure(String id, ObjectNode keys) {
-    configure.accept(id, keys);
+    synchronized (configuring) {
+      if (isStarting(id) && settings(id).isEmpty()) {
+        // Its other settings would be replaced by their defaults.
+        throw new ServiceException(Code.UNAVAILABLE, Message.of("node-starting"));
+      }
+      replaceSettings(id, settingsOrDefaults(id).json().setAll(keys));
+    }
+  }
+
+  /** Applies all of a module's settings, then stores them. If either fails, both are as before. */
+  public ModuleConfig replaceSettings(String id, ObjectNode section) {
+    synchronized (configuring) {
+      Optional<ModuleConfig> before = settings(id);
+      ModuleConfig wanted = ModulesConfig.read(module(id), section);
+      apply(id, Optional.of(wanted));
+      try {
+        dropIns.write(id, wanted);
+        return wanted;
+      } catch (ConfigException e) {
+        apply(id, before);
+        throw e;
+      }
+    }
   }
 
   public HostPeers peers() {
@@ -286,7 +316,7 @@ public final class ModuleHost implements AutoCloseable {
           .forEach(
               (id, wanted) -> {
                 if (wanted.enabled()) {
-                  starting.incrementAndGet();
+                  starting.add(id);
                   timer.execute(() -> applied(id, wanted));
                 }
               });
@@ -300,7 +330,7 @@ public final class ModuleHost implements AutoCloseable {
     } catch (RuntimeException e) {
       log.error("Module not started module={}", id, e);
     } finally {
-      starting.decrementAndGet();
+      starting.remove(id);
       lookSoon();
     }
   }
@@ -344,7 +374,7 @@ public final class ModuleHost implements AutoCloseable {
   }
 
   private synchronized void look() {
-    boolean areAll = starting.get() == 0;
+    boolean areAll = starting.isEmpty();
     List<ModuleState> states = states();
     notAnnounced = announcer.update(states, areAll);
     modules.values().forEach(module -> module.notAnnounced(notAnnounced));

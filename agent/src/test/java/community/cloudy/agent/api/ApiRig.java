@@ -153,6 +153,7 @@ public final class ApiRig implements AutoCloseable {
       AgentConfig config, FakeCommunity community, Changes changes, People people, Path folder) {
     return ModuleHost.start(
         config.modules(),
+        dropIns(folder),
         folder.resolve("services"),
         community,
         changes,

@@ -6,13 +6,10 @@ import community.cloudy.agent.api.call.Call;
 import community.cloudy.agent.api.call.Node;
 import community.cloudy.agent.api.call.Reply;
 import community.cloudy.agent.config.AgentConfig;
-import community.cloudy.agent.config.ConfigException;
 import community.cloudy.agent.config.ModulesConfig;
-import community.cloudy.agent.config.ModulesConfig.ModuleConfig;
 import community.cloudy.agent.log.Logging;
 import community.cloudy.agent.modules.ModuleHost;
 import community.cloudy.services.spi.json.Doc;
-import community.cloudy.services.spi.json.Json;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,42 +32,16 @@ final class ModuleConfigEndpoint {
     this.node = node;
     modules = node.modules();
     this.blocking = blocking;
-    modules.configureBy(this::merge);
   }
 
   CompletableFuture<Reply> get(Call call) {
-    return blocking.run(() -> Reply.json(now(call.at("module")).json()));
-  }
-
-  /** Returns how a module is set; one that is not named in the configuration, by its defaults. */
-  private ModuleConfig now(String id) {
-    return modules
-        .state(id)
-        .config()
-        .orElseGet(() -> ModulesConfig.read(modules.module(id), Json.object()));
+    return blocking.run(() -> Reply.json(modules.settingsOrDefaults(call.at("module")).json()));
   }
 
   CompletableFuture<Reply> put(Call call) {
     ObjectNode section = call.body().whole();
     String id = call.at("module");
-    return blocking.run(() -> Reply.json(change(id, section).json()));
-  }
-
-  private synchronized void merge(String id, ObjectNode keys) {
-    change(id, now(id).json().setAll(keys));
-  }
-
-  private synchronized ModuleConfig change(String id, ObjectNode section) {
-    Optional<ModuleConfig> before = modules.state(id).config();
-    ModuleConfig wanted = ModulesConfig.read(modules.module(id), section);
-    modules.apply(id, Optional.of(wanted));
-    try {
-      node.dropIns().write(id, wanted);
-      return wanted;
-    } catch (ConfigException e) {
-      modules.apply(id, before);
-      throw e;
-    }
+    return blocking.run(() -> Reply.json(modules.replaceSettings(id, section).json()));
   }
 
   /** Reads again how one module is set. */
