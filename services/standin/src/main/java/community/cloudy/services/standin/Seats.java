@@ -151,7 +151,12 @@ final class Seats {
   }
 
   Optional<Seat> of(Agreement agreement) {
-    return all().stream().filter(it -> agreements.of(it).sameAs(agreement)).findFirst();
+    List<Seat> all;
+    // Waits for add, which lists a request before its seat exists.
+    synchronized (this) {
+      all = all();
+    }
+    return all.stream().filter(it -> agreements.of(it).sameAs(agreement)).findFirst();
   }
 
   boolean hasEnded(String pact) {

@@ -227,7 +227,13 @@ final class StandIn implements ServiceInstance<StandInSettings>, Mover, Agreemen
 
   @Override
   public void grant(Agreement agreement) {
-    seats.of(agreement).ifPresent(deeds::allow);
+    deeds.allow(
+        seats
+            .of(agreement)
+            .orElseThrow(
+                () ->
+                    new ServiceException(
+                        Code.NOT_FOUND, Message.of("agreement-not-asked", agreement.node()))));
   }
 
   @Override

@@ -10,6 +10,8 @@ import community.cloudy.services.spi.TestCatalogue;
 import community.cloudy.services.spi.TestContext;
 import community.cloudy.services.spi.peer.Agreement;
 import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -93,5 +95,28 @@ final class FailoverAgreementsTest {
     seats.remove(seat());
     seats.add(terms);
     assertThat(stored().state()).isEqualTo(Agreement.State.ASKED);
+  }
+
+  @Test
+  void aRequestCanBeGrantedAsSoonAsItIsListed() throws Exception {
+    Terms terms = seat().pact().terms();
+    seats.remove(seat());
+    FutureTask<Optional<Seat>> found = new FutureTask<>(() -> seats.of(stored()));
+    Thread owner = new Thread(found);
+    var unused =
+        seats
+            .agreements()
+            .store()
+            .onChange(
+                () -> {
+                  owner.start();
+                  while (owner.isAlive() && owner.getState() != Thread.State.BLOCKED) {
+                    Thread.onSpinWait();
+                  }
+                });
+
+    seats.add(terms);
+
+    assertThat(found.get()).isPresent();
   }
 }

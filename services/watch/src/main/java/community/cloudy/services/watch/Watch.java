@@ -269,10 +269,10 @@ final class Watch implements ServiceInstance<WatchSettings>, AgreementHandler {
             .findFirst()
             .orElseThrow(
                 () -> new ServiceException(Code.NOT_FOUND, Message.of("watch-not-asked", node)));
-    wards.say(new Wards.Word(node, request.key(), yes));
     if (yes && !wards.take(request)) {
       throw new ServiceException(Code.CONFLICT, Message.of("watch-full", Announced.MOST_WARDS));
     }
+    wards.say(new Wards.Word(node, request.key(), yes));
     refresh();
     return watching();
   }
