@@ -26,21 +26,24 @@ final class AgreementsIT {
   private RunningAgent attic;
   private RunningAgent cellar;
   private int peerPort;
+  private int port;
+  private int cellarPort;
 
   @BeforeEach
   void start() throws Exception {
     Path plugins = Files.createDirectory(folder.resolve("plugins"));
     Files.copy(PluginIT.examples().get(0), plugins.resolve("share.jar"));
-    int port = Ports.free();
+    port = Ports.free();
     peerPort = Ports.free();
     attic = start("attic", port, port, "");
-    cellar = start("cellar", Ports.free(), port, "peers: {port: " + peerPort + "}");
+    cellarPort = Ports.free();
+    cellar = start("cellar", cellarPort, port, "peers: {port: " + peerPort + "}");
   }
 
   private RunningAgent start(String name, int port, int join, String more) throws Exception {
     Path home = Files.createDirectories(folder.resolve(name));
-    Path shared = Files.createDirectory(home.resolve("shared"));
-    Files.createFile(shared.resolve(name + ".txt"));
+    Path shared = Files.createDirectories(home.resolve("shared"));
+    Files.writeString(shared.resolve(name + ".txt"), "");
     String sections =
         """
         plugins: %s/plugins
@@ -99,14 +102,36 @@ final class AgreementsIT {
   }
 
   @Test
-  void oneYesMakesABackupNeighbourAndOneCommandEndsIt() {
+  void oneYesMakesABackupNeighbourAndOneCommandEndsIt() throws Exception {
     says(attic, "agreements ask cellar backup --room plenty", "The room must");
     says(attic, "agreements ask cellar backup --room 2g", "backup +you +asked");
+    says(cellar, "agreements", "backup +them +asked");
+    attic.close();
     says(cellar, "agreements allow attic --room 1g", "backup +them +granted");
+    // Nobody calls attic's API until it has carried the agreement out.
+    attic = start("attic", port, cellarPort, "");
     says(cellar, "agreements", "(?s)copies +them +granted .* room 1g.*watch +them +granted");
     says(cellar, "watch", "attic +is watched");
     says(attic, "agreements", "copies +you +granted");
     says(attic, "copies now", "has copies of all");
+
+    says(attic, "agreements ask cellar backup --room 5g", "until cellar agrees");
+    says(cellar, "doctor", "attic asks for");
+    says(
+        cellar,
+        "agreements",
+        "(?s)copies +them +granted .* room 1g.*copies +them +asked .* room 5g");
+    says(
+        cellar,
+        "agreements allow attic",
+        "^(?s)(?!.*(asked|1g)).*copies +them +granted .* room 5g");
+    says(attic, "copies ask cellar 6g", "cellar");
+    says(cellar, "copies allow attic 6g", "may keep 6g");
+    says(cellar, "agreements", "^(?s)(?!.*(asked|5g)).*backup +them +granted +room 6g");
+    says(attic, "agreements", "backup +you +granted +room 6g");
+    says(attic, "agreements ask cellar copies --room 9g", "until cellar agrees");
+    says(cellar, "copies refuse attic", "attic");
+    says(cellar, "agreements", "^(?s)(?!.*9g).*copies +them +granted .* room 6g");
 
     cellar.run("module", "stop", "watch");
     assertThat(cellar.run("agreements", "end", "attic").output())

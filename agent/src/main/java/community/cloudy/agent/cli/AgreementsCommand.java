@@ -101,11 +101,24 @@ final class AgreementsCommand implements Runnable {
           Optional<String> room) {
     Optional<String> wanted =
         room.or(() -> Optional.of("10g").filter(any -> kind.equalsIgnoreCase("backup")));
-    print(
+    JsonNode answer =
         cloudy
             .client()
-            .post(PATH, withRoom(Json.object().put("node", node).put("kind", kind), wanted)),
-        node);
+            .post(PATH, withRoom(Json.object().put("node", node).put("kind", kind), wanted));
+    print(answer, node);
+    if (wanted.isPresent()
+        && answer
+            .path("agreements")
+            .valueStream()
+            .filter(it -> it.path("node").asText().equalsIgnoreCase(node))
+            .filter(it -> it.path("kind").asText().equals(kind))
+            .filter(it -> it.path("direction").asText().equals("outgoing"))
+            .filter(it -> it.path("state").asText().equals("granted"))
+            .anyMatch(it -> !it.at("/terms/room").asText().equals(wanted.get()))) {
+      cloudy.say(
+          "You have asked for %s. The present terms hold until %s agrees."
+              .formatted(wanted.get(), node));
+    }
   }
 
   @Command(name = "allow", description = "Grants a node's request.")

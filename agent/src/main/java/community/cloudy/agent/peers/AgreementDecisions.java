@@ -21,6 +21,7 @@ import community.cloudy.services.spi.peer.Agreements;
 import community.cloudy.services.spi.peer.PeerRoute;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -29,8 +30,6 @@ import java.util.TreeMap;
 
 /** Carries out what the owner decides. Thread-safe; methods block while modules act. */
 public final class AgreementDecisions {
-  /** The note that the other node has yet to be told. */
-  static final String UNSENT = "unsent";
 
   private static final String SET_UP = "set_up.";
   private static final String DONE = "done.";
@@ -103,7 +102,24 @@ public final class AgreementDecisions {
     } else if (kind.equals(Agreement.BACKUP)) {
       checkTerms(store.outgoing(kind, node, "").withTerms(terms));
     }
-    store.ask(kind, node, terms);
+    store
+        .find(store.outgoing(kind, node, ""))
+        .filter(it -> it.granted() && !it.withTerms(terms).equals(it))
+        .ifPresentOrElse(it -> askNewTerms(it, terms), () -> store.ask(kind, node, terms));
+  }
+
+  /** Only the parts that have those terms ask again, so the other owner gets one request. */
+  private void askNewTerms(Agreement granted, Map<String, String> terms) {
+    List<Agreement> parts =
+        store.all().stream()
+            .filter(it -> isPart(it, granted) && granted.notes().containsKey(DONE + it.kind()))
+            .filter(it -> !Collections.disjoint(it.terms().keySet(), terms.keySet()))
+            .toList();
+    if (parts.isEmpty()) {
+      throw new ServiceException(
+          Code.CONFLICT, Message.of("agreement-terms-fixed", granted.node()));
+    }
+    parts.forEach(it -> requireHandler(it.kind()).request(it.node(), terms));
   }
 
   /** Grants one request, on its own terms and these. */
@@ -132,7 +148,9 @@ public final class AgreementDecisions {
     Agreement granted = request.with(State.GRANTED).withNote(Agreement.END_OWED, "");
     if (!isExchanged(request.kind())) {
       requireHandler(request.kind()).grant(granted);
-      store.put(granted);
+      if (!request.notes().containsKey(Agreement.NEW_TERMS)) {
+        store.put(granted);
+      }
       return;
     }
     if (request.kind().equals(Agreement.TUNNEL)) {
@@ -140,7 +158,7 @@ public final class AgreementDecisions {
     } else if (request.kind().equals(Agreement.BACKUP)) {
       checkTerms(granted);
     }
-    store.put(granted.withNote(UNSENT, "yes"));
+    store.put(granted.withNote(Agreement.UNSENT, "yes"));
   }
 
   /**
@@ -170,7 +188,7 @@ public final class AgreementDecisions {
     Agreement closed =
         one.with(isRefusal ? State.REFUSED : State.ENDED).withNote(Agreement.AUTOMATIC, "");
     if (one.notes().containsKey(Agreement.REQUEST_ID)) {
-      store.put(closed.withNote(UNSENT, "yes"));
+      store.put(closed.withNote(Agreement.UNSENT, "yes"));
       store.all().stream()
           .filter(it -> it.open() && isPart(it, one) && one.notes().containsKey(DONE + it.kind()))
           .forEach(this::end);
@@ -223,8 +241,8 @@ public final class AgreementDecisions {
                           store.update(one, it -> it.withNote(Agreement.END_OWED, ""));
                         }));
       } else if (one.kind().equals(Agreement.BACKUP) && one.granted()) {
-        modules
-            .all()
+        modules.all().stream()
+            .filter(module -> !modules.isStarting(module.descriptor().id()))
             .forEach(
                 module ->
                     steps.put(
@@ -235,7 +253,8 @@ public final class AgreementDecisions {
       }
       if (one.direction() == Direction.INCOMING
           && one.state() == State.ASKED
-          && one.notes().containsKey(Agreement.REQUEST_ID)) {
+          && (one.notes().containsKey(Agreement.REQUEST_ID)
+              || one.notes().containsKey(Agreement.NEW_TERMS))) {
         issues.add(
             Issue.warning(
                     "agreement " + one.node() + " " + one.kind(),
@@ -290,6 +309,7 @@ public final class AgreementDecisions {
     Map<String, String> terms = new TreeMap<>(backup.terms());
     terms.keySet().retainAll(part.terms().keySet());
     return Agreement.incoming(part.kind(), part.node(), part.key(), part.subject())
-        .withTerms(terms);
+        .withTerms(terms)
+        .withNote(Agreement.NEW_TERMS, part.notes().getOrDefault(Agreement.NEW_TERMS, ""));
   }
 }

@@ -109,10 +109,10 @@ final class AgreementExchange {
     List<Agreement> all = store.all().stream().filter(it -> !id(it).isEmpty()).toList();
     sentAt.keySet().retainAll(all);
     for (Agreement one : all) {
-      boolean isUnsent = one.notes().containsKey(AgreementDecisions.UNSENT);
+      boolean isUnsent = one.notes().containsKey(Agreement.UNSENT);
       try {
         if (one.direction() == Direction.INCOMING && isUnsent) {
-          store.update(one, it -> it.withNote(AgreementDecisions.UNSENT, ""));
+          store.update(one, it -> it.withNote(Agreement.UNSENT, ""));
           calls.post(one.node(), NEWS_PATH, Json.object(), json -> json);
         } else if (one.direction() == Direction.OUTGOING
             && (isUnsent || one.open())
@@ -135,9 +135,11 @@ final class AgreementExchange {
   private void take(Agreement sent, Agreement answer) {
     if (sent.granted() && !answer.open()) {
       decisions.end(sent);
+    } else if (sent.granted() && answer.granted() && sent.kind().equals(Agreement.BACKUP)) {
+      // The other owner may have granted new terms.
+      store.update(sent, now -> now.withTerms(answer.terms()));
     } else {
-      Agreement next =
-          sent.state() == State.ASKED ? answer : sent.withNote(AgreementDecisions.UNSENT, "");
+      Agreement next = sent.state() == State.ASKED ? answer : sent.withNote(Agreement.UNSENT, "");
       store.update(sent, now -> now.equals(sent) ? next : now);
     }
   }

@@ -16,7 +16,9 @@ import community.cloudy.services.spi.Tally;
 import community.cloudy.services.spi.peer.Agreement;
 import community.cloudy.services.spi.peer.AgreementHandler;
 import community.cloudy.services.spi.restore.OffSite;
+import community.cloudy.services.spi.settings.Settings;
 import community.cloudy.services.spi.web.Exchange;
+import community.cloudy.settings.Values;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -83,7 +85,20 @@ final class Copies implements ServiceInstance<CopiesSettings>, AgreementHandler 
 
   @Override
   public void grant(Agreement agreement) {
-    store().allow(agreement, room(agreement.terms()));
+    allow(store().requester(agreement), room(agreement.terms()));
+  }
+
+  /** The offer grows with a backup neighbour's quota, as it did when that was first granted. */
+  void allow(String node, long room) {
+    Optional<Long> needed = store().offerNeeded(node, room);
+    if (needed.isPresent()) {
+      context.configure(
+          "offer",
+          Settings.json(settings)
+              .withObjectProperty("offer")
+              .put("room", Values.size(needed.get())));
+    }
+    store().allow(node, room);
   }
 
   @Override

@@ -225,7 +225,7 @@ final class Resources {
   }
 
   private static Answer allow(Copies copies, Call call) {
-    copies.store().allow(call.text("node"), room(call.text("room")));
+    copies.allow(call.text("node"), room(call.text("room")));
     return Answer.json(Room.of(copies));
   }
 }

@@ -39,8 +39,26 @@ final class GuestAgreements {
   private Agreement of(Request request) {
     return guests
         .byAccess(request.access())
-        .map(it -> of(it.node(), it.key(), it.access(), request.room()))
+        .map(it -> of(it, request))
         .orElseGet(() -> of(request.node(), request.key(), request.access(), request.room()));
+  }
+
+  /** A request for another quota is listed beside the grant, which holds meanwhile. */
+  private Agreement of(Guest guest, Request request) {
+    Agreement asked = of(guest.node(), guest.key(), guest.access(), request.room());
+    boolean isChange = request.room() > 0 && request.room() != guest.room();
+    return isChange && request.node().equals(guest.node()) && mayWrite(guest)
+        ? Agreement.incoming(asked.kind(), asked.node(), asked.key(), asked.subject() + "-new")
+            .withTerms(asked.terms())
+            .withNote(Agreement.NEW_TERMS, "yes")
+        : asked;
+  }
+
+  /** Returns the granted backup agreement that a guest's quota is part of. */
+  Optional<Agreement> backup(Guest guest) {
+    return store
+        .find(Agreement.incoming(Agreement.BACKUP, guest.node(), guest.key(), ""))
+        .filter(Agreement::granted);
   }
 
   boolean mayWrite(Guest guest) {
@@ -53,12 +71,18 @@ final class GuestAgreements {
 
   synchronized void grant(Guest guest) {
     store.put(of(guest).with(State.GRANTED));
+    backup(guest)
+        .ifPresent(
+            it ->
+                store.update(
+                    it, now -> now.withTerms(of(guest).terms()).withNote(Agreement.UNSENT, "yes")));
     publish();
   }
 
   synchronized void end(Agreement agreement) {
-    request(agreement).ifPresent(guests::drop);
     store.update(agreement, it -> it.with(State.ENDED));
+    // Only now does a pending request for another quota match the grant that has ended.
+    request(agreement).ifPresent(guests::drop);
     publish();
   }
 

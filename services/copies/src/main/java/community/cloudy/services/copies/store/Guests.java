@@ -82,14 +82,9 @@ final class Guests {
    * @param offered how many bytes all guests together may have
    */
   Guest allow(String node, long room, long offered) {
-    Guest guest =
-        one(requests(), node, Request::node, Request::key)
-            .map(asks -> byAccess(asks.access()).orElseGet(() -> guest(asks)))
-            .or(() -> one(guests(), node, Guest::node, Guest::access))
-            .orElseThrow(() -> notAsked(node))
-            .room(room);
+    Guest guest = candidate(node).room(room);
     Predicate<Guest> same = it -> it.access().equals(guest.access());
-    long others = guests().stream().filter(same.negate()).mapToLong(Guest::room).sum();
+    long others = roomOfOthers(guest);
     if (room + others > offered) {
       throw new ServiceException(
           Code.CONFLICT,
@@ -106,6 +101,21 @@ final class Guests {
           return new Book(guests, requests);
         });
     return guest;
+  }
+
+  /** Returns whom {@link #allow} would give room. */
+  Guest candidate(String node) {
+    return one(requests(), node, Request::node, Request::key)
+        .map(asks -> byAccess(asks.access()).orElseGet(() -> guest(asks)))
+        .or(() -> one(guests(), node, Guest::node, Guest::access))
+        .orElseThrow(() -> notAsked(node));
+  }
+
+  long roomOfOthers(Guest guest) {
+    return guests().stream()
+        .filter(it -> !it.access().equals(guest.access()))
+        .mapToLong(Guest::room)
+        .sum();
   }
 
   private static ServiceException notAsked(String node) {

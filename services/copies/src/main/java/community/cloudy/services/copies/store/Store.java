@@ -278,9 +278,19 @@ public final class Store implements AutoCloseable {
     agreements.grant(guests.allow(node, room, offered()));
   }
 
-  /** Grants the request behind an agreement. */
-  public void allow(Agreement agreement, long room) {
-    allow(agreements.request(agreement).map(Request::key).orElse(agreement.subject()), room);
+  /** Returns the name by which {@link #allow} finds the request behind an agreement. */
+  public String requester(Agreement agreement) {
+    return agreements.request(agreement).map(Request::key).orElse(agreement.subject());
+  }
+
+  /** Returns the bytes to offer if the node is a backup neighbour whose new quota does not fit. */
+  public Optional<Long> offerNeeded(String node, long room) {
+    guests.shrink(this::isOver);
+    Guest guest = guests.candidate(node);
+    return agreements
+        .backup(guest)
+        .map(any -> guests.roomOfOthers(guest) + room)
+        .filter(it -> it > offered());
   }
 
   /** Refuses a request, or takes no more from a guest. Its copies stay, and can be read. */

@@ -38,6 +38,14 @@ public record Agreement(
   /** The note that a setting granted it rather than the owner: it lasts as long as the request. */
   public static final String AUTOMATIC = "automatic";
 
+  /**
+   * The note that a request asks for new terms of a granted agreement, into which a yes merges it.
+   */
+  public static final String NEW_TERMS = "new_terms";
+
+  /** The note that the other node has yet to be told. */
+  public static final String UNSENT = "unsent";
+
   /** Who asked. */
   public enum Direction {
     /** The other node asked this one. */
