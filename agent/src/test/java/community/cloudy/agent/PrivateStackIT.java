@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -79,6 +80,26 @@ final class PrivateStackIT {
     startAgent();
   }
 
+  private void aRestartKeepsTheSite() throws Exception {
+    node.close();
+    FutureTask<Boolean> restart =
+        new FutureTask<>(
+            () -> {
+              startAgent();
+              await()
+                  .atMost(SOON)
+                  .until(() -> node.run("web", "sites").output().contains("photos.home.example"));
+              return true;
+            });
+    new Thread(restart).start();
+    List<String> pages = new ArrayList<>();
+    await()
+        .atMost(SOON.multipliedBy(2))
+        .until(() -> pages.add(visit("stranger", "")) && restart.isDone());
+    assertThat(restart.get()).isTrue();
+    assertThat(pages).allSatisfy(page -> assertThat(page).containsAnyOf("holiday", "curl: ("));
+  }
+
   private void startAgent() throws Exception {
     String web =
         "services: {web: {enabled: true, domain: home.example, certificates: [{certificate: %s/c.pem, key: %1$s/k.pem}]}}";
@@ -92,6 +113,7 @@ final class PrivateStackIT {
     addPeople();
     run("stack create photos -f " + site("web", "127.0.0.1:18080:80"));
     opensFor("photos", "joan", "maria", "stranger");
+    aRestartKeepsTheSite();
     String job = beginUpdate();
     assertThat(visit("stranger", "-d note=1 -H 'Accept-Language: ca'"))
         .contains(" 503", "manteniment")

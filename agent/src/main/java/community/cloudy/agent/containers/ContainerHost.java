@@ -268,6 +268,7 @@ public final class ContainerHost implements AutoCloseable {
 
   /** Returns the services in containers, also those that no other node reaches. */
   public List<ContainerService> services() {
+    activation.ensureListed();
     return activation.services();
   }
 

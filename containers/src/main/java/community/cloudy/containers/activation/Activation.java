@@ -64,6 +64,7 @@ public final class Activation implements EngineListener, AutoCloseable {
   private volatile SortedMap<String, ContainerService> services = new TreeMap<>();
   private volatile Function<Map<String, ContainerService>, List<ContainerService>> retained =
       live -> List.of();
+  private volatile boolean isListed;
   private Runnable leave = () -> {};
 
   private Activation(
@@ -117,16 +118,36 @@ public final class Activation implements EngineListener, AutoCloseable {
     return List.copyOf(all.values());
   }
 
+  /**
+   * Lists the containers now unless that was tried, so that "not looked yet" is never taken for
+   * "none". Blocks.
+   */
+  public void ensureListed() {
+    if (!isListed) {
+      synchronized (this) {
+        if (!isListed) {
+          refresh();
+          refresh(shared);
+          isListed = true;
+        }
+      }
+    }
+  }
+
   /** Sets which services stay, and stay announced, besides those with a container. */
   void retainBy(Function<Map<String, ContainerService>, List<ContainerService>> absent) {
     retained = absent;
   }
 
   /** Adds the containers that have just started to {@link #services}, ahead of their events. */
-  synchronized void refresh() {
+  void refresh() {
+    refresh(() -> engine.containers().list(Map.of(Labels.TYPE, "")));
+  }
+
+  private synchronized void refresh(Supplier<List<Container>> containers) {
     try {
       SortedMap<String, ContainerService> all = new TreeMap<>(services);
-      all.putAll(known(chosen(engine.containers().list(Map.of(Labels.TYPE, "")))));
+      all.putAll(known(chosen(containers.get())));
       services = all;
     } catch (EngineException e) {
       log.debug("Services not refreshed reason={}", e.getMessage());
@@ -188,6 +209,7 @@ public final class Activation implements EngineListener, AutoCloseable {
     Map<String, Container> offered = chosen(containers);
     synchronized (this) {
       services = known(offered);
+      isListed = true;
     }
     List<String> staying = services().stream().map(it -> it.spec().id()).toList();
     for (String id : announced.keySet()) {

@@ -227,6 +227,8 @@ class ActivationIT {
     engine.containers().remove("checked", true, false);
     Activation restarted = activation(engine, here, dockerd);
     open.push(restarted);
+    restarted.ensureListed();
+    assertThat(restarted.services()).extracting(it -> it.spec().id()).contains("container-plain");
     awaitState(there, "container-plain", State.OK);
     await().atMost(LONG).until(() -> there.service("container-checked").isEmpty());
 

@@ -4,6 +4,7 @@ import community.cloudy.base.Message;
 import community.cloudy.containers.access.AccessStore;
 import community.cloudy.containers.activation.ContainerService;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
+import community.cloudy.services.spi.Labels;
 import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
@@ -32,6 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -196,7 +198,8 @@ final class Plan {
             folders.published(),
             isRecent,
             List.copyOf(lodged.carried().keySet()),
-            maintenance(sites, closed));
+            maintenance(sites, closed),
+            down(sites));
     List<X509Certificate> published = new Published(folders).roots();
     return new Made(
         door,
@@ -208,6 +211,24 @@ final class Plan {
         !published.isEmpty(),
         given.stream().map(GivenCertificate::ends).min(Instant::compareTo),
         lodged);
+  }
+
+  /** The access rules remember each site, also while its stack or Docker is down. */
+  private List<String> down(Sites sites) {
+    Set<String> labels = new TreeSet<>();
+    for (var stack : access.store().all().entrySet()) {
+      for (var site : stack.getValue().sites().entrySet()) {
+        String id = StackRules.id(stack.getKey(), site.getKey());
+        if (!stack.getValue().removed()
+            && site.getValue().port() > 0
+            && !sites.byId().containsKey(id)) {
+          Stream.of(Sites.names(stack.getKey(), id))
+              .forEach(name -> Labels.of(name).ifPresent(labels::add));
+        }
+      }
+    }
+    sites.byId().values().forEach(site -> site.labels().forEach(labels::remove));
+    return List.copyOf(labels);
   }
 
   /** Goes by port, because an announcement may give a stack's site a second name. */

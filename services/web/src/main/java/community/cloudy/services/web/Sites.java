@@ -70,12 +70,7 @@ record Sites(Map<String, Site> byId, Map<ServiceSpec, Site> closed, List<Site> l
     for (ContainerService service : context.containerServices()) {
       Offer offer = service.spec().offer();
       String id = service.spec().id();
-      site(
-              offer,
-              own,
-              names.take(service.stack(), id.replaceFirst("^container-", ""), id),
-              service.host(),
-              service.headers())
+      site(offer, own, names.take(names(service.stack(), id)), service.host(), service.headers())
           .ifPresent(
               site -> {
                 sites.put(id, site);
@@ -109,6 +104,11 @@ record Sites(Map<String, Site> byId, Map<ServiceSpec, Site> closed, List<Site> l
     Map<String, Site> listed = new LinkedHashMap<>(sites);
     listed.keySet().removeAll(unlisted);
     return new Sites(sites, closed, List.copyOf(listed.values()));
+  }
+
+  /** Returns the names that a container's site asks for. */
+  static String[] names(String stack, String id) {
+    return new String[] {stack, id.replaceFirst("^container-", ""), id};
   }
 
   private static String called(Offer offer) {

@@ -139,6 +139,8 @@ public final class WebInstance
   }
 
   static WebInstance start(WebSettings settings, ModuleContext context) {
+    // The first call waits for Docker. Logins must not be answered meanwhile without any site.
+    var unused = context.containerServices();
     WebInstance instance = new WebInstance(settings, context);
     try {
       instance.begin();

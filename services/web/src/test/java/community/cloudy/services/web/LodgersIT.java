@@ -206,7 +206,7 @@ final class LodgersIT {
     assertThat(door.visit("pad-attic")).isEmpty();
     assertThat(door.check("pad-attic").map(Message::code)).contains("standby-no-dns");
     cellar.app.stop(0);
-    assertThat(door.visit("pad-attic").orElseThrow().toString()).contains("HTTP 502");
+    assertThat(door.visit("pad-attic").orElseThrow().toString()).contains("HTTP 503");
   }
 
   @Test

@@ -291,7 +291,7 @@ final class LoginIT {
   void passesGoOnWhenTheAgentIsStartedAgain() throws Exception {
     marias();
     web.close();
-    assertThat(maria.once(maria.url("wiki", "/"))).contains(" 502 ").doesNotContain("Path:");
+    assertThat(maria.once(maria.url("wiki", "/"))).contains(" 503 ").doesNotContain("Path:");
     assertThat(maria.once(maria.url("open", "/"))).contains("Path: /");
     String family = "'allow': {'photos': {'groups': ['" + FAMILY + "']}}";
     Bed.well(bed.start(Visit.settings(folder) + ", " + family));

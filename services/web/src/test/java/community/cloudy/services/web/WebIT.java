@@ -14,6 +14,7 @@ import community.cloudy.gossip.discovery.Service;
 import community.cloudy.gossip.discovery.Service.Trust;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.gossip.discovery.ServiceSpec;
+import community.cloudy.services.spi.Ports;
 import community.cloudy.services.spi.RunMode;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.TestCatalogue;
@@ -471,6 +472,36 @@ final class WebIT {
       assertThat(after.status().facts()).containsEntry("pid", pid);
       after.stop();
       assertThat(bed.curl("http://" + SHOP + "/")).contains("Failed to connect");
+    }
+  }
+
+  @Test
+  void aKnownSiteThatIsDownAnswers503() throws Exception {
+    try (Bed bed = bed("attic")) {
+      ServiceSpec spec =
+          ServiceSpec.of(
+              "container-blog-web",
+              "blog",
+              "Blog",
+              "",
+              List.of(new ServiceEndpoint("http", "127.0.0.1", Ports.free(), "")),
+              new TreeMap<>(Map.of("container", "blog-web")));
+      bed.context.containerServices(
+          List.of(
+              new ContainerService(
+                  "blog", spec, false, Optional.empty(), new TreeMap<>(), Optional.empty())));
+      WebInstance web = bed.start(Visit.settings(folder));
+      Bed.well(web);
+      Visit visit = new Visit(bed, folder, "ana");
+      assertThat(visit.once(visit.url("blog", "/"))).contains(" 503", "does not answer");
+
+      web.close();
+      bed.context.containerServices(List.of());
+      Bed.well(bed.start(Visit.settings(folder)));
+
+      assertThat(visit.once(visit.url("blog", "/"), "-d", "a=b"))
+          .contains(" 503", "does not answer");
+      assertThat(visit.once(visit.url("unknown", "/"))).contains(" 307");
     }
   }
 }

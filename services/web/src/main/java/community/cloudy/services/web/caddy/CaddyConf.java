@@ -33,6 +33,7 @@ public final class CaddyConf {
   /** How the files begin that stand before a site, for who may lack the community's root. */
   public static final String VISIT = "visit.";
 
+  private static final String STATUS = "{http.error.status_code}";
   private static final String UNKNOWN = "@mark@";
   private static final String TEXT = "text/plain; charset=utf-8";
 
@@ -191,13 +192,31 @@ public final class CaddyConf {
     server.put("read_header_timeout", "1m").put("idle_timeout", "5m");
     server.putObject("automatic_https").put("disable", true);
     routes.forEach(server.putArray("routes")::add);
-    ObjectNode answer =
-        Json.handler("static_response")
-            .put("status_code", "{http.error.status_code}")
-            .put("body", NO_ANSWER);
-    answer.putObject("headers").putArray("Content-Type").add(TEXT);
-    server.putObject("errors").putArray("routes").add(Json.route(List.of(), answer));
+    ObjectNode unreachable = Json.object();
+    Json.texts(unreachable.putObject("vars"), STATUS, List.of("502"));
+    server
+        .putObject("errors")
+        .putArray("routes")
+        .add(Json.route(List.of(unreachable), noAnswer("503")))
+        .add(Json.route(List.of(), noAnswer(STATUS)));
     return server;
+  }
+
+  private static ObjectNode noAnswer(String status) {
+    ObjectNode answer =
+        Json.handler("static_response").put("status_code", status).put("body", NO_ANSWER);
+    answer.putObject("headers").putArray("Content-Type").add(TEXT);
+    return answer;
+  }
+
+  /** A redirect to the node's page would have a client repeat its POST there, without TLS. */
+  private Optional<ObjectNode> down() {
+    Set<String> hosts = new TreeSet<>();
+    door.bases()
+        .forEach(base -> door.down().forEach(label -> hosts.add(label + "." + base.name())));
+    return hosts.isEmpty()
+        ? Optional.empty()
+        : Optional.of(Json.route(List.of(host(hosts)), noAnswer("503")));
   }
 
   /** Names without a certificate lead to their sites, others to where they have one. */
@@ -223,6 +242,7 @@ public final class CaddyConf {
       }
     }
     door.carried().stream().map(Carried::frontPage).distinct().forEach(routes::add);
+    down().ifPresent(routes::add);
     routes.addAll(page());
     return routes;
   }
@@ -263,6 +283,7 @@ public final class CaddyConf {
     door.dashboard()
         .filter(site -> !own.isEmpty())
         .ifPresent(site -> routes.addAll(site(site, own)));
+    down().ifPresent(routes::add);
     String port = door.httpPort() == 80 ? "" : ":" + door.httpPort();
     routes.add(Json.route(List.of(), Json.to("http://" + door.first().name() + port + "/")));
     return routes;

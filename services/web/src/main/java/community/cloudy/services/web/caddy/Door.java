@@ -22,6 +22,7 @@ import java.util.Optional;
  *     another configuration
  * @param carried sites of other nodes that this one answers for
  * @param maintenance which sites are closed for an update or a restore
+ * @param down the labels of sites that were served before, and have no container now
  */
 public record Door(
     List<Base> bases,
@@ -38,7 +39,8 @@ public record Door(
     Path published,
     boolean isRecent,
     List<Carried> carried,
-    MaintenancePage maintenance) {
+    MaintenancePage maintenance,
+    List<String> down) {
   /** Makes one that answers for no other node. */
   public Door(
       List<Base> bases,
@@ -69,12 +71,14 @@ public record Door(
         published,
         isRecent,
         List.of(),
-        MaintenancePage.NONE);
+        MaintenancePage.NONE,
+        List.of());
   }
 
   /** Copies the lists. */
   public Door {
     bases = List.copyOf(bases);
+    down = List.copyOf(down);
     sites = List.copyOf(sites);
     carried = List.copyOf(carried);
     listen = List.copyOf(listen);
