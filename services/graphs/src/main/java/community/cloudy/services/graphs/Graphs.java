@@ -41,6 +41,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -168,7 +169,7 @@ final class Graphs implements ServiceInstance<GraphsSettings> {
 
   @Override
   public List<Issue> issues() {
-    return judging.incidents().issues();
+    return Stream.concat(watch.issues().stream(), judging.incidents().issues().stream()).toList();
   }
 
   private void tidy() {

@@ -55,7 +55,8 @@ final class SquidResources {
   record TrialJson(
       int status, String what, @Doc("What the cache had of it.") String cache, long millis) {}
 
-  record FederationAsked(@Doc("As guifi.net exports it; empty for none.") String text) {}
+  record FederationAsked(
+      @Doc("As guifi.net exports it; only DELETE forgets a list.") String text) {}
 
   record Federation(String text, List<Proxy> proxies, @Doc("This one.") Optional<Integer> own) {}
 
@@ -146,9 +147,10 @@ final class SquidResources {
 
   private static Answer federate(SquidInstance squid, Call call) {
     try {
-      boolean none = call.body().path("text").asText("-").isEmpty();
-      squid.federate(
-          none ? Optional.empty() : Optional.of(FederationList.parse(call.text("text"))));
+      // A failed download is empty too, so that only repeats that there is no list.
+      if (squid.federation().isPresent() || !"".equals(call.body().path("text").textValue())) {
+        squid.federate(Optional.of(FederationList.parse(call.text("text"))));
+      }
     } catch (IllegalArgumentException e) {
       throw new ServiceException(Code.INVALID, Message.of("squid-list-refused", e), e);
     }

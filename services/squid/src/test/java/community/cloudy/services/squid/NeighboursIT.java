@@ -1,16 +1,19 @@
 package community.cloudy.services.squid;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.gossip.discovery.Health;
 import community.cloudy.gossip.discovery.Service.Trust;
 import community.cloudy.services.spi.Ports;
 import community.cloudy.services.spi.Resource;
 import community.cloudy.services.spi.RunMode;
+import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.TestCatalogue;
 import community.cloudy.services.spi.TestContext;
 import community.cloudy.services.squid.conf.FederationList;
@@ -49,6 +52,11 @@ final class NeighboursIT {
       assertThat(squid.status().services().get(0).offer().attributes()).isEmpty();
       JsonNode list = federation(squid, "GET", JsonNodeFactory.instance.objectNode());
       assertThat(federation(squid, "PUT", list)).isEqualTo(list);
+      ObjectNode body = JsonNodeFactory.instance.objectNode();
+      for (JsonNode text : List.of(body.textNode(""), body.textNode("\n"), body.arrayNode())) {
+        assertThatThrownBy(() -> federation(squid, "PUT", body.set("text", text)))
+            .isInstanceOf(ServiceException.class);
+      }
       squid.close();
 
       SquidInstance next =

@@ -84,7 +84,9 @@ final class Document {
 
   /** Tells whether a file is another than the one that was fetched last, good or bad. */
   boolean isOther() throws IOException {
-    return !version(Path.of(source.text())).equals(fresh);
+    String now = version(Path.of(source.text()));
+    // The good one may be back unchanged, as after its disk was away.
+    return !now.equals(fresh) || known().equals(Optional.of(now));
   }
 
   private static String version(Path file) throws IOException {

@@ -9,6 +9,8 @@ import community.cloudy.services.graphs.model.Port;
 import community.cloudy.services.graphs.settings.DeviceSettings;
 import community.cloudy.services.graphs.settings.Sources;
 import community.cloudy.services.spi.Catalogue;
+import community.cloudy.services.spi.Issue;
+import community.cloudy.services.spi.LastGood;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.web.Source;
 import java.io.IOException;
@@ -24,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -59,15 +62,17 @@ public final class Watch {
     private final Record settings;
     private final Source source;
     private final Document document;
+    private final LastGood input;
     private volatile Listed listed = Listed.NOTHING;
     private Instant next;
     private SourceState state;
 
-    Reading(String name, Record settings, Source source, Path folder, Instant next) {
+    Reading(String name, Record settings, Source source, Path folder, InstantSource clock) {
       this.settings = settings;
       this.source = source;
       document = new Document(source, folder, name);
-      this.next = next;
+      input = new LastGood(name + ".source", clock);
+      next = clock.instant();
       state = new SourceState(name, 0, 0, List.of(), Optional.empty(), Optional.empty());
     }
 
@@ -161,6 +166,12 @@ public final class Watch {
     return all;
   }
 
+  /** Returns a warning for each document that cannot be used now. */
+  public List<Issue> issues() {
+    return new TreeMap<>(readings)
+        .values().stream().flatMap(it -> it.input.issue().stream()).toList();
+  }
+
   /** Returns how each source is. */
   public List<SourceState> sources() {
     return states;
@@ -203,7 +214,7 @@ public final class Watch {
     Instant now = clock.instant();
     Reading one = readings.get(name);
     if (one == null || !one.settings.equals(wanted)) {
-      one = new Reading(name, wanted, source.get(), folder, now);
+      one = new Reading(name, wanted, source.get(), folder, clock);
       if (readKept(one, reader) && !source.get().isFile()) {
         one.next = now.plus(spread());
       }
@@ -220,6 +231,7 @@ public final class Watch {
       Optional<Path> kept = reading.document.kept();
       if (kept.isPresent()) {
         reading.listed = reader.read(kept.get());
+        reading.input.storedIn(kept.get());
         reading.state = reading.state(reading.state.read(), Optional.empty());
       }
       return kept.isPresent();
@@ -238,7 +250,12 @@ public final class Watch {
       }
       Optional<Path> fresh = reading.document.fetch();
       if (fresh.isPresent()) {
-        reading.listed = reader.read(fresh.get());
+        Listed read = reader.read(fresh.get());
+        LastGood.requireEntries(
+            read.devices().size(),
+            reading.source.text()
+                + read.reasons().stream().findFirst().map(why -> " (" + why + ")").orElse(""));
+        reading.listed = read;
         reading.document.accept();
         LOG.info(
             "event=source_read source={} devices={} skipped={}",
@@ -247,6 +264,7 @@ public final class Watch {
             reading.listed.skipped());
       }
       reading.next = now.plus(HOUR).plus(spread());
+      reading.input.succeeded();
     } catch (IOException | ServiceException e) {
       String why =
           e instanceof ServiceException
@@ -254,6 +272,10 @@ public final class Watch {
               : "Could not read %s: %s. What was read before stays; it is tried again."
                   .formatted(reading.source.text(), reason((IOException) e));
       problem = Optional.of(why);
+      reading.input.failed(
+          e instanceof ServiceException
+              ? Message.from(e)
+              : Message.of("not-read", reading.source.text(), e));
       if (!reading.state.problem().equals(problem)) {
         LOG.warn("event=source_failed source={} reason={}", name, why);
       }

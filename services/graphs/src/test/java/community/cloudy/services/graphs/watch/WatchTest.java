@@ -23,6 +23,8 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class WatchTest {
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -230,5 +232,31 @@ final class WatchTest {
             "{'cnml': {'source': 'file:///etc/passwd'}}")) {
       assertThatThrownBy(() -> sources(json)).as(json).isInstanceOf(RuntimeException.class);
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "\n", "id,address\n", "id,address\n1,nowhere\n"})
+  void aListWithoutDevicesDropsNone(String empty) throws IOException {
+    String settings =
+        "{'csv': {'source': '%s'}}".formatted(file("c.csv", "3,#List,10.1.0.3,Working\n"));
+    Watch watch = watch(settings);
+    file("c.csv", empty);
+    now = now.plus(Duration.ofHours(5));
+
+    watch.refresh();
+
+    assertThat(watch.inventory().all()).hasSize(1);
+    assertThat(watch(settings).inventory().all()).hasSize(1);
+    assertThat(watch.issues()).singleElement().asString().contains("csv.source", "5 h old");
+    Path list = file("c.csv", "44,#List,10.1.0.4,Working\n");
+    watch.refresh();
+    assertThat(watch.issues()).isEmpty();
+
+    Path away = Files.move(list, folder.resolve("away"));
+    watch.refresh();
+    assertThat(watch.issues()).hasSize(1);
+    Files.move(away, list);
+    watch.refresh();
+    assertThat(watch.issues()).isEmpty();
   }
 }

@@ -145,6 +145,10 @@ public final class ProxyCommand implements Runnable {
       byte[] bytes = in.readNBytes(MAX_LIST + 1);
       if (bytes.length > MAX_LIST) {
         throw new CliException(Terminal.WRONG_USE, "Could not read " + file + ": it is too long.");
+      } else if (bytes.length == 0) {
+        throw new CliException(
+            Terminal.WRONG_USE,
+            "The list is empty, so nothing was changed. To delete it, use --forget.");
       }
       return new String(bytes, StandardCharsets.UTF_8);
     } catch (IOException e) {
