@@ -9,6 +9,8 @@ import community.cloudy.services.bind.named.Dns;
 import community.cloudy.services.bind.named.Programs;
 import community.cloudy.services.bind.named.Rndc;
 import community.cloudy.services.bind.settings.BindSettings;
+import community.cloudy.services.spi.Issue;
+import community.cloudy.services.spi.LastGood;
 import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.RunMode;
 import community.cloudy.services.spi.ServiceException;
@@ -45,6 +47,7 @@ final class Bind implements ServiceInstance<BindSettings> {
   private final Importing importing;
   private final Imports imports;
   private final Sight sight;
+  private final SecondaryZones secondaries = new SecondaryZones();
   private final List<ModuleContext.Cancellable> repeated = new ArrayList<>();
   private final Workload workload;
   private volatile InUse inUse;
@@ -56,9 +59,10 @@ final class Bind implements ServiceInstance<BindSettings> {
   private Bind(BindSettings settings, ModuleContext context) {
     this.context = context;
     account = Account.of(settings);
-    importing = new Importing(context);
+
     configuration = new Configuration(settings, context, new Rights(account.user()));
     inUse = configuration.inUse();
+    importing = new Importing(context, configuration.layout().documents());
     imports =
         new Imports(
             this,
@@ -106,6 +110,10 @@ final class Bind implements ServiceInstance<BindSettings> {
     refreshCatalogue();
     repeated.add(context.every(Duration.ofSeconds(1), this::tick));
     repeated.addAll(sight.begin());
+    repeated.add(
+        context.every(
+            SecondaryZones.PERIOD,
+            () -> secondaries.check(inUse, dns(), context.clock().instant())));
     repeated.add(context.every(Duration.ofSeconds(15), this::followHousehold));
     repeated.add(context.every(settings.guifi().every(), this::importNowAndThen));
   }
@@ -148,7 +156,14 @@ final class Bind implements ServiceInstance<BindSettings> {
 
   private Health look() {
     List<String> lines = workload.log(100);
-    return named(inUse).look(lines);
+    Health health = named(inUse).look(lines);
+    // Only after named has failed: the test opens the ports for a moment.
+    List<String> denied =
+        !health.message().has("dns-port-in-use") ? List.of() : Ports.denied(inUse.settings());
+    return denied.isEmpty()
+        ? health
+        : new Health(
+            Health.State.FAILING, Message.of("dns-ports-denied", String.join(", ", denied)));
   }
 
   /** A change of a named that runs. */
@@ -357,8 +372,21 @@ final class Bind implements ServiceInstance<BindSettings> {
             sight.world(),
             catalogue.map(CatalogueSync::seen),
             refused,
-            importing.outcome())
+            importing.outcome(inUse.settings().guifi()))
         .status();
+  }
+
+  @Override
+  public List<Issue> issues() {
+    List<Issue> all = new ArrayList<>(configuration.issues());
+    importing.outcome(inUse.settings().guifi()).flatMap(LastGood::issue).ifPresent(all::add);
+    all.addAll(secondaries.issues());
+    inUse.leftOut().stream()
+        .filter(it -> it.key().startsWith("include"))
+        .findFirst()
+        .map(it -> Message.of("dns-include-left-out", it.key(), it.message()))
+        .ifPresent(it -> all.add(Issue.warning("bind.include", it, context.clock().instant())));
+    return all;
   }
 
   @Override

@@ -9,6 +9,7 @@ import community.cloudy.services.bind.Configuration.InUse;
 import community.cloudy.services.bind.live.PublicRecords;
 import community.cloudy.services.bind.settings.BindSettings;
 import community.cloudy.services.spi.Entrance;
+import community.cloudy.services.spi.LastGood;
 import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.Status;
 import community.cloudy.services.spi.Workload;
@@ -34,7 +35,7 @@ record BindStatus(
     Health world,
     Optional<CatalogueSync.Seen> catalogue,
     Optional<String> refused,
-    Importing.Outcome imported) {
+    Optional<LastGood> imported) {
   private static final int MOST = 20;
 
   Status status() {
@@ -105,8 +106,11 @@ record BindStatus(
     if (!inUse.leftOut().isEmpty()) {
       facts.put("left_out", leftOut());
     }
-    imported.problem().ifPresent(reason -> facts.put("import_problem", reason));
-    imported.at().ifPresent(time -> facts.put("imported_at", time.toString()));
+    imported
+        .flatMap(LastGood::problem)
+        .map(Message::toString)
+        .ifPresent(reason -> facts.put("import_problem", reason));
+    imported.flatMap(LastGood::goodAt).ifPresent(time -> facts.put("imported_at", time.toString()));
     catalogue
         .flatMap(CatalogueSync.Seen::problem)
         .ifPresent(reason -> facts.put("catalogue_problem", reason));

@@ -20,6 +20,8 @@ import community.cloudy.services.bind.zone.Serials;
 import community.cloudy.services.bind.zone.Taken;
 import community.cloudy.services.bind.zone.Zone;
 import community.cloudy.services.bind.zone.ZoneFile;
+import community.cloudy.services.spi.Issue;
+import community.cloudy.services.spi.LastGood;
 import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
@@ -33,6 +35,7 @@ import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -52,6 +55,7 @@ final class Configuration {
   private static final int MAX_SETTINGS = 64 << 20;
 
   private final ModuleContext context;
+  private volatile List<LastGood> zoneFiles = List.of();
   private final Layout layout;
   private final Rights rights;
   private final ManagedFolder files;
@@ -136,7 +140,9 @@ final class Configuration {
   private InUse planned(BindSettings settings, Documents documents) {
     try {
       InetAddress self = settings.address(context.address());
-      Taken imported = new ImportedZones(layout.imported()).read(self);
+      List<LastGood> found = new ArrayList<>();
+      Taken imported = new ImportedZones(layout.imported()).read(self, context.clock(), found::add);
+      zoneFiles = List.copyOf(found);
       Taken taken = imported.and(documents.zones(settings.guifi(), self));
       Plan plan = Plan.of(settings, taken, self);
       Keys keys = Keys.open(layout.keys(), settings.transferKeyFile(), rights, context.random());
@@ -228,8 +234,12 @@ final class Configuration {
   private void keep(InUse next) throws IOException {
     Path file = context.folder().resolve(SETTINGS);
     boolean isKept = next.settings().equals(inUse.settings()) && Files.exists(file);
+    boolean areStored = next.documents().isSameAs(Documents.kept(layout.documents()));
     inUse = next;
-    next.documents().keep(layout.documents());
+    // The files' times tell their age after a restart.
+    if (!areStored) {
+      next.documents().keep(layout.documents());
+    }
     if (!isKept) {
       StateFile.object(file, MAX_SETTINGS).write(Settings.json(next.settings()));
     }
@@ -277,5 +287,13 @@ final class Configuration {
 
   private ServiceException failed(IOException e) {
     return new ServiceException(Code.FAILED, Message.of("folder-not-used", context.folder(), e), e);
+  }
+
+  /** Returns a warning for each imported zone whose file could not be used. */
+  List<Issue> issues() {
+    return zoneFiles.stream()
+        .flatMap(it -> it.issue().stream())
+        .map(it -> it.withFix(Message.of("dns-zone-file-fix")))
+        .toList();
   }
 }

@@ -10,6 +10,8 @@ import community.cloudy.services.bind.settings.View;
 import community.cloudy.services.bind.zone.Serial;
 import community.cloudy.services.bind.zone.Taken;
 import community.cloudy.services.bind.zone.Zone;
+import community.cloudy.services.spi.LastGood;
+import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.settings.SettingsException.Problem;
 import community.cloudy.settings.TextFile;
 import java.io.IOException;
@@ -17,9 +19,11 @@ import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.xbill.DNS.Name;
 
 /**
@@ -34,9 +38,10 @@ record ImportedZones(Path folder) {
    * Returns all of them.
    *
    * @param self the address of this node's server
+   * @param inputs hears how each file is
    * @throws IOException if the folders cannot be listed
    */
-  Taken read(InetAddress self) throws IOException {
+  Taken read(InetAddress self, InstantSource clock, Consumer<LastGood> inputs) throws IOException {
     List<Zone> zones = new ArrayList<>();
     List<Problem> leftOut = new ArrayList<>();
     for (View view : View.values()) {
@@ -44,12 +49,21 @@ record ImportedZones(Path folder) {
         String name = String.valueOf(file.getFileName());
         try {
           Name zone = new DomainName(name.replace(ENDING, "").replace('_', '/')).name();
-          Content content = MasterFile.read(name, TextFile.read(file, MAX_FILE), zone);
-          zones.add(ImportedZone.of(content, zone, view, self));
+          LastGood input = new LastGood(view.word() + "/" + name, clock);
+          inputs.accept(input);
+          Content content =
+              input.read(
+                  file,
+                  MAX_FILE,
+                  bytes -> {
+                    Content read = MasterFile.read(name, TextFile.text(bytes), zone);
+                    zones.add(ImportedZone.of(read, zone, view, self));
+                    return read;
+                  });
           content
               .leftOut()
               .forEach(line -> leftOut.add(new Problem("", Message.of("part-imported", line))));
-        } catch (IllegalArgumentException e) {
+        } catch (IOException | IllegalArgumentException | ServiceException e) {
           leftOut.add(new Problem("", Message.of("part-imported-file", file, e)));
         }
       }
@@ -90,6 +104,7 @@ record ImportedZones(Path folder) {
   /** Makes the file of a zone what it was. */
   void putBack(Zone.Primary zone, Optional<String> before) throws IOException {
     Path file = file(zone.name(), zone.view());
+    Files.deleteIfExists(LastGood.copyOf(file));
     if (before.isPresent()) {
       SafeFile.write(file, before.get().getBytes(StandardCharsets.UTF_8), "rw-------");
     } else {
@@ -102,6 +117,7 @@ record ImportedZones(Path folder) {
     boolean was = false;
     for (View view : View.values()) {
       was |= Files.deleteIfExists(file(zone, view));
+      Files.deleteIfExists(LastGood.copyOf(file(zone, view)));
     }
     return was;
   }

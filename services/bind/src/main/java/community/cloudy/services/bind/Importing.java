@@ -1,28 +1,25 @@
 package community.cloudy.services.bind;
 
+import community.cloudy.base.Message;
 import community.cloudy.services.bind.guifi.Documents;
 import community.cloudy.services.bind.settings.GuifiSettings;
+import community.cloudy.services.spi.LastGood;
 import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.ServiceException;
-import java.time.Instant;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Takes documents over, and remembers what came of it. May be used from any thread. */
 final class Importing {
   private final ModuleContext context;
-  private volatile Outcome outcome = new Outcome(Optional.empty(), Optional.empty());
+  private final LastGood input;
 
-  /**
-   * What came of it.
-   *
-   * @param at when documents were taken over last
-   * @param problem why they were not since
-   */
-  record Outcome(Optional<Instant> at, Optional<String> problem) {}
-
-  Importing(ModuleContext context) {
+  Importing(ModuleContext context, Path kept) {
     this.context = context;
+    input = new LastGood("bind.guifi", context.clock());
+    input.storedIn(kept.resolve("domains.xml"));
+    input.storedIn(kept.resolve("addresses.xml"));
   }
 
   /**
@@ -33,22 +30,27 @@ final class Importing {
    * @throws ServiceException with the reason if they are not taken over
    */
   int now(GuifiSettings settings, Consumer<Documents> taker) {
-    if (settings.domains().isEmpty() && settings.addresses().isEmpty()) {
+    if (!hasSources(settings)) {
       return 0;
     }
     try {
       Documents fetched = Documents.fetched(settings);
-      int zones = fetched.zones(settings, context.address()).zones().size();
+      int zones = fetched.count(settings, context.address());
       taker.accept(fetched);
-      outcome = new Outcome(Optional.of(context.clock().instant()), Optional.empty());
+      input.succeeded();
       return zones;
     } catch (ServiceException e) {
-      outcome = new Outcome(outcome.at(), Optional.ofNullable(e.getMessage()));
+      input.failed(Message.from(e));
       throw e;
     }
   }
 
-  Outcome outcome() {
-    return outcome;
+  private static boolean hasSources(GuifiSettings settings) {
+    return settings.domains().isPresent() || settings.addresses().isPresent();
+  }
+
+  /** Returns what came of it, if the settings have sources. */
+  Optional<LastGood> outcome(GuifiSettings settings) {
+    return Optional.of(input).filter(any -> hasSources(settings));
   }
 }

@@ -6,7 +6,6 @@ import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
 import community.cloudy.settings.Hosts;
 import java.io.IOException;
-import java.net.BindException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -32,7 +31,8 @@ final class Ports {
     Set<Integer> asked = new HashSet<>(of(next));
     now.ifPresent(settings -> asked.removeAll(of(settings)));
     for (int port : asked) {
-      if (isTaken(port)) {
+      // A port that this process may not have at all is left to named, which may.
+      if (refusal(port).contains("in use")) {
         throw new ServiceException(
             Code.CONFLICT, Message.of("port-taken-by-another-program", port));
       }
@@ -43,18 +43,25 @@ final class Ports {
     return List.of(settings.port(), settings.controlPort(), settings.statisticsPort());
   }
 
-  /** A port that this process may not have at all is left to named, which may. */
-  private static boolean isTaken(int port) {
+  /** Returns the ports that this process has no right to open. */
+  static List<String> denied(BindSettings settings) {
+    return of(settings).stream()
+        .filter(port -> port < 1024)
+        .filter(port -> refusal(port).contains("Permission denied"))
+        .map(String::valueOf)
+        .toList();
+  }
+
+  /** Returns why the port cannot be opened; empty if it can. */
+  private static String refusal(int port) {
     InetAddress loopback = Hosts.address("127.0.0.1");
     try (ServerSocket tcp = new ServerSocket()) {
       tcp.setReuseAddress(true);
       tcp.bind(new InetSocketAddress(loopback, port));
       new DatagramSocket(port, loopback).close();
-      return false;
-    } catch (BindException e) {
-      return String.valueOf(e.getMessage()).contains("in use");
+      return "";
     } catch (IOException e) {
-      return false;
+      return String.valueOf(e.getMessage());
     }
   }
 }

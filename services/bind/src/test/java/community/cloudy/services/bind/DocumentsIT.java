@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import community.cloudy.gossip.discovery.Health.State;
+import community.cloudy.services.spi.Issue;
 import community.cloudy.services.spi.ServiceException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -85,10 +86,20 @@ final class DocumentsIT {
     assertThat(bind.status().facts()).containsKey("import_problem");
     answersForTheDocuments();
 
+    Files.writeString(domains, "<cnml/>");
+    assertThatThrownBy(bind::importNow).hasMessageContaining("no entries");
+    Files.writeString(domains, DOMAINS);
+    Files.writeString(addresses, "<html/>");
+    assertThatThrownBy(bind::importNow).hasMessageContaining("no entries");
+    assertThat(bind.issues()).extracting(Issue::code).contains("input-stale");
+    answersForTheDocuments();
+    Files.writeString(addresses, ADDRESSES);
+
     String odd = "<host name=\"blog\" IPv4=\"10.2.2\"/><host name=\"ns1\" CNAME=\"web\"/></master>";
     Files.writeString(domains, DOMAINS.replaceFirst("</master>", odd));
     bind.importNow();
     assertThat(bind.status().facts()).doesNotContainKey("import_problem");
+    assertThat(bind.issues()).extracting(Issue::code).doesNotContain("input-stale");
     assertThat(bind.status().facts().get("left_out")).contains("10.2.2", "must stand alone");
     answersForTheDocuments();
   }

@@ -7,11 +7,13 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import community.cloudy.services.spi.Issue;
 import community.cloudy.services.spi.ServiceException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -131,5 +133,22 @@ final class ImportIT {
     assertThatThrownBy(() -> imported(bind, FILE.formatted(4), true))
         .isInstanceOf(ServiceException.class)
         .hasMessageContaining("from the settings");
+  }
+
+  @Test
+  void anEmptiedZoneFileKeepsItsLastGoodVersion() throws IOException {
+    Bind bind = bed.ready("");
+    imported(bind, FILE.formatted(4), true);
+    try (Stream<Path> files = Files.walk(folder.resolve("imported"))) {
+      Files.writeString(
+          files.filter(it -> it.endsWith("mill.test.zone")).findFirst().orElseThrow(), "");
+    }
+
+    bind.readAgain();
+
+    assertThat(bed.dig("web.mill.test", "A")).containsExactly("10.1.2.4");
+    assertThat(bind.issues()).extracting(Issue::code).containsExactly("input-stale");
+    imported(bind, FILE.formatted(5), true);
+    assertThat(bind.issues()).isEmpty();
   }
 }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import community.cloudy.services.spi.Issue;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -96,6 +97,7 @@ final class OwnFilesIT {
     Bind bind = bed.ready(settings);
     assertThat(bed.dig("garden.test", "NS")).containsExactly("ns1.garden.test.");
     assertThat(bind.status().facts().get("left_out")).contains("include.internal", "odd");
+    assertThat(bind.issues()).extracting(Issue::code).containsExactly("dns-include-left-out");
   }
 
   @Test

@@ -6,12 +6,14 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import community.cloudy.gossip.discovery.Health.State;
+import community.cloudy.services.spi.Issue;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -116,5 +118,33 @@ final class SecondaryIT {
     Files.write(serials, backup);
     primary.start(primary.settings(settings));
     secondaryAnswers("www.garden.test", "10.1.2.1");
+  }
+
+  @Test
+  void aZoneWhosePrimaryIsAwayIsAnIssueUntilItIsBack() throws IOException {
+    Bind bind =
+        secondary.ready(
+            "'zones': {'garden.test': {'type': 'secondary', 'servers': ['127.0.0.1@%d']}}"
+                .formatted(primary.port));
+    await().atMost(Duration.ofMinutes(1)).until(() -> !bind.issues().isEmpty());
+    assertThat(bind.issues())
+        .singleElement()
+        .asString()
+        .contains("FAILING", "garden.test", "127.0.0.1@" + primary.port);
+
+    primary.ready(primarySettings(1, "").replace("'records'", "'open': true, 'records'"));
+
+    await().atMost(Duration.ofMinutes(3)).until(() -> bind.issues().isEmpty());
+    secondaryAnswers("www.garden.test", "10.1.2.1");
+
+    SecondaryZones zones = new SecondaryZones();
+    Instant now = Instant.now();
+    Instant late =
+        now.plusSeconds(
+            bind.dns().soa(Name.fromString("garden.test.")).orElseThrow().getExpire() * 3 / 4);
+    List.of(now, now).forEach(at -> zones.check(bind.inUse(), bind.dns(), at));
+    assertThat(zones.issues()).isEmpty();
+    List.of(late, late).forEach(at -> zones.check(bind.inUse(), bind.dns(), at));
+    assertThat(zones.issues()).extracting(Issue::code).containsExactly("dns-secondary-expires");
   }
 }

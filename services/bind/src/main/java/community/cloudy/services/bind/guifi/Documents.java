@@ -6,6 +6,7 @@ import community.cloudy.services.bind.settings.GuifiSettings;
 import community.cloudy.services.bind.zone.LeftOut;
 import community.cloudy.services.bind.zone.Taken;
 import community.cloudy.services.bind.zone.Zone;
+import community.cloudy.services.spi.LastGood;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
 import community.cloudy.services.spi.settings.SettingsException.Problem;
@@ -94,6 +95,21 @@ public record Documents(Optional<byte[]> domains, Optional<byte[]> addresses) {
       zones.addAll(AddressDump.read(addresses.get(), zone, self, ofAddresses));
     }
     return new Taken(zones, ofDomains.problems()).and(new Taken(List.of(), ofAddresses.problems()));
+  }
+
+  /**
+   * Returns how many zones they tell of.
+   *
+   * @throws ServiceException if one is broken or has no entries, as an error page has
+   */
+  public int count(GuifiSettings settings, InetAddress self) {
+    int ofDomains = new Documents(domains, Optional.empty()).zones(settings, self).zones().size();
+    int ofAddresses =
+        new Documents(Optional.empty(), addresses).zones(settings, self).zones().size();
+    settings.domains().ifPresent(it -> LastGood.requireEntries(ofDomains, it.text()));
+    // The zone of the devices' names exists even without an address.
+    settings.addresses().ifPresent(it -> LastGood.requireEntries(ofAddresses - 1, it.text()));
+    return ofDomains + ofAddresses;
   }
 
   /**

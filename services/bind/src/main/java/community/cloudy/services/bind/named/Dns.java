@@ -76,9 +76,14 @@ public record Dns(int port, TSIG key) {
 
   /** Returns the serial of a zone that it answers for; empty if it does not. */
   public Optional<Long> serial(Name zone) throws IOException {
+    return soa(zone).map(SOARecord::getSerial);
+  }
+
+  /** Returns the SOA record of a zone, if it is served. */
+  public Optional<SOARecord> soa(Name zone) throws IOException {
     return ask(zone, Type.SOA).getSection(Section.ANSWER).stream()
         .filter(record -> record instanceof SOARecord && record.getName().equals(zone))
-        .map(record -> ((SOARecord) record).getSerial())
+        .map(SOARecord.class::cast)
         .findFirst();
   }
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import community.cloudy.base.Mappers;
 import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,8 +17,10 @@ import java.util.Set;
  * @param view {@code internal} or {@code external}
  * @param type {@code primary}, {@code secondary}, …
  * @param serial of what it has; empty if it could not load the zone
+ * @param expires when a secondary zone is dropped unless its primary answers
  */
-public record ServedZone(String name, String view, String type, Optional<Long> serial) {
+public record ServedZone(
+    String name, String view, String type, Optional<Long> serial, Optional<Instant> expires) {
   private static final ObjectMapper JSON = Mappers.STRICT;
   private static final Set<String> VIEWS = Set.of("internal", "external");
 
@@ -44,7 +47,13 @@ public record ServedZone(String name, String view, String type, Optional<Long> s
         if (!type.equals("builtin")) {
           Optional<Long> serial =
               Optional.of(zone.path("serial")).filter(JsonNode::isNumber).map(JsonNode::asLong);
-          zones.add(new ServedZone(zone.path("name").asText(), view, type, serial));
+          zones.add(
+              new ServedZone(
+                  zone.path("name").asText(),
+                  view,
+                  type,
+                  serial,
+                  Optional.ofNullable(zone.path("expires").textValue()).map(Instant::parse)));
         }
       }
     }

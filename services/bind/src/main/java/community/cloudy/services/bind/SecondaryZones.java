@@ -1,0 +1,95 @@
+package community.cloudy.services.bind;
+
+import community.cloudy.base.Message;
+import community.cloudy.services.bind.Configuration.InUse;
+import community.cloudy.services.bind.named.Dns;
+import community.cloudy.services.bind.named.ServedZone;
+import community.cloudy.services.bind.settings.Server;
+import community.cloudy.services.bind.zone.Zone;
+import community.cloudy.services.spi.Issue;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.SOARecord;
+
+/** Finds secondary zones that are not served, or will expire because their primary is silent. */
+final class SecondaryZones {
+  static final Duration PERIOD = Duration.ofSeconds(15);
+  private static final Logger log = LoggerFactory.getLogger(SecondaryZones.class);
+
+  /** Assumed where the SOA record cannot be asked for, as in the external view. */
+  private static final long USUAL_EXPIRE_SECONDS = Duration.ofDays(1).toSeconds();
+
+  private Set<String> suspects = Set.of();
+  private volatile List<Issue> issues = List.of();
+
+  List<Issue> issues() {
+    return issues;
+  }
+
+  /** A zone counts at the second check in a row, because its first transfer takes a moment. */
+  synchronized void check(InUse used, Dns dns, Instant now) {
+    Map<String, Issue> found = new TreeMap<>();
+    try {
+      for (ServedZone zone : ServedZone.read(used.settings().statisticsPort())) {
+        if (zone.type().equals("secondary") || zone.type().equals("slave")) {
+          issue(zone, primaries(zone, used), dns, now)
+              .ifPresent(
+                  it -> found.put(it.subject(), it.withFix(Message.of("dns-secondary-fix"))));
+        }
+      }
+    } catch (IOException e) {
+      // Not knowing is no recovery. A named that is down has its own issue.
+      log.debug("Secondary zones not checked reason={}", e.getMessage());
+      return;
+    }
+    issues = found.values().stream().filter(it -> suspects.contains(it.subject())).toList();
+    suspects = found.keySet();
+  }
+
+  private static Optional<Issue> issue(ServedZone zone, String primaries, Dns dns, Instant now)
+      throws IOException {
+    String subject = "zone " + zone.name();
+    if (zone.serial().filter(it -> it >= 0).isEmpty()) {
+      return Optional.of(
+          Issue.failing(subject, Message.of("dns-secondary-dead", zone.name(), primaries), now));
+    }
+    Optional<SOARecord> soa =
+        zone.view().equals("internal")
+            ? dns.soa(Name.fromString(zone.name(), Name.root))
+            : Optional.empty();
+    // Half of the time from when a refresh is due until the zone expires.
+    long margin = soa.map(it -> it.getExpire() - it.getRefresh()).orElse(USUAL_EXPIRE_SECONDS) / 2;
+    return zone.expires()
+        .filter(at -> now.plusSeconds(margin).isAfter(at))
+        .map(
+            at ->
+                Issue.warning(
+                    subject, Message.of("dns-secondary-expires", zone.name(), at, primaries), now));
+  }
+
+  /** A zone that is not in the plan comes from a followed server or from an included file. */
+  private static String primaries(ServedZone zone, InUse used) {
+    List<Server> servers =
+        used.plan().zones().stream()
+            .filter(
+                it ->
+                    it instanceof Zone.Secondary
+                        && it.name().toString(true).equalsIgnoreCase(zone.name()))
+            .map(it -> ((Zone.Secondary) it).primaries())
+            .findFirst()
+            .orElseGet(() -> used.settings().follow().stream().map(it -> it.server()).toList());
+    return servers.isEmpty()
+        ? "include"
+        : servers.stream().map(Server::text).collect(Collectors.joining(", "));
+  }
+}
