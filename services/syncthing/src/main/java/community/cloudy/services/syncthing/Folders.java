@@ -238,6 +238,16 @@ final class Folders {
     api.delete(LIST + "/" + part(called));
   }
 
+  /**
+   * Adds a folder anew. With its old index, missing files would be deleted on the other devices
+   * too.
+   */
+  void dropIndex(String called) {
+    ObjectNode folder = there(called);
+    forget(called);
+    put(folder);
+  }
+
   /** Pauses a folder, or goes on with it. */
   void pause(String called, boolean paused) {
     put(there(called).put("paused", paused));

@@ -39,7 +39,7 @@ import org.xml.sax.SAXException;
  * connection that nobody wanted.
  */
 final class Home {
-  private static final int MOST = 8 << 20;
+  static final int MOST = 8 << 20;
   private static final int MOST_SAID = 64 * 1024;
   private static final Duration GENERATES = Duration.ofMinutes(2);
   private static final String LETTERS = "ABCDEFGHJKLMNPQRSTUVWXYZabcdefghijkmnopqrstuvwxyz23456789";
@@ -62,7 +62,7 @@ final class Home {
     return folder;
   }
 
-  private Path config() {
+  Path config() {
     return folder.resolve("config.xml");
   }
 
@@ -92,10 +92,9 @@ final class Home {
   }
 
   /** No backup holds the index: it may be large, and is made again from the files. */
-  private boolean hasIndex() throws IOException {
-    try (DirectoryStream<Path> index = Files.newDirectoryStream(folder, "index-*")) {
-      return index.iterator().hasNext();
-    }
+  boolean hasIndex() {
+    String[] index = folder.toFile().list((parent, name) -> name.startsWith("index-"));
+    return index != null && index.length > 0;
   }
 
   /** Without its certificate it would be another device after a power cut, and share nothing. */
@@ -158,12 +157,15 @@ final class Home {
   }
 
   private Document read() throws IOException, SAXException, ParserConfigurationException {
+    return parse(SafeFile.read(config(), MOST));
+  }
+
+  static Document parse(byte[] content)
+      throws IOException, SAXException, ParserConfigurationException {
     DocumentBuilderFactory factory = DocumentBuilderFactory.newInstance();
     factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
     factory.setFeature(XMLConstants.FEATURE_SECURE_PROCESSING, true);
-    return factory
-        .newDocumentBuilder()
-        .parse(new ByteArrayInputStream(SafeFile.read(config(), MOST)));
+    return factory.newDocumentBuilder().parse(new ByteArrayInputStream(content));
   }
 
   private static byte[] bytes(Document document) throws TransformerException {

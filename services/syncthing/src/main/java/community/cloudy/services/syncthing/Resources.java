@@ -153,8 +153,10 @@ final class Resources {
         post(
                 FOLDER + "/resume",
                 "folder.resume",
-                "Goes on with a folder. One that runs and only receives sends from now on.",
-                (s, call) -> paused(s, call, false))
+                "Goes on with a folder. One that runs and only receives sends from now on."
+                    + " If `fetch` is true, one whose files are gone is fetched again.",
+                (s, call) -> paused(s, call, false),
+                "fetch")
             .answering(FolderList.class),
         post(
                 FOLDER + "/keep",
@@ -400,7 +402,9 @@ final class Resources {
 
   private static Answer paused(Syncthing syncthing, Call call, boolean paused) {
     ObjectNode folder = syncthing.folders().there(call.at("folder"));
-    if (paused || folder.path("paused").asBoolean()) {
+    if (!paused && call.body().path("fetch").asBoolean()) {
+      syncthing.fetchAgain(call.at("folder"));
+    } else if (paused || folder.path("paused").asBoolean()) {
       syncthing.folders().pause(call.at("folder"), paused);
     } else {
       // It runs: what is left to go on with is to send.

@@ -8,6 +8,7 @@ import community.cloudy.base.SafeFile;
 import community.cloudy.gossip.discovery.Health;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.gossip.discovery.ServiceSpec;
+import community.cloudy.services.spi.Issue;
 import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.ProcessSpec;
 import community.cloudy.services.spi.RunMode;
@@ -38,6 +39,7 @@ final class Syncthing implements ServiceInstance<SyncthingSettings> {
 
   private final ModuleContext context;
   private final Home home;
+  private final ConfigCopy configCopy;
   private final ReceiveFirst receiveFirst;
   private volatile SyncthingSettings settings;
   private volatile Workload workload;
@@ -55,6 +57,7 @@ final class Syncthing implements ServiceInstance<SyncthingSettings> {
     receiveFirst =
         new ReceiveFirst(context.folder().resolve("receive-first.json"), context.clock());
     home = new Home(context.folder().resolve("home"), context.random(), receiveFirst);
+    configCopy = new ConfigCopy(home, context.clock());
     api = new SyncthingApi(address(settings), () -> key(settings));
     workload = workload(settings);
     workload.start();
@@ -93,6 +96,7 @@ final class Syncthing implements ServiceInstance<SyncthingSettings> {
     if (!isOwn()) {
       return context.external(() -> ping(api));
     }
+    configCopy.restore();
     home.prepare(wanted, context.address());
     List<String> command =
         new ArrayList<>(
@@ -127,6 +131,9 @@ final class Syncthing implements ServiceInstance<SyncthingSettings> {
     View before = view;
     if (before.id().isEmpty() && isOwn()) {
       protectGui();
+    }
+    if (isOwn()) {
+      configCopy.update();
     }
     view = now;
     if (!before.equals(now)) {
@@ -217,6 +224,20 @@ final class Syncthing implements ServiceInstance<SyncthingSettings> {
   void share(String folder, DeviceId device) {
     folders().share(folder, device);
     sharing().connect(device);
+  }
+
+  /** Has the other devices fill a folder whose files are gone. */
+  void fetchAgain(String called) {
+    String id = folders().there(called).path("id").asText();
+    View now = look();
+    View.Folder folder = now.folders().get(id);
+    if (folder == null
+        || !folder.canBeFetched()
+        || !Places.files(Path.of(folder.path())).stream().allMatch("lost+found"::equals)) {
+      throw new ServiceException(Code.CONFLICT, Message.of("folder-not-fetched", called));
+    }
+    folders().dropIndex(id);
+    meetAnew(now, device -> device.done().containsKey(id));
   }
 
   String node() {
@@ -324,10 +345,33 @@ final class Syncthing implements ServiceInstance<SyncthingSettings> {
                 "restarts_total", (double) state.restarts())));
   }
 
+  @Override
+  public List<Issue> issues() {
+    List<Issue> all = new ArrayList<>(configCopy.issue().stream().toList());
+    view.folders()
+        .forEach(
+            (id, folder) -> {
+              if (folder.isMissing()) {
+                all.add(
+                    Issue.failing(
+                            "folder " + id,
+                            Message.of("folder-gone", folder.label(), folder.path()),
+                            context.clock().instant())
+                        .withFix(
+                            folder.canBeFetched()
+                                ? Message.of("folder-gone-fetch", id)
+                                : Message.of("folder-gone-fix")));
+              }
+            });
+    return all;
+  }
+
   private static Health health(View now, Health process) {
     // The whole community reads this: what folders are called is nobody else's business.
     long broken =
         now.folders().values().stream()
+            // A missing folder has an issue of its own.
+            .filter(folder -> !folder.isMissing())
             .filter(folder -> folder.state().equals("error") || folder.errors() > 0)
             .count();
     return process.state() == Health.State.OK && broken > 0
@@ -361,12 +405,14 @@ final class Syncthing implements ServiceInstance<SyncthingSettings> {
     events.close();
     workload.stop();
     workload.close();
+    configCopy.update();
   }
 
   @Override
   public void close() {
     events.close();
     workload.close();
+    configCopy.update();
   }
 
   static ObjectNode json() {

@@ -50,7 +50,16 @@ record View(
       long bytes,
       long needBytes,
       long errors,
-      List<Trouble> troubles) {}
+      List<Trouble> troubles) {
+    /** Tells whether its path is gone, or is another folder than the one that was shared. */
+    boolean isMissing() {
+      return error.startsWith("folder marker missing") || error.startsWith("folder path missing");
+    }
+
+    boolean canBeFetched() {
+      return isMissing() && devices.size() > 1 && !type.equals("sendonly");
+    }
+  }
 
   /**
    * A device of somebody else.
@@ -137,7 +146,7 @@ record View(
         paused,
         devices,
         paused ? "paused" : status.path("state").asText(),
-        status.path("error").asText(),
+        status.path("error").asText().replaceFirst("(?<=^folder marker missing) .*", ""),
         status.path("globalBytes").asLong(),
         status.path("needBytes").asLong(),
         status.path("pullErrors").asLong(),

@@ -1,12 +1,15 @@
 package community.cloudy.services.syncthing;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import community.cloudy.base.SafeFile;
 import community.cloudy.gossip.discovery.Service.Trust;
+import community.cloudy.services.spi.Issue;
+import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.TestCatalogue;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -269,5 +272,48 @@ final class ComingBackIT {
     assertThat(folder(barn).path("type").asText()).isEqualTo("sendonly");
     assertThat(folder(barn).path("receives_first").asBoolean()).isFalse();
     attic.startAgain();
+  }
+
+  @Test
+  void anEmptyConfigurationLosesNoFolder() throws Exception {
+    share("choir");
+    barn.stop();
+    Files.writeString(barn.folder.resolve("home/config.xml"), "");
+
+    barn.startAgain();
+
+    assertThat(folder(barn).path("label").asText()).isEqualTo("choir");
+    assertThat(barn.syncthing().issues()).extracting(Issue::code).containsExactly("input-stale");
+
+    barn.stop();
+    Files.writeString(barn.folder.resolve("home/config.xml"), "");
+    Files.delete(barn.folder.resolve("home/config.xml.last-good"));
+    barn.startAgain();
+    assertThat(barn.syncthing().issues())
+        .extracting(Issue::code)
+        .containsExactly("sync-config-lost");
+  }
+
+  @Test
+  void aFolderOnANewDiskIsNamedAndFetchedAgain() throws Exception {
+    share("choir");
+    write(barn, "choir/song", "la", yesterday);
+    awaitText(attic, "choir/song", "la");
+    assertThatThrownBy(() -> barn.folder("POST", "/resume", "choir", "{'fetch': true}"))
+        .hasMessageContaining("only if it is empty");
+    Files.move(data(barn, "choir"), temp.resolve("old-disk"));
+    Files.createDirectories(data(barn, "choir"));
+    assertThatThrownBy(() -> barn.folder("POST", "/scan", "choir", "{}"))
+        .isInstanceOf(ServiceException.class);
+    until(() -> !barn.syncthing().issues().isEmpty());
+    assertThat(barn.syncthing().issues()).singleElement().asString().contains("choir", "--fetch");
+
+    barn.folder("POST", "/resume", "choir", "{'fetch': true}");
+
+    awaitText(barn, "choir/song", "la");
+    until(() -> barn.syncthing().issues().isEmpty());
+    write(barn, "choir/new", "do", yesterday);
+    awaitText(attic, "choir/new", "do");
+    assertThat(data(attic, "choir/song")).hasContent("la");
   }
 }

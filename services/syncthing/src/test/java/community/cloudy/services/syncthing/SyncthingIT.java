@@ -189,11 +189,11 @@ final class SyncthingIT {
     Files.move(choir, away);
     assertThatThrownBy(() -> roof.folder("POST", "/scan", "Choir", "{}"))
         .isInstanceOf(ServiceException.class);
-    await60(() -> roof.syncthing().status().health().state() == Health.State.FAILING);
+    await60(() -> roof.syncthing().issues().toString().contains("Choir"));
 
     Files.move(away, choir);
 
-    await60(() -> roof.syncthing().status().health().state() == Health.State.OK);
+    await60(() -> roof.syncthing().issues().isEmpty());
     roof.folder("DELETE", "", "Choir", "{}");
   }
 

@@ -247,9 +247,14 @@ public final class SyncCommand implements Runnable {
 
   @Command(name = "resume", description = "Resumes a folder.")
   void resume(
-      @Parameters(paramLabel = "FOLDER", description = "The folder, by name or id.")
-          String folder) {
-    printFolders(cloudy.client().post(folder(folder) + "/resume", Json.object()));
+      @Parameters(paramLabel = "FOLDER", description = "The folder, by name or id.") String folder,
+      @Option(
+              names = "--fetch",
+              description =
+                  "Fetches its files again from the other devices, as after a disk was replaced.")
+          boolean fetch) {
+    ObjectNode body = fetch ? Json.object().put("fetch", true) : Json.object();
+    printFolders(cloudy.client().post(folder(folder) + "/resume", body));
   }
 
   @Command(name = "forget", aliases = "rm", description = "Stops sharing a folder; its files stay.")
