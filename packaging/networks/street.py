@@ -154,7 +154,6 @@ class Street:
         if self.has_tunnels:
             agree(box, self.hubs[0], "tunnel")
             reached(box, "tunnel")
-            agree(box, self.hubs[1], "tunnel")
             return
         natpmp, upnp = ("yes", "no") if box is self.attic else ("no", "yes")
         router.sh(CHAINS + "cat >upnp.conf", MINIUPNPD.format(natpmp=natpmp, upnp=upnp))
