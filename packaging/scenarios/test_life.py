@@ -1,4 +1,5 @@
 """One life story, in a fixed home or in generated ones."""
+import json
 import shlex
 
 import pytest
@@ -30,6 +31,10 @@ def test_life(begin: Begin, plan: Plan, pytestconfig: pytest.Config) -> None:
         story = begin(plan)
         faults = story.faults
         story.tell("install", *(pytestconfig.option.steps or list(STEPS)[1:]))
+        if not pytestconfig.option.steps:
+            # A node backup has undeclared files too, so the restored box also shows those of the lost one.
+            found = json.loads(story.home.attic.sh("cloudy state check -o json 2>/dev/null || true"))
+            faults += [f"The state file {name} is {how}" for how in ("undeclared", "damaged") for name in found[how]]
     except Failure as failure:
         faults.append(f"The story could not go on: {failure}")
     if faults:

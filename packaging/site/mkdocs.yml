@@ -25,6 +25,7 @@ nav:
       - Hosting for members: docs/hosting.md
       - From an older Cloudy: docs/migrate.md
       - Running a node: docs/running-a-node.md
+      - State files and their repair: docs/state.md
       - Upgrade notes: docs/upgrading.md
       - Troubleshooting: docs/troubleshooting.md
       - Agreements with neighbours: docs/agreements.md

@@ -35,10 +35,14 @@ import community.cloudy.agent.modules.ModuleHost;
 import community.cloudy.agent.pages.FirstSetup;
 import community.cloudy.agent.pages.FirstStart;
 import community.cloudy.agent.pages.PublicPage;
+import community.cloudy.agent.pages.SelfSignedCertificate;
 import community.cloudy.agent.people.FirstAdmin;
 import community.cloudy.agent.people.People;
 import community.cloudy.agent.setup.FirstConfig;
+import community.cloudy.agent.state.Inventory;
+import community.cloudy.agent.state.StateMonitor;
 import community.cloudy.agent.updates.Updates;
+import community.cloudy.base.state.ClosedFiles;
 import community.cloudy.containers.apps.FrontDoor;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.gossip.serf.MemberStatus;
@@ -46,9 +50,12 @@ import community.cloudy.gossip.serf.Networks;
 import community.cloudy.gossip.serf.wire.Bytes;
 import community.cloudy.settings.HostPort;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.KeyPair;
 import java.security.SecureRandom;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
@@ -139,8 +146,10 @@ final class Agent implements AutoCloseable {
     CountDownLatch stop = new CountDownLatch(1);
     parts.add(HeapTrim.start());
     StateFolder state = parts.add(StateFolder.open(config.node().data()));
+    StateMonitor monitor = parts.add(StateMonitor.open(Inventory.of(config)));
     NodeClock clock = parts.add(NodeClock.start(state, shown));
     Identity identity = Identity.of(state, config.node().name(), MachineName.get());
+    renewLostCertificate(config.api(), state.file("tls"), identity.name());
     People people =
         parts.add(
             People.open(
@@ -156,6 +165,7 @@ final class Agent implements AutoCloseable {
         config
             .containers()
             .engine()
+            .filter(any -> !ClosedFiles.has(state.file(Inventory.TENANTS)))
             .map(
                 socket ->
                     parts.add(
@@ -284,7 +294,21 @@ final class Agent implements AutoCloseable {
         community.localMember().endpoint(),
         !config.gossip().keys().isEmpty(),
         identity.fingerprint());
+    monitor.keepCopies();
     return new Agent(config, parts, stop, again, community, people, modules, updates, api);
+  }
+
+  private static void renewLostCertificate(ApiConfig api, Path folder, String node) {
+    SelfSignedCertificate own = new SelfSignedCertificate(folder);
+    if (api.tls().equals(Optional.of(new ApiConfig.Tls(own.certificate(), own.key())))
+        && (Files.notExists(own.certificate()) || Files.notExists(own.key()))) {
+      try {
+        Files.deleteIfExists(own.key());
+        SelfSignedCertificate.in(folder, node, List.of());
+      } catch (IOException e) {
+        log.error("Could not replace the node's certificate reason={}", e.getMessage());
+      }
+    }
   }
 
   /** Lets the owner set the node up in a browser, if its pages can be shown. */

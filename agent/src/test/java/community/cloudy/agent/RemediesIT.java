@@ -87,7 +87,7 @@ final class RemediesIT {
       // As a night leaves it in which the disk was full.
       bash.said(
           """
-          file=$(find state -name backup-schedules.json)
+          file=state/backup-schedules.json
           jq '.notes += {last: (now | todate), problem: "No space left on device"}' $file > night
           cat night > $file
           """);

@@ -69,13 +69,13 @@ final class LineFile {
     return file.exists();
   }
 
-  /** Reads the records; none if there is no file. */
+  /** Reads the records; none if there is no file or it is closed. */
   List<List<String>> read() {
     String text;
     try {
-      text = file.read();
+      text = file.isClosed() ? "" : file.read();
     } catch (IOException e) {
-      throw failed(Message.of("action-read"), e);
+      throw failed(Message.of("action-read"), e).inFile(path);
     }
     List<List<String>> records = new ArrayList<>();
     int number = 0;
@@ -150,7 +150,8 @@ final class LineFile {
   /** Returns the failure to understand what stands there. */
   AuthException damaged(Message reason) {
     return new AuthException(
-        RefusedException.Code.STORAGE, Message.of("line-file-damaged", what, path, reason));
+            RefusedException.Code.STORAGE, Message.of("line-file-damaged", what, path, reason))
+        .inFile(path);
   }
 
   private List<String> record(String line, int number) {

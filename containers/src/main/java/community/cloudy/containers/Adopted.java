@@ -3,6 +3,7 @@ package community.cloudy.containers;
 import community.cloudy.base.Mappers;
 import community.cloudy.base.Message;
 import community.cloudy.base.SafeFile;
+import community.cloudy.base.state.ClosedFiles;
 import community.cloudy.base.state.StateFile;
 import community.cloudy.base.state.StateFormat;
 import community.cloudy.containers.engine.ComposeLabels;
@@ -183,7 +184,8 @@ public final class Adopted {
     try {
       List.of(file.read()).forEach(entry -> entries.put(entry.id(), entry));
     } catch (IOException e) {
-      throw failed(Message.of("action-read"), e);
+      log.error("Could not read {}: {}", file.path(), e.getMessage());
+      ClosedFiles.close(file.path());
     }
   }
 

@@ -4,12 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.agent.timing.Recurring;
 import community.cloudy.base.Message;
-import community.cloudy.base.SafeFile;
+import community.cloudy.base.state.StateFile;
 import community.cloudy.gossip.serf.DaemonThreads;
 import community.cloudy.services.spi.json.Json;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -45,7 +44,7 @@ public final class Alerts implements AutoCloseable {
   private final Supplier<List<URI>> to;
   private final Sender sender;
   private final Supplier<Observation> problems;
-  private final Path file;
+  private final StateFile<ObjectNode> file;
   private final Map<String, Set<String>> told = new HashMap<>();
   private final Map<URI, Map<String, Set<String>>> causes = new HashMap<>();
   private final Set<URI> silent = new HashSet<>();
@@ -73,7 +72,7 @@ public final class Alerts implements AutoCloseable {
     this.to = to;
     this.sender = sender;
     this.problems = problems;
-    this.file = file;
+    this.file = StateFile.object(file, MOST);
     read();
   }
 
@@ -186,21 +185,15 @@ public final class Alerts implements AutoCloseable {
   }
 
   private void read() {
-    if (!Files.exists(file)) {
-      return;
-    }
-    try {
-      for (Map.Entry<String, JsonNode> place : Json.read(SafeFile.read(file, MOST)).properties()) {
-        Set<String> names = new HashSet<>();
-        place.getValue().forEach(name -> names.add(name.asText()));
-        if (place.getKey().startsWith(CHECK)) {
-          names.forEach(name -> checkBySubject.put(name, place.getKey().substring(CHECK.length())));
-        } else {
-          told.put(place.getKey(), names);
-        }
+
+    for (Map.Entry<String, JsonNode> place : file.get().properties()) {
+      Set<String> names = new HashSet<>();
+      place.getValue().forEach(name -> names.add(name.asText()));
+      if (place.getKey().startsWith(CHECK)) {
+        names.forEach(name -> checkBySubject.put(name, place.getKey().substring(CHECK.length())));
+      } else {
+        told.put(place.getKey(), names);
       }
-    } catch (IOException | IllegalArgumentException e) {
-      log.warn("Alerts may come twice: {} cannot be read: {}", file, e.getMessage());
     }
   }
 
@@ -217,11 +210,7 @@ public final class Alerts implements AutoCloseable {
             json.withArrayProperty(CHECK + check).add(name);
           }
         });
-    try {
-      SafeFile.write(file, Json.write(json), "rw-------");
-    } catch (IOException e) {
-      log.warn("Alerts may come twice: {} cannot be written: {}", file, e.getMessage());
-    }
+    file.tryWrite(json);
   }
 
   @Override

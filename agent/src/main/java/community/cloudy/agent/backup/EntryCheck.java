@@ -17,7 +17,7 @@ final class EntryCheck {
   private static final String IDENTITY = Saved.STATE + "/identity/";
   private static final StackFolders STACKS = new StackFolders(Path.of(Saved.STATE));
 
-  /** Without the public half the agent would make a new key. */
+  /** Without the public half an earlier release would make a new key. */
   private final Set<String> missing = new TreeSet<>(List.of("node.key", "node.pub"));
 
   private int entries;

@@ -1,9 +1,10 @@
 package community.cloudy.agent.backup;
 
 import community.cloudy.agent.config.AgentConfig;
-import community.cloudy.agent.plugins.Plugins;
+import community.cloudy.agent.state.GoodCopies;
+import community.cloudy.agent.state.Inventory;
+import community.cloudy.agent.state.StateCheck;
 import community.cloudy.base.Message;
-import community.cloudy.services.spi.ServiceModule;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -43,7 +44,7 @@ public final class NodeBackup {
   static final String LOCK = "agent.lock";
 
   private static final Logger log = LoggerFactory.getLogger(NodeBackup.class);
-  private static final String BACKUPS = "backups";
+
   private static final int BUFFER = 64 * 1024;
 
   /** Folders that are saved also through a link. Any other link may lead to a whole disk. */
@@ -52,6 +53,7 @@ public final class NodeBackup {
 
   private final TarArchiveOutputStream tar;
   private final StackFolders stacks;
+  private final Inventory inventory;
   private final Set<Path> leftOut;
   private final Optional<Consumer<Path>> unread;
   private final Consumer<Message> notes;
@@ -72,18 +74,17 @@ public final class NodeBackup {
 
   private NodeBackup(
       OutputStream out,
-      Saved saved,
+      Inventory inventory,
       Set<Path> leftOut,
       Optional<Consumer<Path>> unread,
       Consumer<Message> notes) {
     tar = new TarArchiveOutputStream(out, StandardCharsets.UTF_8.name());
     tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
     tar.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_POSIX);
-    stacks = new StackFolders(saved.state());
+    this.inventory = inventory;
+    stacks = new StackFolders(inventory.root());
     this.leftOut = new HashSet<>(leftOut);
-    this.leftOut.add(saved.state().resolve(LOCK));
-    // Uploads and imports that are on their way.
-    this.leftOut.add(stacks.root().resolve(".state/.work"));
+    this.leftOut.addAll(inventory.notSaved());
     this.unread = unread;
     this.notes = notes;
   }
@@ -93,7 +94,7 @@ public final class NodeBackup {
    *
    * @param config what the configuration says
    * @param saved what it is of
-   * @param notes is told of each link whose target is not in it
+   * @param notes is told of each link whose target is not in it, and of each damaged file
    * @return how many files are in it
    * @throws IOException if anything cannot be read or written, or a restore would refuse it; then
    *     there is no such file
@@ -103,11 +104,12 @@ public final class NodeBackup {
     Files.createFile(
         to, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
     try {
-      Set<Path> leftOut = leftOut(config.modules().plugins(), saved);
-      leftOut.add(to.toRealPath());
+      Set<Path> leftOut = Set.of(to.toRealPath());
       long files;
       try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(to), BUFFER)) {
-        files = new NodeBackup(out, saved, leftOut, Optional.empty(), notes).write(saved);
+        files =
+            new NodeBackup(out, Inventory.of(config), leftOut, Optional.empty(), notes)
+                .write(saved);
       }
       try (FileChannel file = FileChannel.open(to, StandardOpenOption.WRITE)) {
         file.force(true);
@@ -127,10 +129,15 @@ public final class NodeBackup {
    */
   static List<Path> writePlain(AgentConfig config, Saved saved, OutputStream out)
       throws IOException {
-    Set<Path> leftOut = leftOut(config.modules().plugins(), saved);
+
     List<Path> unread = new ArrayList<>();
     long unused =
-        new NodeBackup(out, saved, leftOut, Optional.of(unread::add), it -> log.warn("{}", it))
+        new NodeBackup(
+                out,
+                Inventory.of(config),
+                Set.of(),
+                Optional.of(unread::add),
+                it -> log.warn("{}", it))
             .write(saved);
     return unread;
   }
@@ -147,26 +154,35 @@ public final class NodeBackup {
   private long write(Saved saved) throws IOException {
     head(saved);
     tree(saved.config().resolveSibling("").normalize(), Path.of(Saved.CONFIG));
-    tree(saved.state(), Path.of(Saved.STATE));
+    tree(inventory.root(), Path.of(Saved.STATE));
+    goodCopies();
     check.end();
     tar.finish();
     tar.flush();
     return files;
   }
 
-  /** Returns the paths that no backup holds. */
-  static Set<Path> leftOut(Plugins plugins, Saved saved) {
-    Set<Path> paths = new HashSet<>();
-    paths.add(saved.state().resolve(BACKUPS));
-    // The data of stacks that were removed.
-    paths.add(new StackFolders(saved.state()).root().resolve(".removed"));
-    for (ServiceModule<?, ?> module : plugins.modules().values()) {
-      Path folder = saved.state().resolve("services").resolve(module.descriptor().id());
-      // What runs here, and its logs.
-      paths.add(folder.resolve("run"));
-      module.leftOut().forEach(path -> paths.add(folder.resolve(path)));
+  /** A restored node finds the same damage, so it needs the same remedy. */
+  private void goodCopies() throws IOException {
+    Set<Path> added = new HashSet<>();
+    for (Path name : new StateCheck(inventory).damaged()) {
+      if (!GoodCopies.canReset(name) && !Files.exists(new GoodCopies(inventory).of(name))) {
+        throw new IOException(Message.of("node-backup-no-key", name.getFileName()).toString());
+      }
+      notes.accept(Message.of("state-damaged", inventory.root().resolve(name)));
+      Path copy = Path.of(GoodCopies.FOLDER).resolve(name);
+      for (int depth = 1; depth <= copy.getNameCount(); depth++) {
+        Path path = inventory.root().resolve(copy.subpath(0, depth));
+        String inTar = Saved.STATE + "/" + copy.subpath(0, depth);
+        if (Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)) {
+          file(path, entry(path, inTar), LinkOption.NOFOLLOW_LINKS);
+        } else if (!Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
+          break;
+        } else if (added.add(path)) {
+          putEmpty(entry(path, inTar + "/"));
+        }
+      }
     }
-    return paths;
   }
 
   private void head(Saved saved) throws IOException {

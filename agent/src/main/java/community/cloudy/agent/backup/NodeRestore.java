@@ -3,6 +3,7 @@ package community.cloudy.agent.backup;
 import community.cloudy.agent.identity.StateException;
 import community.cloudy.agent.identity.StateFolder;
 import community.cloudy.agent.plugins.Plugins;
+import community.cloudy.agent.state.Inventory;
 import community.cloudy.base.Message;
 import community.cloudy.base.SafeFile;
 import community.cloudy.containers.FileTrouble;
@@ -137,7 +138,7 @@ public final class NodeRestore {
     // If the power went in the middle of an earlier restore, the data are in what it moved aside.
     List<Path> older = stateFolder.older();
     StackFolders stacks = new StackFolders(held.path());
-    for (Path path : NodeBackup.leftOut(Plugins.load(Optional.empty()), saved)) {
+    for (Path path : Inventory.of(saved.state(), Plugins.load(Optional.empty())).keptByRestore()) {
       older.forEach(before -> keep(before.resolve(state.relativize(path)), path));
     }
     for (String stack : stacks.names()) {

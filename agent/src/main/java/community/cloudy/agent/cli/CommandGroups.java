@@ -15,7 +15,8 @@ final class CommandGroups {
       List.of(
           new Group("Every day", "status doctor app backup updates services user"),
           new Group(
-              "Set up this node", "setup box module config reload alerts restore migrate agent"),
+              "Set up this node",
+              "setup box module config reload alerts restore state migrate agent"),
           new Group(
               "Community",
               "invite members hosting agreements network announce withdraw why notice trust revoke join leave force-leave"),

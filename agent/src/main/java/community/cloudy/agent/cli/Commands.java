@@ -149,6 +149,7 @@ final class Commands {
         new CatalogueCommand(cloudy),
         new BackupCommand(cloudy),
         new RestoreCommand(cloudy),
+        new StateCommand(cloudy),
         new RunCommand(cloudy),
         new PsCommand(cloudy),
         new LogsCommand(cloudy),

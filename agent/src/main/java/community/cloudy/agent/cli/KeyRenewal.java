@@ -9,6 +9,7 @@ import community.cloudy.agent.config.ConfigValue;
 import community.cloudy.agent.invite.Welcome;
 import community.cloudy.agent.pages.SelfSignedCertificate;
 import community.cloudy.agent.revocation.Revocations;
+import community.cloudy.agent.state.GoodCopies;
 import community.cloudy.base.Printable;
 import community.cloudy.base.SafeFile;
 import community.cloudy.services.spi.cli.CliException;
@@ -87,6 +88,7 @@ record KeyRenewal(Cloudy cloudy, String invitation, Path config, Path data) {
                         path -> secrets.add(state.resolve("services").resolve(id).resolve(path))));
     for (Path secret : secrets) {
       SafeFile.deleteTree(secret);
+      SafeFile.deleteTree(state.resolve(GoodCopies.FOLDER).resolve(state.relativize(secret)));
     }
   }
 

@@ -2,6 +2,7 @@ package community.cloudy.agent.containers;
 
 import community.cloudy.agent.community.ServiceIds;
 import community.cloudy.agent.community.Services;
+import community.cloudy.base.state.ClosedFiles;
 import community.cloudy.containers.activation.Board;
 import community.cloudy.gossip.discovery.Announcement.Offer;
 import community.cloudy.gossip.discovery.Health;
@@ -96,7 +97,7 @@ public final class SharedContainers implements Board {
 
   @Override
   public synchronized void announce(ServiceSpec spec) {
-    if (kept.contains(spec.id())) {
+    if (kept.contains(spec.id()) || ClosedFiles.has(file.file())) {
       unshared.put(spec.id(), spec);
     } else {
       services.announce(spec, true);

@@ -7,6 +7,8 @@ import community.cloudy.agent.box.RootService;
 import community.cloudy.agent.containers.ContainerHost;
 import community.cloudy.agent.containers.DataDisks;
 import community.cloudy.agent.modules.ModuleState;
+import community.cloudy.agent.state.Inventory;
+import community.cloudy.agent.state.StateCheck;
 import community.cloudy.containers.stacks.Stack;
 import java.time.Duration;
 import java.time.Instant;
@@ -112,6 +114,11 @@ public final class Issues {
     checks.add(BackupFindings.check(node, verdicts, needs));
     node.containers().ifPresent(host -> checks.add(dataDisks(host, now)));
     checks.add(Check.run("config", now, doctor::setup));
+    checks.add(
+        Check.run(
+            "state",
+            now,
+            () -> Finding.ofAll(new StateCheck(Inventory.of(node.config())).issues(now))));
     Slow made = new Slow(begun, stacks, verdicts, checks);
     last.updateAndGet(other -> other != null && other.begun().isAfter(begun) ? other : made);
     return made;

@@ -12,7 +12,10 @@ import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.PrivateKey;
 import java.security.PublicKey;
+import java.security.SecureRandom;
 import java.security.Signature;
+import java.security.interfaces.EdECPrivateKey;
+import java.security.spec.NamedParameterSpec;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.Base64;
@@ -42,9 +45,12 @@ public record Identity(String name, PrivateKey privateKey, PublicKey publicKey) 
       SafeFile.createFolder(folder);
       String name = name(folder.resolve("node.name"), wantedName, machineName);
       Path keyFile = folder.resolve("node.key");
-      // The public key is written last, so a first start that was cut short begins again.
       if (!Files.exists(folder.resolve("node.pub"))) {
-        create(folder);
+        if (Files.notExists(keyFile)) {
+          create(folder);
+        } else {
+          return recover(name, keyFile, folder.resolve("node.pub"));
+        }
       }
       return read(name, keyFile, folder.resolve("node.pub"));
     } catch (IOException e) {
@@ -90,6 +96,31 @@ public record Identity(String name, PrivateKey privateKey, PublicKey publicKey) 
           "rw-r--r--");
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("this Java cannot make Ed25519 keys", e);
+    }
+  }
+
+  /** Java derives a public key only while it generates a pair, so it is given the old seed. */
+  private static Identity recover(String name, Path keyFile, Path publicFile) throws IOException {
+    try {
+      PrivateKey key =
+          KeyFactory.getInstance(ALGORITHM)
+              .generatePrivate(new PKCS8EncodedKeySpec(der("PRIVATE KEY", read(keyFile))));
+      byte[] seed = ((EdECPrivateKey) key).getBytes().orElseThrow();
+      KeyPairGenerator generator = KeyPairGenerator.getInstance(ALGORITHM);
+      generator.initialize(
+          NamedParameterSpec.ED25519,
+          new SecureRandom() {
+            @Override
+            public void nextBytes(byte[] bytes) {
+              System.arraycopy(seed, 0, bytes, 0, bytes.length);
+            }
+          });
+      String pub = pem("PUBLIC KEY", generator.generateKeyPair().getPublic().getEncoded());
+      Identity identity = parse(name, read(keyFile), pub);
+      SafeFile.write(publicFile, utf8(pub), "rw-r--r--");
+      return identity;
+    } catch (GeneralSecurityException | IllegalArgumentException e) {
+      throw new IOException("node.key: " + e.getMessage(), e);
     }
   }
 

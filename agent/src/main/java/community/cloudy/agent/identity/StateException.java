@@ -4,7 +4,8 @@ package community.cloudy.agent.identity;
 public final class StateException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
-  StateException(String message) {
+  /** Makes one; the message says what to do. */
+  public StateException(String message) {
     super(message);
   }
 

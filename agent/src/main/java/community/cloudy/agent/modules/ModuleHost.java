@@ -11,9 +11,11 @@ import community.cloudy.agent.containers.ContainerHost;
 import community.cloudy.agent.modules.HostContext.Shared;
 import community.cloudy.agent.people.People;
 import community.cloudy.agent.plugins.Plugins;
+import community.cloudy.agent.state.Inventory;
 import community.cloudy.auth.LdapConfig;
 import community.cloudy.base.Message;
 import community.cloudy.base.SafeFile;
+import community.cloudy.base.state.ClosedFiles;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.gossip.serf.DaemonThreads;
 import community.cloudy.services.spi.Archives;
@@ -208,6 +210,8 @@ public final class ModuleHost implements AutoCloseable {
     return new HostedModule<>(
         module,
         wanted -> {
+          requireIntact(own);
+          requireIntact(folder.resolveSibling(Inventory.TENANTS));
           try {
             passable(own);
           } catch (IOException e) {
@@ -564,5 +568,12 @@ public final class ModuleHost implements AutoCloseable {
   /** Returns where the node notes what it gives. */
   public Tally tally() {
     return tally;
+  }
+
+  private static void requireIntact(Path state) {
+    List<Path> damaged = ClosedFiles.damagedIn(state);
+    if (!damaged.isEmpty()) {
+      throw new ServiceException(Code.FAILED, Message.of("state-closed", damaged.get(0)));
+    }
   }
 }

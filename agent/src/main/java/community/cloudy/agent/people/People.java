@@ -3,6 +3,7 @@ package community.cloudy.agent.people;
 import community.cloudy.agent.config.AuthConfig;
 import community.cloudy.auth.AccountService;
 import community.cloudy.auth.AuditLog;
+import community.cloudy.auth.AuthException;
 import community.cloudy.auth.Devices;
 import community.cloudy.auth.Directory;
 import community.cloudy.auth.FactorRules;
@@ -19,14 +20,18 @@ import community.cloudy.auth.SignIn;
 import community.cloudy.auth.Throttle;
 import community.cloudy.auth.Tokens;
 import community.cloudy.base.SafeFile;
+import community.cloudy.base.state.ClosedFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
 
 /**
  * Everything a node knows about people, kept in one private folder.
@@ -59,6 +64,13 @@ public record People(
     AccountService accounts)
     implements AutoCloseable {
   private static final Duration PATIENCE = Duration.ofSeconds(10);
+
+  /** Without one of these, a lock or a second factor might be passed over. */
+  private static final List<String> RESTRICTING =
+      List.of("users", "accounts", "factors", "factor-rules");
+
+  private static final List<String> ADMITTING =
+      List.of("tokens", "devices", "invites", "sessions", "offline");
 
   /** Puts the parts together, with the accounts that are in {@code folder}. */
   public People(
@@ -111,7 +123,14 @@ public record People(
       InstantSource clock,
       InstantSource running,
       SecureRandom random) {
-    return open(config, folder, clock, running, random, new PasswordHash(random, PATIENCE));
+    try {
+      return open(config, folder, clock, running, random, new PasswordHash(random, PATIENCE));
+    } catch (AuthException e) {
+      // Only its reader can tell that a line is malformed.
+      ClosedFiles.close(e.damagedFile().filter(it -> !ClosedFiles.has(it)).orElseThrow(() -> e));
+      LoggerFactory.getLogger(People.class).error("{}", e.getMessage());
+      return open(config, folder, clock, running, random);
+    }
   }
 
   /** Opens another node's accounts in {@code other}. They share only the hasher with these. */
@@ -145,6 +164,14 @@ public record People(
       throw new UncheckedIOException(e);
     }
 
+    Optional<Path> damaged =
+        RESTRICTING.stream()
+            .flatMap(it -> ClosedFiles.damagedIn(folder.resolve(it)).stream())
+            .findFirst();
+    damaged.ifPresent(
+        cause ->
+            Stream.concat(RESTRICTING.stream(), ADMITTING.stream())
+                .forEach(it -> ClosedFiles.close(folder.resolve(it), cause)));
     AuditLog audit = new AuditLog(folder.resolve("audit.jsonl"), clock);
     LocalUsers users = LocalUsers.open(folder.resolve("users"), hash, clock, random);
     Tokens tokens = Tokens.open(folder.resolve("tokens"), clock, random);
@@ -152,7 +179,10 @@ public record People(
         OfflineCache.open(
             folder.resolve("offline"), config.ldap(), config.roles(), hash, clock, random);
     Optional<Directory> directory =
-        config.ldap().map(ldap -> Directory.open(ldap, config.roles(), running));
+        config
+            .ldap()
+            .filter(any -> damaged.isEmpty())
+            .map(ldap -> Directory.open(ldap, config.roles(), running));
     Login login = Login.of(new Throttle(running), users, directory, offline, hash, audit);
     FactorRules rules =
         new FactorRules(

@@ -4,8 +4,10 @@ import community.cloudy.agent.revocation.RevocationPlan.Follows;
 import community.cloudy.agent.revocation.RevocationPlan.RemainingNode;
 import community.cloudy.agent.revocation.RevocationStatus.OpenVote;
 import community.cloudy.agent.revocation.RevocationStatus.RevokedKey;
+import community.cloudy.agent.state.Inventory;
 import community.cloudy.base.Message;
 import community.cloudy.base.Printable;
+import community.cloudy.base.state.ClosedFiles;
 import community.cloudy.gossip.discovery.NodeKey;
 import community.cloudy.gossip.serf.Member;
 import community.cloudy.gossip.serf.wire.Bytes;
@@ -88,7 +90,10 @@ public final class Revocations {
   /** Takes a message that anybody may have sent. */
   public synchronized void receive(Bytes message) {
     try {
-      protocol.receive(message);
+      // Votes and new gossip keys are verified against the pins.
+      if (!ClosedFiles.has(settings.folder().resolveSibling(Inventory.PINS))) {
+        protocol.receive(message);
+      }
     } catch (IllegalArgumentException e) {
       log.debug("Dropped a malformed message about revocations");
     } finally {

@@ -5,6 +5,7 @@ import community.cloudy.agent.containers.AppsHost;
 import community.cloudy.agent.containers.ContainerHost;
 import community.cloudy.agent.containers.StackState;
 import community.cloudy.agent.timing.Recurring;
+import community.cloudy.base.state.ClosedFiles;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.apps.App;
 import community.cloudy.containers.apps.AppCard;
@@ -148,6 +149,9 @@ public final class Updates implements AutoCloseable {
       try {
         kept = Optional.of(new StateFile<>(file, Kept.class, first));
       } catch (ServiceException e) {
+        if (ClosedFiles.has(file)) {
+          throw e;
+        }
         log.warn("How versions ran, and when apps are updated, is lost: {}", e.getMessage());
         boolean unused = file.toFile().renameTo(Path.of(file + ".damaged").toFile());
         kept = Optional.of(new StateFile<>(file, Kept.class, first));
@@ -192,7 +196,9 @@ public final class Updates implements AutoCloseable {
         .change(
             it -> {
               Map<String, When> left = new TreeMap<>(it.when());
-              left.keySet().retainAll(apps.stream().map(app -> app.stack().name()).toList());
+              if (host.isPresent()) {
+                left.keySet().retainAll(apps.stream().map(app -> app.stack().name()).toList());
+              }
               return new Kept(it.runs(), left);
             });
     if (looks++ % 24 == 0) {

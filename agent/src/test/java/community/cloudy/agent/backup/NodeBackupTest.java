@@ -51,7 +51,7 @@ final class NodeBackupTest {
     Files.setPosixFilePermissions(
         config.resolveSibling("gossip.key"), PosixFilePermissions.fromString("rw-------"));
     put(state.resolve("identity/node.name"), "attic\n");
-    put(state.resolve("identity/node.key"), "private");
+    put(state.resolve("identity/node.key"), SavedNode.KEY);
     put(state.resolve("identity/node.pub"), "public");
     Files.setPosixFilePermissions(state, PosixFilePermissions.fromString("rwx--x--x"));
     put(state.resolve("services/bind/versions/000002/named.conf"), "zone");
@@ -89,7 +89,7 @@ final class NodeBackupTest {
 
     assertThat(state.resolve("services/syncthing/data/photo")).hasContent("larger");
     assertThat(state.resolve("backups/nextcloud.zip")).hasContent("stack");
-    assertThat(state.resolve("identity/node.key")).hasContent("private");
+    assertThat(state.resolve("identity/node.key")).hasContent(SavedNode.KEY);
     assertThat(folder.resolve("lib/cloudy.before-restore/identity/node.key")).hasContent("another");
   }
 
@@ -179,6 +179,13 @@ final class NodeBackupTest {
   }
 
   @Test
+  void aZeroedKeyIsNoKey() throws IOException {
+    Files.write(state.resolve("identity/node.key"), new byte[119]);
+
+    assertThatThrownBy(this::save).hasMessageContaining("identity/node.key");
+  }
+
+  @Test
   void aRunningAgentIsNotReplaced() throws IOException {
     save();
 
@@ -227,7 +234,7 @@ final class NodeBackupTest {
     restore();
 
     assertThat(state.resolve("services/syncthing/data/photo")).hasContent("the only one");
-    assertThat(state.resolve("identity/node.key")).hasContent("private");
+    assertThat(state.resolve("identity/node.key")).hasContent(SavedNode.KEY);
   }
 
   @Test

@@ -194,7 +194,7 @@ final class NodeRestoreTest {
     assertThat(node.state()).isSymbolicLink();
     assertThat(node.config().getParent()).isSymbolicLink();
     assertThat(node.config()).content().contains("attic");
-    assertThat(disk.resolve("identity/node.key")).hasContent("private");
+    assertThat(disk.resolve("identity/node.key")).hasContent(SavedNode.KEY);
   }
 
   @Test
@@ -234,7 +234,7 @@ final class NodeRestoreTest {
     assertThat(node.config()).content().contains("attic");
     assertThat(node.state().toFile().list())
         .containsExactlyInAnyOrder("identity", "stacks", "backups", ".before-restore");
-    assertThat(node.state("identity/node.key")).hasContent("private");
+    assertThat(node.state("identity/node.key")).hasContent(SavedNode.KEY);
     assertThat(node.state(".before-restore/identity/node.key")).hasContent("another");
     assertThat(node.state("backups/shop.zip")).hasContent("backup");
     assertThat(node.shop("library/photo")).hasContent("data");

@@ -13,10 +13,12 @@ import java.util.Optional;
 
 /** The files of a node with the stack {@code shop}, below {@code folder}, and its backup. */
 record SavedNode(Path folder) {
+  static final String KEY = "-----BEGIN PRIVATE KEY-----\n-----END PRIVATE KEY-----\n";
+
   static SavedNode in(Path folder) throws IOException {
     SavedNode node = new SavedNode(folder.toRealPath());
     put(node.config(), "node: {name: attic, data: " + node.state() + "}\n");
-    put(node.state("identity/node.key"), "private");
+    put(node.state("identity/node.key"), KEY);
     put(node.state("identity/node.pub"), "public");
     put(node.state("stacks/.state/no.env"), "");
     put(node.state("stacks/.state/shop/stack.json"), "{\"file\": \"compose.yaml\", \"up\": true}");

@@ -53,11 +53,11 @@ final class IdentityTest {
   }
 
   @Test
-  void makesTheKeysAgainAfterAFirstStartThatWasCutShort() throws IOException {
-    identity(Optional.empty());
+  void derivesALostPublicKey() throws IOException {
+    String before = identity(Optional.empty()).fingerprint();
     Files.delete(folder.resolve("data/identity/node.pub"));
 
-    assertThat(identity(Optional.empty()).publicKey().getAlgorithm()).isEqualTo("EdDSA");
+    assertThat(identity(Optional.empty()).fingerprint()).isEqualTo(before);
   }
 
   @Test
@@ -75,6 +75,7 @@ final class IdentityTest {
     identity(Optional.empty());
     Path key = folder.resolve("data/identity/node.key");
     String other = Files.readString(key);
+    Files.delete(key);
     Files.delete(folder.resolve("data/identity/node.pub"));
     identity(Optional.empty());
     Files.writeString(key, other);

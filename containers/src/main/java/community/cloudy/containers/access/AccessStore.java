@@ -1,6 +1,7 @@
 package community.cloudy.containers.access;
 
 import community.cloudy.base.SafeFile;
+import community.cloudy.base.state.ClosedFiles;
 import community.cloudy.base.state.StateFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -57,6 +58,7 @@ public final class AccessStore {
         throw new UncheckedIOException(e);
       }
     }
+    ClosedFiles.damagedIn(folder).forEach(this::read);
   }
 
   private void read(Path file) {
@@ -113,6 +115,10 @@ public final class AccessStore {
   private boolean write(String stack) {
     // A container of somebody else's may have any text as its project.
     if (!stack.matches("[a-zA-Z0-9][a-zA-Z0-9_.-]{0,200}")) {
+      return true;
+    }
+    if (ClosedFiles.has(folder.resolve(stack + ENDING))) {
+      // It has an issue of its own, and must not fail the changes of other stacks.
       return true;
     }
     try {

@@ -1,6 +1,7 @@
 package community.cloudy.containers.backup;
 
 import community.cloudy.base.SafeFile;
+import community.cloudy.base.state.StateFile;
 import community.cloudy.containers.backup.repository.NewRepository;
 import community.cloudy.containers.backup.repository.Origin;
 import community.cloudy.containers.backup.repository.Restic;
@@ -22,14 +23,14 @@ public record BackupKey(Path file, Path backups) {
 
   /** Creates it unless the node has or had one, so that each backup of the node holds it. */
   public void create() throws IOException {
-    if (!Files.exists(file) && !Origin.beside(file).isKept()) {
+    if (!StateFile.text(file, MAX_BYTES).exists() && !Origin.beside(file).isKept()) {
       NewRepository.makeKey(file);
     }
   }
 
   /** Returns it. A secret. */
   public String password() throws IOException {
-    return new String(SafeFile.read(file, MAX_BYTES), StandardCharsets.UTF_8).strip();
+    return StateFile.text(file, MAX_BYTES).readExisting().strip();
   }
 
   /** Returns the repository's folder, as restic is given it. */

@@ -169,6 +169,11 @@ public final class Backups {
     return Baseline.file(stacks, stack).get();
   }
 
+  /** Tells whether old backups of a stack may go: a damaged baseline may have pinned any. */
+  public boolean mayPrune(String stack) {
+    return !Baseline.file(stacks, stack).isDamaged();
+  }
+
   /** Returns what tells which files backups have. */
   public SavedFiles files() {
     return files;
@@ -190,7 +195,9 @@ public final class Backups {
   /** Removes those backups of a stack that were made for {@code reason} and may go. */
   public void thin(
       String stack, String reason, Function<Collection<Instant>, Set<Instant>> superfluous) {
-    shelf.thin(stack, reason, superfluous);
+    if (mayPrune(stack)) {
+      shelf.thin(stack, reason, superfluous);
+    }
     repository.tidy(false);
   }
 
@@ -328,7 +335,7 @@ public final class Backups {
           e instanceof BackupException refused ? refused.reason() : RefusedException.Code.FAILED;
       throw new BackupException(code, Message.of("not-changed-without-backup", stack, e), e);
     }
-    if (baseline(stack).pinned().isEmpty()) {
+    if (baseline(stack).pinned().isEmpty() && mayPrune(stack)) {
       shelf.keepThree(stack, BEFORE_UPDATE, UpgradeRecord.of(stacks, stack).backup());
     }
     return Optional.of(saved);

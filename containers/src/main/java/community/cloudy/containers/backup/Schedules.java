@@ -6,6 +6,7 @@ import community.cloudy.base.Mappers;
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
 import community.cloudy.base.SafeFile;
+import community.cloudy.base.state.ClosedFiles;
 import community.cloudy.base.state.StateFile;
 import community.cloudy.containers.backup.schedule.Baseline;
 import community.cloudy.containers.backup.schedule.Choices;
@@ -133,12 +134,7 @@ public final class Schedules {
     read();
     Set<String> before = new TreeSet<>(stacks.names());
     before.removeAll(entries.keySet());
-    Path chosen = file.resolveSibling(CHOICES);
-    try {
-      choices = Choices.read(chosen, before);
-    } catch (IOException e) {
-      throw failed(Message.of("action-read"), chosen, e);
-    }
+    choices = Choices.read(file.resolveSibling(CHOICES), before);
   }
 
   /**
@@ -253,6 +249,7 @@ public final class Schedules {
   }
 
   private Entry put(Schedule schedule, boolean byItself) {
+    requireOpen(file.path());
     Entry entry = new Entry(schedule, Optional.empty(), "", byItself);
     entries.put(schedule.stack(), entry);
     write();
@@ -265,6 +262,10 @@ public final class Schedules {
    * stays.
    */
   public boolean remove(String stack) {
+    if (stacks.keeps(stack)) {
+      requireOpen(file.path());
+      requireOpen(file.path().resolveSibling(CHOICES));
+    }
     boolean changed;
     synchronized (this) {
       changed = entries.remove(stack) != null;
@@ -332,7 +333,8 @@ public final class Schedules {
   }
 
   private synchronized void chooseHour(String stack) {
-    if (!entries.containsKey(stack) && choices.isOn(stack)) {
+    // The usual retention might delete what the lost schedule kept.
+    if (!file.isClosed() && !entries.containsKey(stack) && choices.isOn(stack)) {
       List<LocalTime> taken = entries.values().stream().map(it -> it.schedule().at()).toList();
       LocalTime at = QuietHour.choose(taken, random);
       Entry unused =
@@ -584,7 +586,9 @@ public final class Schedules {
                 node.path("by_itself").asBoolean()));
       }
     } catch (IOException | DateTimeException | IllegalArgumentException e) {
-      throw failed(Message.of("action-read"), file.path(), e);
+      LOG.error("Could not read {}: {}", file.path(), e.getMessage());
+      ClosedFiles.close(file.path());
+      entries.clear();
     }
   }
 
@@ -595,5 +599,11 @@ public final class Schedules {
   private static BackupException failed(Message verb, Path file, Exception e) {
     return new BackupException(
         RefusedException.Code.FAILED, Message.of("schedules-file-failed", verb, file, e), e);
+  }
+
+  private static void requireOpen(Path path) {
+    if (ClosedFiles.has(path)) {
+      throw new BackupException(RefusedException.Code.STORAGE, Message.of("state-closed", path));
+    }
   }
 }

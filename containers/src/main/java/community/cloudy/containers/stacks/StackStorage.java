@@ -2,6 +2,7 @@ package community.cloudy.containers.stacks;
 
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException.Code;
+import community.cloudy.base.state.StateFile;
 import community.cloudy.containers.Mounted;
 import community.cloudy.containers.data.HostData;
 import community.cloudy.containers.data.HostWrites;
@@ -74,7 +75,10 @@ public final class StackStorage {
   private static void changeOffline(Path root, String name, UnaryOperator<StackRecord> change)
       throws IOException {
     Path file = root.resolve(".state").resolve(name).resolve(StackStore.RECORD);
-    if (StackNames.isOne(name) && Files.exists(file)) {
+    // The restored agent reports a damaged record, and does not start that stack.
+    if (StackNames.isOne(name)
+        && Files.exists(file)
+        && !StateFile.object(file, StackStore.MAX_RECORD).isDamaged()) {
       UserPrincipal owner = Files.getOwner(file);
       new StackStore(root)
           .change(name, true, journal -> journal.with(change.apply(journal.state())));

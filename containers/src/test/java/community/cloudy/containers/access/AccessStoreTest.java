@@ -2,6 +2,7 @@ package community.cloudy.containers.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import community.cloudy.base.state.ClosedFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -109,5 +110,19 @@ class AccessStoreTest {
       open().restoring(target, "photos", Optional.of(then));
       assertThat(open().get(target).orElseThrow().keepsOnLoopback("web")).isTrue();
     }
+  }
+
+  @Test
+  void lostRulesCloseTheirStackAndAreNotReplaced(@TempDir Path rules) {
+    ClosedFiles.close(rules.resolve("wiki.json"));
+    AccessStore lost = new AccessStore(rules, Map::of);
+
+    assertThat(lost.get("wiki").orElseThrow())
+        .usingRecursiveComparison()
+        .ignoringFields("id")
+        .isEqualTo(StackAccess.of(AccessRule.CLOSED));
+    lost.removed("wiki");
+    assertThat(lost.change(all -> all.put("shop", StackAccess.of(AccessRule.OPEN)))).isTrue();
+    assertThat(rules.resolve("wiki.json")).doesNotExist();
   }
 }

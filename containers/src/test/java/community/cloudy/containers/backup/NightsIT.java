@@ -174,4 +174,20 @@ final class NightsIT {
     schedules.run();
     assertThat(schedules.list().get(0).problem()).contains("three times");
   }
+
+  @Test
+  void nothingIsPrunedWhileTheBaselineIsDamaged() throws Exception {
+    schedules.set("album", Optional.empty(), LocalTime.of(3, 0), new Retention(1, 0, 0));
+    fill("pics", 20, 10_000);
+    String first = night();
+    Path baseline =
+        Files.write(
+            node.stacks().storage().stateFile("album", "backup-baseline.json"), new byte[9]);
+
+    String second = night();
+
+    assertThat(ids()).containsExactly(second, first);
+    assertThat(baseline).hasBinaryContent(new byte[9]);
+    Files.delete(baseline);
+  }
 }

@@ -1,6 +1,7 @@
 package community.cloudy.containers.backup.repository;
 
 import community.cloudy.base.SafeFile;
+import community.cloudy.base.state.ClosedFiles;
 import community.cloudy.containers.backup.ResticKey;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -24,6 +25,7 @@ public record NewRepository(Restic restic) {
   }
 
   void make(Root root) throws IOException {
+    ClosedFiles.requireOpen(restic.key());
     Path repository = restic.repository();
     Origin origin = Origin.beside(restic.key());
     if (Files.exists(repository.resolve("config"))) {

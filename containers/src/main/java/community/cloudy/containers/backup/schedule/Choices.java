@@ -35,10 +35,10 @@ public final class Choices {
    *
    * @param before stacks that nobody has decided about if there is no such file yet
    */
-  public static Choices read(Path file, Collection<String> before) throws IOException {
+  public static Choices read(Path file, Collection<String> before) {
     Choices choices = new Choices(file);
     if (choices.file.exists()) {
-      JsonNode root = choices.file.read();
+      JsonNode root = choices.file.get();
       root.path("off").forEach(name -> choices.off.add(name.asText()));
       root.path("open").forEach(name -> choices.open.add(name.asText()));
     } else {
@@ -60,7 +60,7 @@ public final class Choices {
 
   /** Tells whether a stack is backed up by itself once it has data. */
   public boolean isOn(String stack) {
-    return !off.contains(stack) && !open.contains(stack);
+    return !file.isClosed() && !off.contains(stack) && !open.contains(stack);
   }
 
   /** Notes what a person wants; tells whether it was otherwise. */

@@ -131,6 +131,7 @@ public final class Saver {
     }
     List<SavedStack> oldest =
         yielding.stream()
+            .filter(backups::mayPrune)
             .flatMap(stack -> history(stack).dispensable().stream())
             .filter(one -> !one.asked())
             .map(History.Made::saved)

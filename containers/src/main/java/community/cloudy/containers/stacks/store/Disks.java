@@ -2,7 +2,7 @@ package community.cloudy.containers.stacks.store;
 
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException.Code;
-import community.cloudy.base.SafeFile;
+import community.cloudy.base.state.StateFile;
 import community.cloudy.containers.FileTrouble;
 import community.cloudy.containers.Links;
 import community.cloudy.containers.Mounted;
@@ -11,7 +11,6 @@ import community.cloudy.containers.policy.Yaml;
 import community.cloudy.containers.stacks.StackException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -69,7 +68,7 @@ public final class Disks {
                 .collect(Collectors.joining());
     try {
       if (!disks.isEmpty() || Files.exists(store.disks(name))) {
-        SafeFile.write(store.disks(name), text.getBytes(StandardCharsets.UTF_8), "rw-------");
+        StateFile.text(store.disks(name), MAX_BYTES).write(text);
       }
     } catch (IOException e) {
       // The stack runs, and a full disk must not have it taken back.
@@ -145,8 +144,7 @@ public final class Disks {
       return Map.of();
     }
     try {
-      List<String> lines =
-          new String(SafeFile.read(file, MAX_BYTES), StandardCharsets.UTF_8).lines().toList();
+      List<String> lines = StateFile.text(file, MAX_BYTES).read().lines().toList();
       return lines.isEmpty() || !lines.get(0).equals(machine())
           ? Map.of()
           : lines.stream()

@@ -29,6 +29,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -43,12 +44,12 @@ public final class StackStore {
 
   public static final String RECORD = "stack.json";
   static final String WORK = ".work";
-  private static final int MAX_RECORD = 1 << 20;
+  public static final int MAX_RECORD = 1 << 20;
   private static final int MAX_BYTES = 64 * 1024;
 
   private final Path root;
   private final AccessStore access;
-  private final Tenancy tenancy;
+  private final AtomicReference<Tenancy> tenancy = new AtomicReference<>();
   private final StackHooks hooks = new StackHooks(this);
 
   /** Records that the disk did not take, and that were safe to go on without. */
@@ -67,7 +68,6 @@ public final class StackStore {
       throw failed(Message.of("action-write"), root, e);
     }
     access = new AccessStore(root.resolve(".state/.access"), new DeclaredSites(this));
-    tenancy = new Tenancy(root.resolve(".state/.tenants.json"));
   }
 
   public AccessStore access() {
@@ -75,7 +75,9 @@ public final class StackStore {
   }
 
   public Tenancy tenancy() {
-    return tenancy;
+    // Read at first use, so that a node whose file is damaged can still be restored.
+    return tenancy.updateAndGet(
+        it -> it == null ? new Tenancy(root.resolve(".state/.tenants.json")) : it);
   }
 
   public StackHooks hooks() {
@@ -311,7 +313,7 @@ public final class StackStore {
 
   /** Returns what a stack was allowed, and all are. */
   public Exceptions allowed(String name) {
-    return tenancy.owner(name).isPresent()
+    return tenancy().owner(name).isPresent()
         ? Exceptions.NONE
         : exceptions(name).and(exceptions(StackNames.ALL));
   }
@@ -329,7 +331,7 @@ public final class StackStore {
   }
 
   public void write(String name, Exceptions exceptions) {
-    tenancy.requireOwn(name);
+    tenancy().requireOwn(name);
     Path file = state(name).resolve("exceptions");
     try {
       SafeFile.createFolder(state(name));

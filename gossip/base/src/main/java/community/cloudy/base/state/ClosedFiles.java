@@ -46,7 +46,8 @@ public final class ClosedFiles {
     CAUSES.keySet().removeIf(it -> it.startsWith(key(folder)));
   }
 
-  static void requireOpen(Path file) throws IOException {
+  /** Throws if the file is closed. */
+  public static void requireOpen(Path file) throws IOException {
     Path cause = CAUSES.isEmpty() ? null : CAUSES.get(key(file));
     if (cause != null) {
       throw new IOException(Message.of("state-closed", cause).toString());

@@ -83,6 +83,16 @@ public record StateFile<T>(Path path, StateFormat<T> format, T initial, int maxB
     }
   }
 
+  /** Tells whether {@link #get} returns the initial value because the file cannot be read. */
+  public boolean isDamaged() {
+    try {
+      T unused = read();
+      return false;
+    } catch (IOException e) {
+      return true;
+    }
+  }
+
   /** Replaces the content; it is on the disk when this returns. */
   public void write(T value) throws IOException {
     ClosedFiles.requireOpen(path);

@@ -150,6 +150,9 @@ public final class Discovery implements AutoCloseable {
         .filter(pin -> !pin.getValue().equals(own))
         .forEach(pin -> dads.pin(pin.getKey(), pin.getValue()));
     dads.pin(config.node(), own);
+    if (files.arePinsLost()) {
+      dads.refuseUnknownKeys();
+    }
     dads.takePinsChanged();
     return true;
   }

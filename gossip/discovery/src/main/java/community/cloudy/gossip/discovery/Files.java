@@ -2,6 +2,7 @@ package community.cloudy.gossip.discovery;
 
 import community.cloudy.base.Message;
 import community.cloudy.base.SafeFile;
+import community.cloudy.base.state.ClosedFiles;
 import community.cloudy.gossip.discovery.DiscoveryException.Code;
 import community.cloudy.gossip.discovery.catalogue.Dads.Stored;
 import community.cloudy.gossip.discovery.store.AnnouncementFile;
@@ -41,8 +42,10 @@ final class Files {
     announcements = new AnnouncementFile(folder.resolve("announcements.json"));
     catalogue = new CatalogueFile(folder.resolve("catalogue.bin"));
     pins = new PinFile(folder.resolve("pins.txt"));
-    own = named("announcements.json", announcements::read);
-    knownPins = named("pins.txt", pins::read);
+    own =
+        readOrClose(
+            "announcements.json", announcements::read, new AnnouncementFile.Content(0, List.of()));
+    knownPins = readOrClose("pins.txt", pins::read, Map.of());
     sequence = own.sequence();
   }
 
@@ -63,12 +66,18 @@ final class Files {
     T read() throws IOException;
   }
 
-  private static <T> T named(String file, Reading<T> reading) throws IOException {
+  private <T> T readOrClose(String file, Reading<T> reading, T none) {
     try {
       return reading.read();
     } catch (IOException e) {
-      throw new IOException(file + ": " + e.getMessage(), e);
+      log.error("Could not read {}: {}", folder.resolve(file), e.getMessage());
+      ClosedFiles.close(folder.resolve(file));
+      return none;
     }
+  }
+
+  boolean arePinsLost() {
+    return ClosedFiles.has(folder.resolve("pins.txt"));
   }
 
   /**
@@ -104,7 +113,10 @@ final class Files {
 
   synchronized void saveServices(Collection<ServiceSpec> services) {
     try {
-      announcements.write(sequence, services);
+      // Modules and containers announce theirs at each start, and need no file for it.
+      if (!ClosedFiles.has(folder.resolve("announcements.json"))) {
+        announcements.write(sequence, services);
+      }
     } catch (IOException e) {
       throw failed(Message.of("action-write"), folder.resolve("announcements.json"), e);
     }

@@ -351,4 +351,24 @@ class DiscoveryIT {
     assertThatThrownBy(() -> attic.discovery.accept("nobody", "00"))
         .hasMessageContaining("No key with this fingerprint");
   }
+
+  @Test
+  void withDamagedPinsNoKeyIsTrustedOnFirstUse() throws Exception {
+    Path pins = java.nio.file.Files.createDirectory(folder.resolve("barn")).resolve("pins.txt");
+    java.nio.file.Files.write(pins, new byte[9]);
+    Node attic = node("attic");
+    Node barn = node("barn", attic);
+
+    attic.discovery.announce(
+        spec("garden", web().getAddress().getPort(), new Check.Http(false, "/")), false);
+
+    eventually(
+        () ->
+            barn.discovery.metrics().entrySet().stream()
+                .anyMatch(it -> it.getKey().startsWith("refused") && it.getValue() > 0));
+    assertThat(barn.discovery.pins()).extracting(Discovery.Pin::node).containsExactly("barn");
+    assertThat(barn.service("attic", "garden")).isEmpty();
+    close();
+    assertThat(pins).hasBinaryContent(new byte[9]);
+  }
 }

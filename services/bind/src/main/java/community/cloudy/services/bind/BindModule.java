@@ -1,7 +1,14 @@
 package community.cloudy.services.bind;
 
+import static community.cloudy.base.state.StateEntry.Form.JSON;
+import static community.cloudy.base.state.StateEntry.Form.LINES;
+import static community.cloudy.base.state.StateEntry.Form.UNCHECKED;
+import static community.cloudy.base.state.StateEntry.cache;
+import static community.cloudy.base.state.StateEntry.decision;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import community.cloudy.base.state.StateEntry;
 import community.cloudy.services.bind.cli.DnsCommand;
 import community.cloudy.services.bind.guifi.Documents;
 import community.cloudy.services.bind.named.Keys;
@@ -76,8 +83,20 @@ public final class BindModule implements ServiceModule<BindSettings, Bind> {
   }
 
   @Override
-  public List<String> leftOut() {
-    return List.of(Serials.HERE, "state/dynamic");
+  public List<StateEntry> state() {
+    return List.of(
+        decision("serials.json", JSON),
+        decision("public-names.json", JSON),
+        decision("keys/control.key", LINES),
+        decision("keys/transfer.key", LINES),
+        decision("keys/update.key", LINES),
+        decision("imported", UNCHECKED),
+        cache("settings.json", JSON),
+        cache(Serials.HERE, JSON).notSaved(),
+        cache("keys/given.key", UNCHECKED),
+        cache("guifi", UNCHECKED),
+        cache("state/dynamic", UNCHECKED).notSaved(),
+        cache("state", UNCHECKED));
   }
 
   @Override

@@ -1,7 +1,15 @@
 package community.cloudy.services.copies;
 
+import static community.cloudy.base.state.StateEntry.Form.JSON;
+import static community.cloudy.base.state.StateEntry.Form.LINES;
+import static community.cloudy.base.state.StateEntry.Form.UNCHECKED;
+import static community.cloudy.base.state.StateEntry.cache;
+import static community.cloudy.base.state.StateEntry.data;
+import static community.cloudy.base.state.StateEntry.decision;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import community.cloudy.base.state.StateEntry;
 import community.cloudy.services.copies.cli.CopiesCommand;
 import community.cloudy.services.copies.cli.SheetRecovery;
 import community.cloudy.services.copies.neighbours.OwnCopies;
@@ -66,8 +74,14 @@ public final class CopiesModule implements ServiceModule<CopiesSettings, Copies>
   }
 
   @Override
-  public List<String> leftOut() {
-    return List.of("store", "restic");
+  public List<StateEntry> state() {
+    return List.of(
+        decision("recovery.key", LINES).asRequired(),
+        decision("guests.json", JSON).asRequired(),
+        decision("copies.json", JSON),
+        decision("disks.json", JSON),
+        data("store"),
+        cache("restic", UNCHECKED).notSaved());
   }
 
   @Override

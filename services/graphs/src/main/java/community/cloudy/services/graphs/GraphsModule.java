@@ -1,5 +1,12 @@
 package community.cloudy.services.graphs;
 
+import static community.cloudy.base.state.StateEntry.Form.JSON;
+import static community.cloudy.base.state.StateEntry.Form.UNCHECKED;
+import static community.cloudy.base.state.StateEntry.cache;
+import static community.cloudy.base.state.StateEntry.data;
+import static community.cloudy.base.state.StateEntry.decision;
+
+import community.cloudy.base.state.StateEntry;
 import community.cloudy.services.graphs.cli.GraphsCommand;
 import community.cloudy.services.spi.Descriptor;
 import community.cloudy.services.spi.ModuleContext;
@@ -44,8 +51,18 @@ public final class GraphsModule implements ServiceModule<GraphsSettings, Graphs>
   }
 
   @Override
-  public List<String> leftOut() {
-    return List.of("rrdb");
+  public List<StateEntry> state() {
+    return List.of(
+        decision("ports.json", JSON),
+        decision("marks-of-ports.json", JSON),
+        decision("community.json", JSON),
+        decision("communities", UNCHECKED),
+        cache("incidents.json", JSON),
+        cache("topology.json", JSON),
+        cache("cnml*", UNCHECKED),
+        cache("csv*", UNCHECKED),
+        cache("addresses", UNCHECKED),
+        data("rrdb"));
   }
 
   @Override

@@ -1,5 +1,10 @@
 package community.cloudy.services.images;
 
+import static community.cloudy.base.state.StateEntry.Form.JSON;
+import static community.cloudy.base.state.StateEntry.Form.UNCHECKED;
+import static community.cloudy.base.state.StateEntry.cache;
+
+import community.cloudy.base.state.StateEntry;
 import community.cloudy.services.images.cli.SharedCommand;
 import community.cloudy.services.images.fetch.Neighbours;
 import community.cloudy.services.images.settings.ImagesSettings;
@@ -63,8 +68,12 @@ public final class ImagesModule implements ServiceModule<ImagesSettings, Images>
   }
 
   @Override
-  public List<String> leftOut() {
-    return List.of("whole", "parts");
+  public List<StateEntry> state() {
+    return List.of(
+        cache("shared.json", JSON),
+        cache("tags.json", JSON),
+        cache("whole", UNCHECKED).notSaved(),
+        cache("parts", UNCHECKED).notSaved());
   }
 
   @Override

@@ -1,5 +1,12 @@
 package community.cloudy.services.peerstreamer;
 
+import static community.cloudy.base.state.StateEntry.Form.JSON;
+import static community.cloudy.base.state.StateEntry.Form.UNCHECKED;
+import static community.cloudy.base.state.StateEntry.cache;
+import static community.cloudy.base.state.StateEntry.data;
+import static community.cloudy.base.state.StateEntry.decision;
+
+import community.cloudy.base.state.StateEntry;
 import community.cloudy.services.peerstreamer.cli.VideoCommand;
 import community.cloudy.services.spi.Descriptor;
 import community.cloudy.services.spi.ModuleContext;
@@ -45,8 +52,13 @@ public final class PeerstreamerModule implements ServiceModule<PeerstreamerSetti
   }
 
   @Override
-  public List<String> leftOut() {
-    return List.of("media", "channels", "recordings");
+  public List<StateEntry> state() {
+    return List.of(
+        decision("channels.json", JSON),
+        decision("links", UNCHECKED),
+        data("media"),
+        data("recordings"),
+        cache("channels", UNCHECKED).notSaved());
   }
 
   @Override

@@ -1,5 +1,9 @@
 package community.cloudy.services.relay;
 
+import static community.cloudy.base.state.StateEntry.Form.JSON;
+import static community.cloudy.base.state.StateEntry.decision;
+
+import community.cloudy.base.state.StateEntry;
 import community.cloudy.services.spi.Access;
 import community.cloudy.services.spi.ClientNetworks;
 import community.cloudy.services.spi.Descriptor;
@@ -95,5 +99,10 @@ public final class RelayModule implements ServiceModule<RelaySettings, Relay> {
   public Optional<ClientNetworks> clientNetworks() {
     return Optional.of(
         new ClientNetworks("/networks", Haproxy.PRIVATE.stream().map(Network::parse).toList()));
+  }
+
+  @Override
+  public List<StateEntry> state() {
+    return List.of(decision("guests.json", JSON));
   }
 }

@@ -2,6 +2,7 @@ package community.cloudy.services.spi;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import community.cloudy.base.state.StateEntry;
 import community.cloudy.services.spi.cli.Terminal;
 import community.cloudy.services.spi.peer.Agreement;
 import community.cloudy.services.spi.peer.PeerRoute;
@@ -86,6 +87,15 @@ public interface ServiceModule<C extends Record, I extends ServiceInstance<C>> {
    * what is made again by itself, and data too large for it.
    */
   default List<String> leftOut() {
+    return state().stream().filter(it -> !it.saved()).map(StateEntry::path).toList();
+  }
+
+  /**
+   * Declares the files in this module's folder, apart from {@code run} and {@code config}. The
+   * module is not started while one of its decisions is damaged. An undeclared file is saved with
+   * the node, and not checked.
+   */
+  default List<StateEntry> state() {
     return List.of();
   }
 

@@ -1,5 +1,9 @@
 package community.cloudy.services.squid;
 
+import static community.cloudy.base.state.StateEntry.Form.UNCHECKED;
+import static community.cloudy.base.state.StateEntry.cache;
+
+import community.cloudy.base.state.StateEntry;
 import community.cloudy.services.spi.ClientNetworks;
 import community.cloudy.services.spi.Descriptor;
 import community.cloudy.services.spi.ModuleContext;
@@ -58,8 +62,11 @@ public final class SquidModule implements ServiceModule<SquidSettings, SquidInst
   }
 
   @Override
-  public List<String> leftOut() {
-    return List.of("work");
+  public List<StateEntry> state() {
+    return List.of(
+        cache("federation*", UNCHECKED),
+        cache("disk.conf", UNCHECKED),
+        cache("work", UNCHECKED).notSaved());
   }
 
   @Override

@@ -1,8 +1,12 @@
 package community.cloudy.services.standin;
 
+import static community.cloudy.base.state.StateEntry.Form.JSON;
+import static community.cloudy.base.state.StateEntry.decision;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.base.Message;
+import community.cloudy.base.state.StateEntry;
 import community.cloudy.containers.stacks.Obstacle;
 import community.cloudy.gossip.discovery.Service;
 import community.cloudy.services.spi.Access;
@@ -250,5 +254,11 @@ public final class StandInModule implements ServiceModule<StandInSettings, Stand
   @Override
   public List<Class<?>> backupNeeds() {
     return List.of(Apps.class, Doorway.class);
+  }
+
+  @Override
+  public List<StateEntry> state() {
+    return List.of(
+        decision("seal.json", JSON), decision("ended.json", JSON), decision("pacts/*.json", JSON));
   }
 }

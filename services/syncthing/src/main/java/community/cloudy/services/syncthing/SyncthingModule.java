@@ -1,5 +1,12 @@
 package community.cloudy.services.syncthing;
 
+import static community.cloudy.base.state.StateEntry.Form.JSON;
+import static community.cloudy.base.state.StateEntry.Form.UNCHECKED;
+import static community.cloudy.base.state.StateEntry.cache;
+import static community.cloudy.base.state.StateEntry.data;
+import static community.cloudy.base.state.StateEntry.decision;
+
+import community.cloudy.base.state.StateEntry;
 import community.cloudy.services.spi.Descriptor;
 import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.PortUse;
@@ -44,8 +51,13 @@ public final class SyncthingModule implements ServiceModule<SyncthingSettings, S
   }
 
   @Override
-  public List<String> leftOut() {
-    return List.of("data", "home/index-v0.14.0.db", "home/index-v2");
+  public List<StateEntry> state() {
+    return List.of(
+        decision("receive-first.json", JSON),
+        cache("home/index-v0.14.0.db", UNCHECKED).notSaved(),
+        cache("home/index-v2", UNCHECKED).notSaved(),
+        decision("home", UNCHECKED),
+        data("data"));
   }
 
   @Override

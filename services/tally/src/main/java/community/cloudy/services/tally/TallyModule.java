@@ -1,5 +1,11 @@
 package community.cloudy.services.tally;
 
+import static community.cloudy.base.state.StateEntry.Form.JSON;
+import static community.cloudy.base.state.StateEntry.Form.UNCHECKED;
+import static community.cloudy.base.state.StateEntry.cache;
+import static community.cloudy.base.state.StateEntry.decision;
+
+import community.cloudy.base.state.StateEntry;
 import community.cloudy.services.spi.Access;
 import community.cloudy.services.spi.Descriptor;
 import community.cloudy.services.spi.ModuleContext;
@@ -76,8 +82,11 @@ public final class TallyModule implements ServiceModule<TallySettings, Books> {
 
   /** The other nodes have them, too. */
   @Override
-  public List<String> leftOut() {
-    return List.of("statements");
+  public List<StateEntry> state() {
+    return List.of(
+        decision("counts.json", JSON),
+        decision("members.json", JSON),
+        cache("statements", UNCHECKED).notSaved());
   }
 
   @Override

@@ -1,5 +1,9 @@
 package community.cloudy.services.time;
 
+import static community.cloudy.base.state.StateEntry.Form.UNCHECKED;
+import static community.cloudy.base.state.StateEntry.cache;
+
+import community.cloudy.base.state.StateEntry;
 import community.cloudy.services.spi.Access;
 import community.cloudy.services.spi.ClientNetworks;
 import community.cloudy.services.spi.Descriptor;
@@ -69,5 +73,10 @@ public final class TimeModule implements ServiceModule<TimeSettings, Chrony> {
   public Optional<ClientNetworks> clientNetworks() {
     return Optional.of(
         new ClientNetworks("/networks", ChronyLine.PRIVATE.stream().map(Network::parse).toList()));
+  }
+
+  @Override
+  public List<StateEntry> state() {
+    return List.of(cache("chronyd.pid", UNCHECKED));
   }
 }

@@ -1,7 +1,12 @@
 package community.cloudy.services.watch;
 
+import static community.cloudy.base.state.StateEntry.Form.JSON;
+import static community.cloudy.base.state.StateEntry.cache;
+import static community.cloudy.base.state.StateEntry.decision;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import community.cloudy.base.state.StateEntry;
 import community.cloudy.services.spi.Access;
 import community.cloudy.services.spi.Descriptor;
 import community.cloudy.services.spi.ModuleContext;
@@ -91,5 +96,11 @@ public final class WatchModule implements ServiceModule<WatchSettings, Watch> {
   @Override
   public Optional<ObjectNode> backupSettings(Agreement backup, JsonNode current) {
     return Optional.of(Json.object());
+  }
+
+  @Override
+  public List<StateEntry> state() {
+    return List.of(
+        decision("seal.json", JSON), decision("wards.json", JSON), cache("tested.json", JSON));
   }
 }

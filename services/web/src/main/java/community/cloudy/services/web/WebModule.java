@@ -1,6 +1,14 @@
 package community.cloudy.services.web;
 
+import static community.cloudy.base.state.StateEntry.Form.JSON;
+import static community.cloudy.base.state.StateEntry.Form.LINES;
+import static community.cloudy.base.state.StateEntry.Form.TEXT;
+import static community.cloudy.base.state.StateEntry.Form.UNCHECKED;
+import static community.cloudy.base.state.StateEntry.cache;
+import static community.cloudy.base.state.StateEntry.decision;
+
 import community.cloudy.base.Message;
+import community.cloudy.base.state.StateEntry;
 import community.cloudy.services.spi.Descriptor;
 import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.PortUse;
@@ -86,8 +94,25 @@ public final class WebModule implements ServiceModule<WebSettings, WebInstance> 
   }
 
   @Override
-  public List<String> leftOut() {
-    return List.of("work", "shown");
+  public List<StateEntry> state() {
+    return List.of(
+        decision("own/access.json", JSON).asRequired(),
+        decision("own/access/*.json", JSON),
+        decision("own/lodgers.json", JSON),
+        decision("own/login.key", LINES),
+        decision("own/key.pem", LINES),
+        decision("own/lodgers.pem", LINES),
+        decision("own/clients", TEXT),
+        decision("own/openid.keys", TEXT),
+        decision("own/chain.pem", TEXT),
+        decision("own/lego", UNCHECKED),
+        decision("own/standby", UNCHECKED),
+        decision("published", UNCHECKED),
+        cache("own/acme-*.json", JSON),
+        cache("own/door.env", TEXT),
+        cache("own/shown", TEXT),
+        cache("work", UNCHECKED).notSaved(),
+        cache("shown", UNCHECKED).notSaved());
   }
 
   @Override

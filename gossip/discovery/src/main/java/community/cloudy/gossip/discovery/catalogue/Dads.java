@@ -577,4 +577,9 @@ public final class Dads {
       }
     }
   }
+
+  /** Ends trust on first use, for a node that has lost which key each name had. */
+  public void refuseUnknownKeys() {
+    pins.refuseUnknown();
+  }
 }

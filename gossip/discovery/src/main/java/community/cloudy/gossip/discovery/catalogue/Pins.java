@@ -18,6 +18,7 @@ final class Pins {
   private final Map<String, NodeKey> pinned = new LinkedHashMap<>();
   private final Map<String, NodeKey> claimed = new LinkedHashMap<>();
   private boolean changed;
+  private boolean refusesUnknown;
 
   /** Creates an empty one; {@code trusted} are fingerprints. */
   Pins(Set<String> trusted) {
@@ -44,6 +45,9 @@ final class Pins {
   /** Takes note that {@code key} has signed an announcement as {@code node}. */
   Claim claim(String node, NodeKey key) {
     NodeKey owner = pinned.get(node);
+    if (owner == null && refusesUnknown && !isTrusted(key)) {
+      return Claim.WRONG;
+    }
     if (owner == null && pinned.size() < MAX) {
       pin(node, key);
       return Claim.RIGHT;
@@ -88,5 +92,9 @@ final class Pins {
     boolean was = changed;
     changed = false;
     return was;
+  }
+
+  void refuseUnknown() {
+    refusesUnknown = true;
   }
 }

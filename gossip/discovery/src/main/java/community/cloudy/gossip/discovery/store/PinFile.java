@@ -14,7 +14,8 @@ import java.util.regex.Pattern;
 
 /**
  * Which key each node's name belongs to: one line a node, the key in hexadecimal, a space and the
- * name. Unlike the catalogue this cannot be had again from peers, so a damaged one stops the start.
+ * name. Unlike the catalogue this cannot be had again from peers, so with a damaged one no key is
+ * believed.
  */
 public final class PinFile {
   private static final Pattern LINE = Pattern.compile("([0-9a-f]{64}) (.{1,128})");

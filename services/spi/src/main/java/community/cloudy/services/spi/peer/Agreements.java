@@ -2,6 +2,7 @@ package community.cloudy.services.spi.peer;
 
 import community.cloudy.base.Message;
 import community.cloudy.base.Printable;
+import community.cloudy.base.state.ClosedFiles;
 import community.cloudy.gossip.discovery.NodeKey;
 import community.cloudy.services.spi.Catalogue;
 import community.cloudy.services.spi.ModuleContext;
@@ -66,7 +67,9 @@ public final class Agreements {
 
   /** A node without agreements does not load the JSON mapper. */
   private synchronized List<Agreement> stored() {
-    return file == null && !Files.exists(path) ? List.of() : file().get().agreements();
+    return file == null && !Files.exists(path) && !ClosedFiles.has(path)
+        ? List.of()
+        : file().get().agreements();
   }
 
   /** Returns all, the oldest first. */

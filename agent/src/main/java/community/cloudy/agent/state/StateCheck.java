@@ -1,0 +1,121 @@
+package community.cloudy.agent.state;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import community.cloudy.base.Mappers;
+import community.cloudy.base.Message;
+import community.cloudy.base.SafeFile;
+import community.cloudy.base.state.ClosedFiles;
+import community.cloudy.base.state.StateEntry;
+import community.cloudy.services.spi.Issue;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/** Finds damaged files by the inventory. It reads the disk at each call, and changes nothing. */
+public record StateCheck(Inventory inventory) {
+  /** A larger file is left to its reader, because the agent's heap is small. */
+  static final int MAX_BYTES = 4 << 20;
+
+  /** Returns the checked files that exist or have a good copy, by relative path. */
+  public SortedMap<Path, StateEntry> files() {
+    SortedMap<Path, StateEntry> all = inventory.checkedIn(inventory.root());
+    all.putAll(inventory.checkedIn(inventory.root().resolve(GoodCopies.FOLDER)));
+    return all;
+  }
+
+  /** Returns the relative paths of damaged or closed files, apart from caches. */
+  public SortedSet<Path> damaged() {
+    SortedSet<Path> names = new TreeSet<>();
+    files()
+        .forEach(
+            (name, entry) -> {
+              if (entry.kind() != StateEntry.Kind.CACHE && isDamaged(name, entry)) {
+                names.add(name);
+              }
+            });
+    Path root = inventory.root().normalize();
+    ClosedFiles.damagedIn(root).forEach(it -> names.add(root.relativize(it)));
+    return names;
+  }
+
+  /** Returns an issue for each of those. */
+  public List<Issue> issues(Instant now) {
+    return damaged().stream()
+        .map(name -> Issue.failing("state " + name, evidence(name), now).withFix(remedy(name)))
+        .toList();
+  }
+
+  Message evidence(Path name) {
+    return Message.of("state-damaged", inventory.root().resolve(name));
+  }
+
+  /** Says how to repair a damaged file. */
+  public Message remedy(Path name) {
+    long copied = new GoodCopies(inventory).of(name).toFile().lastModified();
+    if (copied > 0) {
+      return Message.of("state-fix-restore", Instant.ofEpochSecond(copied / 1000), name);
+    }
+    return GoodCopies.canReset(name)
+        ? Message.of("state-fix-reset", name)
+        : Message.of("state-fix-backup");
+  }
+
+  boolean isDamaged(Path name, StateEntry entry) {
+    Path file = inventory.root().resolve(name);
+    try {
+      return Files.size(file) <= MAX_BYTES
+          && !isIntact(name, entry, SafeFile.read(file, MAX_BYTES));
+    } catch (NoSuchFileException e) {
+      return entry.required();
+    } catch (IOException e) {
+      return true;
+    }
+  }
+
+  boolean isIntact(Path name, StateEntry entry, byte[] content) {
+    String text = new String(content, StandardCharsets.ISO_8859_1);
+    return text.indexOf(0) < 0
+        && switch (entry.form()) {
+          case JSON -> isJson(content);
+          case PEM ->
+              text.contains("-----END ")
+                  && text.lastIndexOf("-----") > text.lastIndexOf("-----END ");
+          case LINES -> !isCut(name, text);
+          case TEXT, UNCHECKED -> true;
+        };
+  }
+
+  private static boolean isJson(byte[] content) {
+    try (JsonParser parser = Mappers.STRICT.createParser(content)) {
+      JsonToken first = parser.nextToken();
+      parser.skipChildren();
+      return first != null && first.isStructStart();
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  /** People may delete whole lines, and their editor may drop the last line break. */
+  private boolean isCut(Path name, String text) {
+    try {
+      String good =
+          new String(
+              SafeFile.read(new GoodCopies(inventory).of(name), MAX_BYTES),
+              StandardCharsets.ISO_8859_1);
+      return !text.endsWith("\n")
+          && good.length() > text.length()
+          && good.startsWith(text)
+          && good.charAt(text.length()) != '\n';
+    } catch (IOException e) {
+      return false;
+    }
+  }
+}

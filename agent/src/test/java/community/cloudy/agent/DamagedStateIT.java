@@ -1,0 +1,205 @@
+package community.cloudy.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import community.cloudy.agent.cli.Shell;
+import community.cloudy.agent.config.AgentConfig;
+import community.cloudy.agent.config.ConfigFiles;
+import community.cloudy.agent.plugins.Plugins;
+import community.cloudy.agent.state.Damage;
+import community.cloudy.agent.state.Inventory;
+import community.cloudy.agent.state.StateCheck;
+import community.cloudy.auth.LoginResult;
+import community.cloudy.auth.Role;
+import community.cloudy.auth.Secret;
+import community.cloudy.base.SafeFile;
+import community.cloudy.base.state.StateEntry;
+import community.cloudy.containers.Exec;
+import community.cloudy.services.spi.Ports;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** An agent in this process, on a release's accounts and stacks with one damaged file. */
+@Timeout(900)
+final class DamagedStateIT {
+  private static final Path RELEASE = Path.of("src/test/resources/released/3d1c8d1");
+  private static final Secret PASSWORD = Secret.of("only for this record");
+
+  @TempDir private Path folder;
+  private Path state;
+  private Path config;
+
+  @BeforeEach
+  void aNodeThatHasRun() throws Exception {
+    Exec.run(
+        "tar",
+        "--no-same-owner",
+        "-xzf",
+        RELEASE.resolve("left.tar.gz").toString(),
+        "-C",
+        folder.toString());
+    state = folder.resolve("lib/attic");
+    // They name addresses that are not this test's.
+    for (String name : List.of("serf.snapshot", "discovery")) {
+      SafeFile.deleteTree(state.resolve(name));
+    }
+    Files.writeString(state.resolve("adopted.json"), "[]");
+    Files.writeString(state.resolve("updates.json"), "{}");
+    config = Files.createDirectory(folder.resolve("config")).resolve("cloudy.yaml");
+    configure("listen: ");
+    start().close();
+  }
+
+  private void configure(String api) throws IOException {
+    Files.writeString(
+        config,
+        """
+        node: {name: attic, data: %s}
+        gossip: {bind: 127.0.0.1:%d, join: [], leave_on_stop: false}
+        discovery: {mdns: false}
+        api: {%s, socket: %s/sock}
+        containers: {engine: "unix://%4$s/no-engine"}
+        """
+            .formatted(state, Ports.free(), api, folder));
+  }
+
+  private Agent start() {
+    ConfigFiles files = new ConfigFiles(Optional.of(config), List.of());
+    AgentConfig read = files.load();
+    return Agent.start("1", files, read, Foreground.serf("1", read));
+  }
+
+  private String cloudy(String line) {
+    Shell shell = new Shell(folder.resolve("sock"));
+    int unused = shell.run(line.split(" "));
+    return (shell.out() + shell.err()).replaceAll("\\s+", " ");
+  }
+
+  private void restore(Object name) {
+    assertThat(cloudy("state restore " + name + " --config " + config)).contains("is restored");
+  }
+
+  private static boolean logsIn(Agent agent) {
+    return agent.people().login().attempt("marta", PASSWORD, Optional.empty())
+        instanceof LoginResult.Accepted;
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void itStartsNamesTheFileAndLeavesItAlone(Damage damage) throws IOException {
+    StateCheck check = new StateCheck(Inventory.of(state, Plugins.none()));
+    Map<StateEntry, Path> oneOfEach = new LinkedHashMap<>();
+    check.files().forEach((name, entry) -> oneOfEach.put(entry, name));
+    oneOfEach.keySet().removeIf(it -> it.kind() == StateEntry.Kind.IDENTITY);
+    assertThat(oneOfEach).hasSizeGreaterThan(15);
+
+    for (Path name : oneOfEach.values()) {
+      Path file = state.resolve(name);
+      byte[] good = Files.readAllBytes(file);
+      damage.apply(file);
+      boolean isClosed = check.damaged().contains(name);
+      String before = stamp(file);
+      try (Agent agent = start()) {
+        assertThat(agent.isWell()).as("with %s", name).isTrue();
+        if (isClosed) {
+          assertThat(cloudy("doctor")).contains("cloudy state restore " + name);
+        }
+      }
+      if (isClosed) {
+        assertThat(stamp(file)).as("%s", name).isEqualTo(before);
+        restore(name);
+        assertThat(file).hasBinaryContent(good);
+      }
+      Files.write(file, good);
+    }
+    assertThat(cloudy("state check --config " + config)).matches("\\d+ files checked, 0 damaged. ");
+  }
+
+  private static String stamp(Path file) throws IOException {
+    return Files.exists(file) ? SafeFile.stamp(file) : "";
+  }
+
+  @Test
+  void withoutSecondFactorsNobodyLogsInUntilTheyAreRestored() throws IOException {
+    Damage.DELETED.apply(state.resolve("auth/factors"));
+    try (Agent agent = start()) {
+      assertThat(logsIn(agent)).isFalse();
+      assertThat(agent.people().tokens().list()).isEmpty();
+      restore("auth/factors");
+      assertThatThrownBy(() -> agent.people().users().add("joan", Role.ADMIN, PASSWORD))
+          .hasMessageContaining("auth/factors");
+    }
+    try (Agent agent = start()) {
+      assertThat(logsIn(agent)).isTrue();
+      assertThat(agent.people().rules().factors().of("nuria")).hasSize(1);
+      assertThat(cloudy("doctor")).doesNotContain("state file");
+    }
+  }
+
+  @Test
+  void onlyTheDamagedPartsClose() throws IOException {
+    Files.writeString(state.resolve("auth/tokens"), "not a token\n");
+    Damage.ZEROED.apply(state.resolve("backup-schedules.json"));
+    Files.write(
+        Files.createDirectories(state.resolve("services/tally")).resolve("counts.json"),
+        new byte[9]);
+    Files.writeString(config, "services: {tally: {enabled: true}}\n", StandardOpenOption.APPEND);
+    try (Agent agent = start()) {
+      assertThat(logsIn(agent)).isTrue();
+      assertThat(cloudy("doctor")).contains("state restore auth/tokens");
+      assertThat(cloudy("stack ls")).contains("wiki");
+      assertThat(cloudy("backup schedule wiki --at 03:00"))
+          .contains("backup-schedules.json is damaged");
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .untilAsserted(
+              () -> assertThat(cloudy("module ls -o json")).contains("counts.json is damaged"));
+    }
+  }
+
+  @Test
+  void aDamagedCertificateIsMadeAgain() throws IOException {
+    Path tls = Files.createDirectory(state.resolve("tls"));
+    Files.write(tls.resolve("node.pem"), new byte[9]);
+    configure(
+        "listen: '127.0.0.1:%d', tls: {certificate: %s/node.pem, key: %2$s/node.key}"
+            .formatted(Ports.free(), tls));
+
+    start().close();
+
+    assertThat(tls.resolve("node.pem")).content().contains("END CERTIFICATE");
+  }
+
+  @Test
+  void aBackupOfADamagedNodeIsRestoredWithItsRemedy() throws IOException {
+    List<String> names =
+        List.of("backup-schedules.json", Inventory.TENANTS, "stacks/.state/wiki/stack.json");
+    for (String name : names) {
+      Damage.ZEROED.apply(state.resolve(name));
+    }
+    String where = folder.resolve("node.tar.gz") + " --config " + config;
+    assertThat(cloudy("backup node " + where)).contains(names).contains("Saved attic");
+    SafeFile.deleteTree(state);
+
+    assertThat(cloudy("restore " + where + " --data " + state))
+        .contains("This box is the node attic");
+
+    names.forEach(this::restore);
+    assertThat(cloudy("state check --config " + config)).contains(" 0 damaged");
+  }
+}
