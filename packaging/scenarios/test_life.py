@@ -34,7 +34,8 @@ def test_life(begin: Begin, plan: Plan, pytestconfig: pytest.Config) -> None:
         if not pytestconfig.option.steps:
             # A node backup has undeclared files too, so the restored box also shows those of the lost one.
             found = json.loads(story.home.attic.sh("cloudy state check -o json 2>/dev/null || true"))
-            faults += [f"The state file {name} is {how}" for how in ("undeclared", "damaged") for name in found[how]]
+            for how in ("undeclared", "damaged"):
+                faults += [f"The state file {name} is {how}" for name in found[how]]
     except Failure as failure:
         faults.append(f"The story could not go on: {failure}")
     if faults:
