@@ -4,6 +4,7 @@ import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
 import community.cloudy.base.SafeFile;
 import community.cloudy.base.state.StateFile;
+import community.cloudy.containers.apps.App;
 import community.cloudy.containers.data.HostWrites;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.data.Sizes;
@@ -162,9 +163,10 @@ public final class Coverage {
   }
 
   /**
-   * What an update may write outside the stack's own places.
+   * What an update may write beyond the places that the stack's backups hold.
    *
-   * @param added those that only the new version mounts, and that its backup is to hold too
+   * @param added those that only the new version mounts or lists, and that its backup is to hold
+   *     too
    * @param unsaved those that its backup will lack
    */
   public record Update(List<Place> added, List<Place> unsaved) {}
@@ -195,7 +197,17 @@ public final class Coverage {
         unsaved.add(keyed(place));
       }
     }
+    added.addAll(newlyListed(stack, data.own()));
     return new Update(added, unsaved);
+  }
+
+  /** Returns the volumes that an app's new version counts as data, and the present one does not. */
+  private List<Place> newlyListed(String stack, List<Place> own) {
+    List<Place> listed = Backups.saved(own, App.among(stacks.appliedFiles(stack).content()));
+    return stacks.storage().nextFiles(stack).stream()
+        .flatMap(next -> Backups.saved(own, App.among(next.content())).stream())
+        .filter(it -> !listed.contains(it))
+        .toList();
   }
 
   private boolean isEmpty(Place place) {

@@ -165,6 +165,13 @@ public final class StackStorage {
             applied.placed(name, version), name, store.folder(name, journal).path());
   }
 
+  /** Returns the files of the version that is about to be applied, if there is one. */
+  public Optional<StackFiles> nextFiles(String name) {
+    return Optional.of(store.journal(name).state().operation().version())
+        .filter(it -> it != 0)
+        .map(store.versions(name)::files);
+  }
+
   /** Returns what a stack's containers were last made of. */
   public Yaml.Fields lastRun(String name) {
     return store.lastRun(name);

@@ -908,6 +908,7 @@ public final class Stacks {
           Journal journal = updates.adoptable(name, adoption, containers);
           storage.add(name, adoption.folder(), adoption.added());
           store.write(name, journal);
+          updates.keepAdopted(name, by);
           log.info("stack adopted name={} by={}", name, by);
         });
   }

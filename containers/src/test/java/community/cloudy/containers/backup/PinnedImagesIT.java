@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import community.cloudy.containers.Dockerd;
+import community.cloudy.containers.Exec;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.containers.images.UnusedImages;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -218,6 +220,71 @@ final class PinnedImagesIT {
         .hasMessageContaining("Version 1 is back");
 
     assertThat(servedWhileFetching).containsOnly(true);
+    assertThat(read("app", "/data/seen").lines()).containsOnly("one");
+  }
+
+  @Test
+  void aPrunedImageIsBuiltAgainOnlyByAnUpdate() throws Exception {
+    release("base", "one");
+    stacks.create(
+        "app",
+        StackFiles.of(APP.formatted("build: ./image"))
+            .with("image/Dockerfile", "FROM " + image("base") + "\nENV A=b\n"),
+        "ana",
+        progress);
+    String built = imageId();
+    stacks.down("app", progress);
+    docker("rmi", "-f", built);
+    release("base", "two");
+
+    assertThatThrownBy(() -> stacks.up("app", progress)).hasMessageContaining("stack apply app");
+
+    stacks.update("app", stacks.files("app"), Optional.empty(), "ana", saving(), progress);
+    assertThat(read("app", "/data/seen").lines()).containsExactly("one", "two");
+  }
+
+  @Test
+  void anAdoptedStackWhoseFirstEditFailsGoesBackToWhatWasAdopted() throws Exception {
+    release("theirs", "one");
+    String adopted = APP.formatted("image: " + image("theirs"));
+    Path file =
+        Files.writeString(
+            Files.createDirectory(temp.resolve("app")).resolve("docker-compose.yml"), adopted);
+    Exec.run("docker-compose", "-H", node.dockerd().host(), "-f", file.toString(), "up", "-d");
+    stacks.adopt("app", "ana");
+    Files.writeString(file, adopted.replace("exec sleep 10000", "exit 1"));
+
+    assertThatThrownBy(
+            () ->
+                stacks.update(
+                    "app",
+                    new StackFiles(new TreeMap<>()),
+                    Optional.empty(),
+                    "ana",
+                    saving(),
+                    progress))
+        .hasMessageContaining("Version 1 is back");
+
+    assertThat(file).hasContent(adopted);
+    assertThat(read("app", "/mark")).isEqualTo("one");
+  }
+
+  @Test
+  void aVolumeThatOnlyTheNewTemplateListsIsPutBackToo() throws Exception {
+    release("unlisted", "one");
+    release("listed", "bad");
+    String app =
+        """
+        {id: app, version: "1", title: {en: A}, tagline: {en: A}, description: {en: A},
+         category: documents, licence: MIT, memory: 16m, disk: 1m, backup: {volumes: [%s]}}
+        """;
+    stacks.create("app", files("unlisted").with("app.yaml", app.formatted("")), "ana", progress);
+    StackFiles next = files("listed").with("app.yaml", app.formatted("data"));
+
+    assertThatThrownBy(
+            () -> stacks.update("app", next, Optional.empty(), "ana", saving(), progress))
+        .hasMessageContaining("Version 1 is back");
+
     assertThat(read("app", "/data/seen").lines()).containsOnly("one");
   }
 

@@ -230,7 +230,8 @@ final class ReconcileLoop {
     if (outcome.isPresent()) {
       throw new StackException(Code.FAILED, outcome.get(), first);
     }
-    for (Action undo : List.of(Action.SET_ASIDE, Action.PUT_BACK, Action.UNDO_EXCHANGE)) {
+    for (Action undo :
+        List.of(Action.SET_ASIDE, Action.PUT_BACK, Action.UNDO_EXCHANGE, Action.RECREATE)) {
       RuntimeException stuck = failures.get(undo);
       if (stuck != null && !stuck.equals(first)) {
         throw new StackException(

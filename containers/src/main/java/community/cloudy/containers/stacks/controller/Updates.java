@@ -56,6 +56,9 @@ import java.util.stream.Stream;
 /** Turns a request's files into a version, and has the stack's controller apply it. */
 public final class Updates {
 
+  /** The outcome of a version that others have brought up. */
+  private static final String ADOPTED = "adopted";
+
   private final StackStore store;
   private final Engine engine;
   private final AppliedStacks stacks;
@@ -240,7 +243,7 @@ public final class Updates {
     stacks.layers().requireNone(name);
     resolved.notes().forEach(progress::note);
     resolved.run().ifPresent(saving::judged);
-    Journal known = withWhatOthersMade(name, journal, by);
+    Journal known = withWhatOthersMade(name, journal, by, progress);
     Yaml.Fields model = Deployment.model(resolved.text());
     StackFiles all = whole(name, known, files, resolved);
     images(name).adopt();
@@ -339,22 +342,56 @@ public final class Updates {
   }
 
   /**
-   * Keeps a version of an adopted stack as it runs, before its first change by us: there must be
-   * something to go back to.
+   * Counts what an adopted stack runs as its applied version, before its first change by us: there
+   * must be something to go back to.
    */
-  private Journal withWhatOthersMade(String name, Journal journal, String by) {
+  private Journal withWhatOthersMade(String name, Journal journal, String by, Progress progress) {
     if (journal.applied() != 0 || journal.adopted().isEmpty() || !journal.up()) {
       return journal;
     }
-    StackFiles none = new StackFiles(new TreeMap<>());
-    Resolver.Resolved theirs = resolve(name, journal, none);
-    if (!theirs.refusals().isEmpty()) {
+    if (!runsAsAdopted(name, journal)) {
+      // Compose was used by hand since, or an earlier release has adopted it.
+      keepAdopted(name, by);
+      if (!runsAsAdopted(name, journal)) {
+        progress.warn(Message.of("adopted-files-changed", name));
+      }
+    }
+    int version = stacks.newest(name, journal);
+    if (!isAdopted(name, version)) {
       return journal;
     }
-    int version =
-        keep(name, journal, whole(name, journal, none, theirs), theirs.text(), List.of(), by);
     controllers.of(name).update(it -> it.withApplied(version));
     return journal.with(journal.state().withApplied(version));
+  }
+
+  /** Keeps an adopted stack's files as a version, before its owner edits them. */
+  public void keepAdopted(String name, String by) {
+    Journal journal = store.journal(name);
+    StackFiles none = new StackFiles(new TreeMap<>());
+    Resolver.Resolved theirs = resolve(name, journal, none);
+    if (theirs.refusals().isEmpty()) {
+      int version =
+          keep(name, journal, whole(name, journal, none, theirs), theirs.text(), List.of(), by);
+      store.versions(name).outcome(version, ADOPTED);
+    }
+  }
+
+  private boolean isAdopted(String name, int version) {
+    return version != 0 && store.versions(name).get(version).outcome().equals(ADOPTED);
+  }
+
+  private boolean runsAsAdopted(String name, Journal journal) {
+    int version = stacks.newest(name, journal);
+    return isAdopted(name, version)
+        && differences(name, images(name).model(version), stacks.containers(name)).isEmpty();
+  }
+
+  private List<Message> differences(String name, Yaml.Fields run, List<Container> containers) {
+    ModelComparison model = new ModelComparison(name, run);
+    return containers.stream()
+        .flatMap(it -> model.differences(engine.containers().inspect(it.id())).stream())
+        .distinct()
+        .toList();
   }
 
   /**
@@ -450,7 +487,7 @@ public final class Updates {
       return;
     }
     int version = stacks.newest(name, journal);
-    if (version == 0) {
+    if (version == 0 || isAdopted(name, version)) {
       throw AppliedStacks.neverApplied(name);
     }
     // Its first start failed: try again, with what its tags mean by now.
@@ -505,12 +542,7 @@ public final class Updates {
   public Journal adoptable(String name, Adoption adoption, List<Container> containers) {
     Journal journal = adoption.journal();
     Resolver.Resolved resolved = resolve(name, journal, adoption.added());
-    ModelComparison model = new ModelComparison(name, Deployment.model(resolved.text()));
-    List<Message> differences =
-        containers.stream()
-            .flatMap(it -> model.differences(engine.containers().inspect(it.id())).stream())
-            .distinct()
-            .toList();
+    List<Message> differences = differences(name, Deployment.model(resolved.text()), containers);
     if (!differences.isEmpty()) {
       throw Adoption.unfaithful(name, Message.join("; ", differences));
     }

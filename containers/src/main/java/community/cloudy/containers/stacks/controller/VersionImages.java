@@ -151,13 +151,13 @@ public record VersionImages(
   /**
    * Has all images of a version be here, and returns them.
    *
-   * @param build whether one without a pin is built although an image of its name is here
+   * @param build whether this is an update, which builds each image that is gone or has no pin
    */
   List<ImagePin> get(int version, Yaml.Fields model, boolean build, Progress progress) {
     Map<String, ImagePin> pins = new TreeMap<>();
     List<ImagePin> recorded = versions().images(version);
     for (ImagePin pin : recorded) {
-      obtain(pin, progress).ifPresent(here -> pins.put(pin.service(), here));
+      obtain(pin, build, progress).ifPresent(here -> pins.put(pin.service(), here));
     }
     if (!build && pins.size() == recorded.size()) {
       pinTagged(model, pins, service -> isBuilt(model, service));
@@ -168,16 +168,25 @@ public record VersionImages(
     return all;
   }
 
-  private Optional<ImagePin> obtain(ImagePin pin, Progress progress) {
+  private Optional<ImagePin> obtain(ImagePin pin, boolean build, Progress progress) {
     try {
-      return pin.obtain(images, progress);
+      Optional<ImagePin> here = pin.obtain(images, progress);
+      if (here.isEmpty() && !build && hasData()) {
+        // Its base image or its sources may have changed, so a new build is an update.
+        throw new StackException(Code.FAILED, Message.of("image-built-gone", pin.name()));
+      }
+      return here;
     } catch (StackException e) {
-      if (!applied.data(stack, store.journal(stack)).isEmpty()) {
+      if (hasData()) {
         throw new StackException(Code.FAILED, Message.of("image-of-version-gone", e, stack), e);
       }
       progress.note(Message.of("image-replaced-by-tag", e, pin.name()).toString());
       return Optional.empty();
     }
+  }
+
+  private boolean hasData() {
+    return !applied.data(stack, store.journal(stack)).isEmpty();
   }
 
   /** Pins the other services: pulls what is missing, and builds if there are {@code sources}. */
