@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,12 +86,27 @@ public final class NodeRestore {
     Path parent = Files.createDirectories(newState().resolveSibling(""));
     unpacked = new Unpacked(newConfig(), newState());
     unpacked.unpack(file, Files.getFileStore(parent).getUsableSpace());
+    createMainConfig();
     StackStorage.dropOperations(newState().resolve("stacks"));
     Path schedules = newState().resolve(Schedules.FILE);
     if (Files.exists(schedules)) {
       Schedules.countFrom(schedules, Instant.now());
     }
     return saved;
+  }
+
+  /**
+   * A node can run on {@code conf.d} alone, but the commands that restore it name the main file.
+   */
+  private void createMainConfig() throws IOException {
+    Path main = newConfig().resolve(config.getFileName());
+    Path name = Path.of(Saved.CONFIG).resolve(config.getFileName());
+    if (Files.notExists(main, LinkOption.NOFOLLOW_LINKS)
+        && unpacked.skipped().keySet().stream().noneMatch(name::startsWith)) {
+      Files.createDirectories(newConfig());
+      Files.setPosixFilePermissions(
+          Files.createFile(main), PosixFilePermissions.fromString("rw-r--r--"));
+    }
   }
 
   /** Returns where the folder of the configuration lies that was read. */

@@ -3,6 +3,7 @@ package community.cloudy.agent.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import community.cloudy.agent.config.AgentConfig;
 import community.cloudy.agent.config.ConfigFiles;
 import community.cloudy.agent.identity.StateFolder;
 import community.cloudy.base.SafeFile;
@@ -15,6 +16,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -91,6 +93,20 @@ final class NodeBackupTest {
     assertThat(state.resolve("backups/nextcloud.zip")).hasContent("stack");
     assertThat(state.resolve("identity/node.key")).hasContent(SavedNode.KEY);
     assertThat(folder.resolve("lib/cloudy.before-restore/identity/node.key")).hasContent("another");
+  }
+
+  @Test
+  void aNodeWithOnlyDropInsComesBackWithAConfigurationThatLoads() throws IOException {
+    ConfigFiles files = new ConfigFiles(Optional.of(config), List.of());
+    AgentConfig running = files.load();
+    Files.move(config, config.resolveSibling("conf.d/10-node.yaml"));
+    NodeBackup.write(
+        running, new Saved("attic", Instant.EPOCH, "1", config, state), file, note -> {});
+    moveAway();
+
+    restore();
+
+    assertThat(files.load().node().data()).isEqualTo(state);
   }
 
   @Test
