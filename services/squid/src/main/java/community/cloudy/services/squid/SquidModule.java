@@ -64,6 +64,7 @@ public final class SquidModule implements ServiceModule<SquidSettings, SquidInst
   @Override
   public List<StateEntry> state() {
     return List.of(
+        StateEntry.decision("federation.txt", StateEntry.Form.TEXT),
         cache("federation*", UNCHECKED),
         cache("disk.conf", UNCHECKED),
         cache("work", UNCHECKED).notSaved());
