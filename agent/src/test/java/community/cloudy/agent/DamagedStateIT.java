@@ -118,6 +118,9 @@ final class DamagedStateIT {
         assertThat(agent.isWell()).as("with %s", name).isTrue();
         if (isClosed) {
           assertThat(cloudy("doctor")).contains("cloudy state restore " + name);
+          if (!name.toString().equals(Inventory.TENANTS)) {
+            assertThat(cloudy("stack ls")).as("with %s", name).contains("NAME", "wiki");
+          }
         }
       }
       if (isClosed) {

@@ -231,7 +231,9 @@ public final class AppInstaller {
           ? installed(stack.name()).flatMap(installed -> standing(stack.name(), installed))
           : Optional.empty();
     } catch (StackException e) {
-      if (e.reason() == RefusedException.Code.NOT_FOUND) { // It was removed since it was listed.
+      // It was removed since it was listed, or is listed with its unreadable file.
+      if (e.reason() == RefusedException.Code.NOT_FOUND
+          || e.reason() == RefusedException.Code.STORAGE) {
         return Optional.empty();
       }
       throw e;

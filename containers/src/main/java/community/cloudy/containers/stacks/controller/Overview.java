@@ -45,10 +45,7 @@ public final class Overview {
     List<Stack> stacks = new ArrayList<>();
     for (String name : store.names()) {
       if (!isTrial(name)) {
-        store
-            .unlessGone(
-                name, () -> view(name, running.map(all -> all.getOrDefault(name, List.of()))))
-            .ifPresent(stacks::add);
+        listed(name, running.map(all -> all.getOrDefault(name, List.of()))).ifPresent(stacks::add);
       }
     }
     running.ifPresent(
@@ -60,6 +57,27 @@ public final class Overview {
                   }
                 }));
     return stacks;
+  }
+
+  /** One whose files cannot be read is listed with that problem, and hides no other. */
+  private Optional<Stack> listed(String name, Optional<List<Container>> containers) {
+    try {
+      return store.unlessGone(name, () -> view(name, containers));
+    } catch (StackException e) {
+      return Optional.of(
+          new Stack(
+              name,
+              true,
+              Optional.empty(),
+              true,
+              0,
+              "",
+              false,
+              String.valueOf(e.getMessage()),
+              false,
+              false,
+              containers.map(it -> Projects.services(it, List.of()))));
+    }
   }
 
   /** Returns one, if it is there. */
