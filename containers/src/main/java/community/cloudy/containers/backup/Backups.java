@@ -336,7 +336,13 @@ public final class Backups {
       throw new BackupException(code, Message.of("not-changed-without-backup", stack, e), e);
     }
     if (baseline(stack).pinned().isEmpty() && mayPrune(stack)) {
-      shelf.keepThree(stack, BEFORE_UPDATE, UpgradeRecord.of(stacks, stack).backup());
+      // Retries of a failing update must not displace the way back from the last good one.
+      shelf.keepThree(
+          stack,
+          BEFORE_UPDATE,
+          List.of(
+              UpgradeRecord.of(stacks, stack).backup(),
+              shelf.ofVersionBefore(saved.id()).orElse("")));
     }
     return Optional.of(saved);
   }

@@ -177,11 +177,11 @@ public final class Shelf {
 
   /** Removes all but the newest three of a stack that were made for {@code reason}. */
   void keepThree(String stack, String reason) {
-    keepThree(stack, reason, "");
+    keepThree(stack, reason, List.of());
   }
 
-  /** Does the same, and also keeps the backup with the id {@code spared}. */
-  void keepThree(String stack, String reason, String spared) {
+  /** Does the same, and also keeps the backups with the ids {@code spared}. */
+  void keepThree(String stack, String reason, List<String> spared) {
     thin(
         stack,
         reason,
@@ -189,8 +189,21 @@ public final class Shelf {
             made.stream()
                 .sorted()
                 .limit(Math.max(0, made.size() - 3))
-                .filter(time -> !SavedStack.idOf(stack, time).equals(spared))
+                .filter(time -> !spared.contains(SavedStack.idOf(stack, time)))
                 .collect(Collectors.toSet()));
+  }
+
+  /**
+   * Returns the id of the newest backup that was made for the same reason as {@code id}, of other
+   * images.
+   */
+  Optional<String> ofVersionBefore(String id) {
+    Manifest newest = manifest(id);
+    return list().stream()
+        .filter(it -> it.stack().equals(newest.stack()) && isMadeFor(newest.reason(), it))
+        .map(SavedStack::id)
+        .filter(it -> !manifest(it).pins().equals(newest.pins()))
+        .findFirst();
   }
 
   /** Removes what was being written when the node ended. */
