@@ -244,7 +244,7 @@ final class PinnedImagesIT {
   }
 
   @Test
-  void anAdoptedStackWhoseFirstEditFailsGoesBackToWhatWasAdopted() throws Exception {
+  void anAdoptedStackGoesBackToWhatWasAdoptedAndTakesAnUploadedFile() throws Exception {
     release("theirs", "one");
     String adopted = APP.formatted("image: " + image("theirs"));
     Path file =
@@ -267,6 +267,28 @@ final class PinnedImagesIT {
 
     assertThat(file).hasContent(adopted);
     assertThat(read("app", "/mark")).isEqualTo("one");
+
+    release("ours", "two");
+    stacks.update("app", files("ours"), Optional.empty(), "ana", saving(), progress);
+    assertThat(read("app", "/mark")).isEqualTo("two");
+    assertThat(file.resolveSibling("compose.yaml")).doesNotExist();
+  }
+
+  @Test
+  void retriesOfAnUpdateKeepTheLastBackupOfTheVersionBefore() throws Exception {
+    release("older", "one");
+    release("newer", "two");
+    stacks.create("app", files("older"), "ana", progress);
+    Saving first = saving();
+    stacks.update("app", files("newer"), Optional.empty(), "ana", first, progress);
+
+    for (int retry = 0; retry < 3; retry++) {
+      saving().before();
+    }
+
+    assertThat(node.backups().list())
+        .extracting(SavedStack::id)
+        .contains(first.backup().orElseThrow());
   }
 
   @Test

@@ -89,7 +89,7 @@ public final class Updates {
         stacks
             .scope(name, journal)
             .withExceptions(stacks.sandbox(name).isPresent() ? Exceptions.NONE : allowed);
-    Resolver.Resolved resolved = resolve(name, journal, files, scope);
+    Resolver.Resolved resolved = resolve(name, journal, underOwnName(name, journal, files), scope);
     List<String> notes = new ArrayList<>(resolved.notes());
     if (isNew && !swarm) {
       resolved
@@ -217,7 +217,12 @@ public final class Updates {
     return new PolicyException(resolve(name, journal, files).refusals());
   }
 
-  public void update(String name, StackFiles files, String by, Saving saving, Progress progress) {
+  private StackFiles underOwnName(String name, Journal journal, StackFiles given) {
+    return Adoption.underOwnName(given, journal, store.folder(name, journal)::read);
+  }
+
+  public void update(String name, StackFiles given, String by, Saving saving, Progress progress) {
+    StackFiles files = underOwnName(name, store.journal(name), given);
     if (!files.content().isEmpty()) {
       keepWhatTheAppWrote(name, files.content().keySet(), by);
     }

@@ -8,13 +8,18 @@ import community.cloudy.containers.stacks.StackException;
 import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.deploy.Projects;
 import community.cloudy.containers.stacks.store.Journal;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -29,6 +34,8 @@ public record Adoption(Path folder, List<String> files, boolean up) {
    * replica, and a release that cannot merge refuses it instead of dropping the overrides.
    */
   static final String MERGED = "compose.cloudy.yaml";
+
+  private static final Pattern FIRST_MERGED = Pattern.compile("path: \\['([^']+)'");
 
   private static final Set<String> SYSTEM =
       Set.of("bin", "boot", "dev", "etc", "lib", "proc", "root", "run", "sbin", "sys", "usr");
@@ -91,6 +98,25 @@ public record Adoption(Path folder, List<String> files, boolean up) {
   /** Refuses a project that would not run as it does now. */
   public static StackException unfaithful(String name, Message reason) {
     return new StackException(Code.INVALID, Message.of("adopt-would-change", name, reason));
+  }
+
+  /**
+   * Requests call their Compose file {@code compose.yaml}. Gives it the name that an adopted
+   * stack's has, or the first of its merged ones.
+   */
+  public static StackFiles underOwnName(
+      StackFiles given, Journal journal, Function<String, Optional<byte[]>> folder) {
+    String own =
+        Optional.of(journal.file())
+            .filter(MERGED::equals)
+            .flatMap(folder)
+            .map(it -> FIRST_MERGED.matcher(new String(it, StandardCharsets.UTF_8)))
+            .filter(Matcher::find)
+            .map(it -> it.group(1))
+            .orElse(journal.file());
+    return given.content().containsKey(own) || journal.sources().contains(StackFiles.COMPOSE)
+        ? given
+        : given.renamed(StackFiles.COMPOSE, own);
   }
 
   /** Returns the files that its folder gets. */
