@@ -22,7 +22,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -173,6 +175,20 @@ final class DamagedStateIT {
           .untilAsserted(
               () -> assertThat(cloudy("module ls -o json")).contains("counts.json is damaged"));
     }
+  }
+
+  @Test
+  void aStackRecordFromBeforeAnUpdateDoesNotBringTheOlderProgramBack() throws Exception {
+    Path stack = state.resolve("stacks/.state/wiki");
+    Files.setLastModifiedTime(
+        state.resolve("last-good/stacks/.state/wiki/stack.json"),
+        FileTime.from(Instant.now().minusSeconds(30)));
+    Exec.run("cp", "-r", stack + "/versions/000001", stack + "/versions/000009");
+    Damage.ZEROED.apply(stack.resolve("stack.json"));
+
+    restore("stacks/.state/wiki/stack.json");
+
+    assertThat(stack.resolve("stack.json")).content().contains("\"applied\" : 9");
   }
 
   @Test

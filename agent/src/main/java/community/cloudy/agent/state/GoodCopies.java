@@ -3,6 +3,7 @@ package community.cloudy.agent.state;
 import community.cloudy.base.SafeFile;
 import community.cloudy.base.state.ClosedFiles;
 import community.cloudy.base.state.StateEntry;
+import community.cloudy.containers.stacks.StackStorage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -84,6 +85,9 @@ public record GoodCopies(Inventory inventory) {
     // A move keeps the owner. The agent makes a new copy.
     Files.move(copy, file);
     SafeFile.sync(file.resolveSibling(""));
+    if (entry.path().equals("stacks/.state/*/stack.json")) {
+      StackStorage.catchUp(inventory.root().resolve("stacks"), name.getName(2).toString());
+    }
   }
 
   private void createFolder(Path folder) throws IOException {

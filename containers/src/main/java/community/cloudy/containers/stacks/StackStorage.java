@@ -72,6 +72,24 @@ public final class StackStorage {
     }
   }
 
+  /**
+   * Has a record that was put back from an older copy name the version that was applied since: the
+   * program before must not meet its data.
+   *
+   * @param root the folder of the stacks
+   */
+  public static void catchUp(Path root, String name) throws IOException {
+    StackStore store = new StackStore(root);
+    long copied = store.state(name).resolve(StackStore.RECORD).toFile().lastModified();
+    Optional<Integer> later = store.versions(name).appliedAfter(copied);
+    if (later.isPresent()) {
+      changeOffline(
+          root,
+          name,
+          it -> it.withApplied(later.get()).with(Operation.NONE).withExchange(Optional.empty()));
+    }
+  }
+
   private static void changeOffline(Path root, String name, UnaryOperator<StackRecord> change)
       throws IOException {
     Path file = root.resolve(".state").resolve(name).resolve(StackStore.RECORD);

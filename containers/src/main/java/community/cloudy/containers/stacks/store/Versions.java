@@ -17,11 +17,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
@@ -146,6 +148,16 @@ public final class Versions {
     } catch (IOException e) {
       throw StackStore.failed(Message.of("action-write"), file, e);
     }
+  }
+
+  /**
+   * Returns the version that was applied last, if that was after {@code millis} since the epoch.
+   */
+  public Optional<Integer> appliedAfter(long millis) {
+    ToLongFunction<Integer> noted = it -> path(it).resolve("about.json").toFile().lastModified();
+    return numbers().stream()
+        .filter(it -> noted.applyAsLong(it) > millis && get(it).outcome().equals("applied"))
+        .max(Comparator.comparingLong(noted));
   }
 
   /** Returns the file that is executed. */
