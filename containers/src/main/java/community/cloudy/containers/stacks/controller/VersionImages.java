@@ -151,13 +151,13 @@ public record VersionImages(
   /**
    * Has all images of a version be here, and returns them.
    *
-   * @param build whether this is an update, which builds each image that is gone or has no pin
+   * @param build whether one without a pin is built although an image of its name is here
    */
   List<ImagePin> get(int version, Yaml.Fields model, boolean build, Progress progress) {
     Map<String, ImagePin> pins = new TreeMap<>();
     List<ImagePin> recorded = versions().images(version);
     for (ImagePin pin : recorded) {
-      obtain(pin, build, progress).ifPresent(here -> pins.put(pin.service(), here));
+      obtain(pin, progress).ifPresent(here -> pins.put(pin.service(), here));
     }
     if (!build && pins.size() == recorded.size()) {
       pinTagged(model, pins, service -> isBuilt(model, service));
@@ -168,10 +168,10 @@ public record VersionImages(
     return all;
   }
 
-  private Optional<ImagePin> obtain(ImagePin pin, boolean build, Progress progress) {
+  private Optional<ImagePin> obtain(ImagePin pin, Progress progress) {
     try {
       Optional<ImagePin> here = pin.obtain(images, progress);
-      if (here.isEmpty() && !build && hasData()) {
+      if (here.isEmpty() && hasData()) {
         // Its base image or its sources may have changed, so a new build is an update.
         throw new StackException(Code.FAILED, Message.of("image-built-gone", pin.name()));
       }
