@@ -97,6 +97,7 @@ final class CoreState {
           decision("disks", TEXT),
           decision("run.yaml", TEXT),
           decision("volumes", TEXT),
+          decision("written", TEXT),
           decision("volumes.lost", TEXT),
           decision("layers.disposable", TEXT),
           decision("versions", UNCHECKED),

@@ -14,7 +14,9 @@ import community.cloudy.containers.stacks.ImagePin;
 import community.cloudy.containers.stacks.Saving;
 import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.Stacks;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -241,6 +243,43 @@ final class PinnedImagesIT {
 
     stacks.update("app", stacks.files("app"), Optional.empty(), "ana", saving(), progress);
     assertThat(read("app", "/data/seen").lines()).containsExactly("one", "two");
+    assertThatThrownBy(() -> stacks.rollback("app", 1, "ana", progress))
+        .hasMessageContaining("has been deleted");
+  }
+
+  @Test
+  void anUploadedFileThatTheAppWritesIsDataAlsoWithoutAVolume() throws Exception {
+    release("writer", "one");
+    String compose =
+        APP.formatted("image: " + image("writer"))
+            .replace("data:/data", "./data:/data")
+            .replace("volumes: {data: {}}", "");
+    stacks.create("app", StackFiles.of(compose).with("data/seen", "seed\n"), "ana", progress);
+    assertThat(stacks.data("app").own()).hasSize(1);
+
+    Saving saving = saving();
+    stacks.rollback("app", 1, "ana", saving, progress);
+
+    ByteArrayOutputStream saved = new ByteArrayOutputStream();
+    node.backups().writeFile(saving.backup().orElseThrow(), "data/seen", saved);
+    assertThat(saved.toString(StandardCharsets.UTF_8)).isEqualTo("seed\none\n");
+    assertThat(notes).anyMatch(it -> it.contains("data/seen") && it.contains("version 2"));
+  }
+
+  @Test
+  void aStackThatIsDownIsToldWhichBackupUndoesItsUpdateAndANewOneOfKeptVolumes() throws Exception {
+    release("resting", "one");
+    stacks.create("app", files("resting"), "ana", progress);
+    stacks.down("app", progress);
+    Saving saving = saving();
+
+    stacks.update("app", files("resting"), Optional.empty(), "ana", saving, progress);
+    assertThat(notes)
+        .anyMatch(it -> it.contains("backup restore " + saving.backup().orElseThrow()));
+
+    stacks.remove("app", true, progress);
+    stacks.create("app", files("resting"), "ana", progress);
+    assertThat(notes).anyMatch(it -> it.contains("app_data") && it.contains(".removed"));
   }
 
   @Test

@@ -14,8 +14,10 @@ import community.cloudy.containers.stacks.Saving;
 import community.cloudy.containers.stacks.StackException;
 import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.Stacks;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -397,8 +399,9 @@ final class RollbackIT {
         .hasMessageContainingAll("is back", "kept as version 4");
 
     assertThat(users).hasContent("ana, pau");
-    assertThat(node.stacks().storage().stateFile(stack, "versions/000004/files/users"))
-        .hasContent("eva");
+    ByteArrayOutputStream rejected = new ByteArrayOutputStream();
+    node.backups().writeFile(node.backups().rolledBack().get(0).id(), "users", rejected);
+    assertThat(rejected.toString(StandardCharsets.UTF_8)).isEqualTo("eva\n");
   }
 
   @Test

@@ -292,6 +292,11 @@ public final class Restoring {
   /** How much space a restore by difference takes is known only once the stack is stopped. */
   private void plan(Yaml.Fields run) {
     RestoreTargets found = find(run);
+    if (copy && !trial) {
+      found
+          .occupied()
+          .forEach(it -> progress.warn(Message.of("clone-shares-data", stack, found.label(it))));
+    }
     List<RestoreTargets.Target> unpacked = new ArrayList<>(trial ? scratch().targets() : List.of());
     if (!replaces || archive instanceof Archive) {
       unpacked.addAll(found.written());

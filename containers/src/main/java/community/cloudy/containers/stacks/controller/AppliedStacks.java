@@ -269,7 +269,12 @@ public final class AppliedStacks {
     StackFolder folder = store.folder(name, journal);
     Yaml.Fields run = run(name, journal);
     Set<String> files = current(name, journal).content().keySet();
-    Optional<Path> home = Optional.of(folder.path()).filter(p -> folder.holdsMoreThan(files));
+    Optional<Path> home =
+        Optional.of(folder.path())
+            .filter(
+                p ->
+                    folder.holdsMoreThan(files)
+                        || new WritableFiles(name, store).areWritten(newest(name, journal)));
     return StackData.find(engine, name, folder.path(), home, run);
   }
 

@@ -168,7 +168,20 @@ public final class Updates {
       Neighbours.told(beside.get().ports()).forEach(progress::note);
       resolved = resolve(name, beside.get(), files);
     }
+    warnOfKeptVolumes(name, progress);
     change(name, beside.orElse(journal), files, resolved, by, Saving.NONE, progress);
+  }
+
+  /** A database in them knows only the passwords of the stack that was removed. */
+  private void warnOfKeptVolumes(String name, Progress progress) {
+    List<String> kept = StackData.volumes(engine, name).stream().map(Place::source).toList();
+    if (!kept.isEmpty()) {
+      progress.warn(
+          Message.of(
+              "volumes-of-earlier-stack",
+              String.join(", ", kept),
+              store.root().resolve(".removed")));
+    }
   }
 
   /**
@@ -314,6 +327,10 @@ public final class Updates {
     if (operation.kind() == Operation.Kind.UPDATE) {
       warnIfTied(name, progress);
       warnIfDataStayBehind(name, mounted, progress);
+      saving
+          .backup()
+          .filter(any -> !journal.up())
+          .ifPresent(id -> progress.warn(Message.of("update-not-tried", name, id)));
     }
   }
 
@@ -412,6 +429,7 @@ public final class Updates {
     Map<String, byte[]> written = new WritableFiles(name, store).changed(journal.applied());
     written.keySet().removeAll(given);
     if (!written.isEmpty()) {
+      new WritableFiles(name, store).noteWritten(written.keySet());
       int version =
           keep(
               name,
@@ -435,6 +453,7 @@ public final class Updates {
     controllers.of(name).halt(progress);
     Map<String, byte[]> written = files.changed(next);
     written.keySet().retainAll(files.changed(applied).keySet());
+    files.noteWritten(written.keySet());
     store.versions(name).amend(applied, written);
     written.keySet().removeAll(given);
     store.versions(name).amend(next, written);
@@ -457,6 +476,12 @@ public final class Updates {
     }
     keepWhatTheAppWrote(name, Set.of(), "cloudy");
     store.versions(name).require(version);
+    WritableFiles files = new WritableFiles(name, store);
+    int applied = store.journal(name).applied();
+    Set<String> replaced = files.changed(version).keySet();
+    if (!replaced.isEmpty() && files.areWritten(applied)) {
+      progress.warn(Message.of("rollback-replaces-files", String.join(", ", replaced), applied));
+    }
     run(
         name,
         store.journal(name),

@@ -3,6 +3,7 @@ package community.cloudy.containers.stacks.controller;
 import community.cloudy.containers.data.HostData;
 import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.StackFolder;
+import community.cloudy.containers.stacks.store.LineFile;
 import community.cloudy.containers.stacks.store.StackStore;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -11,6 +12,7 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The files of a stack's versions that its containers may write, and that are therefore data too.
@@ -47,6 +49,22 @@ record WritableFiles(String name, StackStore store) {
     Map<String, byte[]> written = changed(version);
     written.entrySet().removeIf(it -> has(before, it));
     store.versions(name).amend(version, written);
+  }
+
+  /** Tells whether the app has written any, into this version or an earlier one. */
+  boolean areWritten(int version) {
+    return Files.exists(noted().file()) || (version != 0 && !changed(version).isEmpty());
+  }
+
+  /** Remembers that the app writes these, which no comparison shows once a version has them. */
+  void noteWritten(Set<String> files) {
+    Set<String> all = new TreeSet<>(noted().read());
+    all.addAll(files);
+    noted().write(all);
+  }
+
+  private LineFile noted() {
+    return new LineFile(store.state(name).resolve("written"));
   }
 
   private static boolean has(StackFiles files, Map.Entry<String, byte[]> file) {
