@@ -177,6 +177,12 @@ const TASKS = {
     async (hand, page, id) => {
       const update = button(page, t.overview.updateAll);
       const more = page.locator('.near').getByRole('button', { name: /\d more/ });
+      // The doctor's lines come last, and may push the button under "more".
+      await page
+        .locator('.near')
+        .getByText(/^Backup/)
+        .first()
+        .waitFor();
       await update.or(more).waitFor();
       await looked(page, 'home', id);
       if (await more.isVisible()) await hand.press(more);
