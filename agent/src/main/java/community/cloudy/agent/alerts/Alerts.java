@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.agent.timing.Recurring;
 import community.cloudy.base.Message;
 import community.cloudy.base.state.StateFile;
+import community.cloudy.base.state.StateFormat;
 import community.cloudy.gossip.serf.DaemonThreads;
 import community.cloudy.services.spi.json.Json;
 import java.io.IOException;
@@ -44,7 +45,7 @@ public final class Alerts implements AutoCloseable {
   private final Supplier<List<URI>> to;
   private final Sender sender;
   private final Supplier<Observation> problems;
-  private final StateFile<ObjectNode> file;
+  private final StateFile<JsonNode> file;
   private final Map<String, Set<String>> told = new HashMap<>();
   private final Map<URI, Map<String, Set<String>>> causes = new HashMap<>();
   private final Set<URI> silent = new HashSet<>();
@@ -72,7 +73,9 @@ public final class Alerts implements AutoCloseable {
     this.to = to;
     this.sender = sender;
     this.problems = problems;
-    this.file = StateFile.object(file, MOST);
+    this.file =
+        new StateFile<>(
+            file, new StateFormat<JsonNode>(Json::read, Json::write), Json.object(), MOST);
     read();
   }
 

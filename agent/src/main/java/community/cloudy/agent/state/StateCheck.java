@@ -1,8 +1,8 @@
 package community.cloudy.agent.state;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import community.cloudy.base.Mappers;
 import community.cloudy.base.Message;
 import community.cloudy.base.SafeFile;
 import community.cloudy.base.state.ClosedFiles;
@@ -23,6 +23,9 @@ import java.util.TreeSet;
 public record StateCheck(Inventory inventory) {
   /** A larger file is left to its reader, because the agent's heap is small. */
   static final int MAX_BYTES = 4 << 20;
+
+  /** Not a mapper, which a node without modules or containers need not load. */
+  private static final JsonFactory PARSERS = new JsonFactory();
 
   /** Returns the checked files that exist or have a good copy, by relative path. */
   public SortedMap<Path, StateEntry> files() {
@@ -88,13 +91,13 @@ public record StateCheck(Inventory inventory) {
           case PEM ->
               text.contains("-----END ")
                   && text.lastIndexOf("-----") > text.lastIndexOf("-----END ");
-          case LINES -> !isCut(name, text);
+          case LINES -> text.endsWith("\n") || !isCut(name, text);
           case TEXT, UNCHECKED -> true;
         };
   }
 
   private static boolean isJson(byte[] content) {
-    try (JsonParser parser = Mappers.STRICT.createParser(content)) {
+    try (JsonParser parser = PARSERS.createParser(content)) {
       JsonToken first = parser.nextToken();
       parser.skipChildren();
       return first != null && first.isStructStart();
@@ -110,8 +113,7 @@ public record StateCheck(Inventory inventory) {
           new String(
               SafeFile.read(new GoodCopies(inventory).of(name), MAX_BYTES),
               StandardCharsets.ISO_8859_1);
-      return !text.endsWith("\n")
-          && good.length() > text.length()
+      return good.length() > text.length()
           && good.startsWith(text)
           && good.charAt(text.length()) != '\n';
     } catch (IOException e) {
