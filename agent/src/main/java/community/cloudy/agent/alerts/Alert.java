@@ -51,22 +51,29 @@ public record Alert(
 
   /** Returns the whole of it on one line. */
   String title() {
+    return title(Translation.into(language));
+  }
+
+  private String title(Translation translation) {
     List<Message> all = Stream.concat(begun.keySet().stream().map(this::name), endings()).toList();
     Message first = Message.join(", ", all.stream().limit(IN_TITLE).toList());
     int more = all.size() - IN_TITLE;
     return node
         + ": "
-        + Translation.into(language)
-            .of(more > 0 ? Message.of("part-alert-more", first, more) : first);
+        + translation.of(more > 0 ? Message.of("part-alert-more", first, more) : first);
   }
 
   String text() {
+    return text(Translation.into(language));
+  }
+
+  private String text(Translation translation) {
     Stream<Message> lines =
         Stream.concat(
             begun.entrySet().stream()
                 .map(it -> Message.of("part-labelled", name(it.getKey()), it.getValue())),
             endings().map(it -> Message.of("part-sentence", it)));
-    return Stream.concat(lines.map(Translation.into(language)::of), link.stream())
+    return Stream.concat(lines.map(translation::of), link.stream())
         .collect(Collectors.joining("\n"));
   }
 
@@ -83,11 +90,15 @@ public record Alert(
 
   /** Returns what webhooks get; chat programs show {@code text}. */
   ObjectNode json() {
-    String title = title();
-    ObjectNode json =
-        Json.object().put("text", title + "\n" + text()).put("title", title).put("node", node);
-    ObjectNode problems = json.putObject("begun");
     Translation translation = Translation.into(language);
+    String title = title(translation);
+    ObjectNode json =
+        Json.object()
+            .put("text", title + "\n" + text(translation))
+            .put("title", title)
+            .put("node", node);
+    ObjectNode problems = json.putObject("begun");
+
     begun.forEach((subject, text) -> problems.put(subject, translation.of(text)));
     // Receivers close their own incidents by this list, so it has every alert that ends.
     Stream.concat(over.stream(), removed.stream()).forEach(json.putArray("over")::add);
