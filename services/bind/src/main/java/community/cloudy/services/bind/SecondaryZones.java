@@ -42,7 +42,7 @@ final class SecondaryZones {
     try {
       for (ServedZone zone : ServedZone.read(used.settings().statisticsPort())) {
         if (zone.type().equals("secondary") || zone.type().equals("slave")) {
-          issue(zone, primaries(zone, used), dns, now)
+          issue(zone, used, dns, now)
               .ifPresent(
                   it -> found.put(it.subject(), it.withFix(Message.of("dns-secondary-fix"))));
         }
@@ -56,12 +56,13 @@ final class SecondaryZones {
     suspects = found.keySet();
   }
 
-  private static Optional<Issue> issue(ServedZone zone, String primaries, Dns dns, Instant now)
+  private static Optional<Issue> issue(ServedZone zone, InUse used, Dns dns, Instant now)
       throws IOException {
     String subject = "zone " + zone.name();
     if (zone.serial().filter(it -> it >= 0).isEmpty()) {
       return Optional.of(
-          Issue.failing(subject, Message.of("dns-secondary-dead", zone.name(), primaries), now));
+          Issue.failing(
+              subject, Message.of("dns-secondary-dead", zone.name(), primaries(zone, used)), now));
     }
     Optional<SOARecord> soa =
         zone.view().equals("internal")
@@ -74,7 +75,9 @@ final class SecondaryZones {
         .map(
             at ->
                 Issue.warning(
-                    subject, Message.of("dns-secondary-expires", zone.name(), at, primaries), now));
+                    subject,
+                    Message.of("dns-secondary-expires", zone.name(), at, primaries(zone, used)),
+                    now));
   }
 
   /** A zone that is not in the plan comes from a followed server or from an included file. */
