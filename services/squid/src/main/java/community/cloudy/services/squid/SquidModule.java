@@ -65,7 +65,6 @@ public final class SquidModule implements ServiceModule<SquidSettings, SquidInst
   public List<StateEntry> state() {
     return List.of(
         StateEntry.decision("federation.txt", StateEntry.Form.TEXT),
-        cache("federation*", UNCHECKED),
         cache("disk.conf", UNCHECKED),
         cache("work", UNCHECKED).notSaved());
   }
