@@ -343,6 +343,15 @@ final class HostingIT {
     joan.cloudy("hosting download joan-site " + folder + "/site.zip");
     joan.cloudy("stack rm joan-dokuwiki --data");
     assertThat(node.tries("hosting quota joan --disk 1g").output()).contains("Raise the total");
+    Process monitor =
+        new ProcessBuilder("unshare", "--mount", "sh", "-c", "echo; exec cat").start();
+    try {
+      assertThat(monitor.getInputStream().read()).isPositive();
+      assertThat(node.tries("hosting quota joan --disk 160m").output()).contains("has it mounted");
+      assertThat(node.folder.resolve("var/lib/cloudy-tenants/2/layers")).isDirectory();
+    } finally {
+      monitor.destroy();
+    }
     node.cloudy("hosting quota joan --disk 160m");
     node.cloudy("hosting resume joan");
     assertAllAnswer();

@@ -5,6 +5,7 @@ import json
 import os
 import shutil
 import socket
+import time
 from pathlib import Path
 
 from . import tenant_firewall
@@ -13,6 +14,7 @@ from .system import Json, Refused, read, run
 HOME = Path("/var/lib/cloudy-tenants")
 DOCKER = Path("/var/run/docker.sock")
 KEEP_FREE = 1 << 30
+RELEASE_SECONDS = 10
 # Docker mounts these into every container, writable, from its own disk.
 NETWORK_FILES = ("hosts", "hostname", "resolv.conf")
 
@@ -59,13 +61,30 @@ def unmount(tenant: str) -> None:
         run("umount", str(HOME / tenant))
 
 
+def is_released(image: Path) -> bool:
+    """The kernel detaches a loop device only when its last user, such as udev, has closed it."""
+    deadline = time.monotonic() + RELEASE_SECONDS
+    while run("losetup", "--associated", str(image)):
+        if time.monotonic() > deadline:
+            return False
+        time.sleep(0.2)
+    return True
+
+
 def grow(tenant: str, mebibytes: str) -> None:
     """The tenant's containers must be stopped. Repeating it finishes one that was cut short."""
     image = HOME / f"{tenant}.img"
+    was_mounted = (HOME / tenant).is_mount()
     unmount(tenant)
-    if run("losetup", "--associated", str(image)):
-        raise Refused("failed", f"{image} is still in use")
-    allocate(image, int(mebibytes) << 20)
+    try:
+        if not is_released(image):
+            raise Refused("tenant-disk-in-use", str(image))
+        allocate(image, int(mebibytes) << 20)
+    except Refused:
+        # A suspended tenant must still be able to download their data.
+        if was_mounted:
+            mount(tenant, mebibytes)
+        raise
     run("e2fsck", "-fp", str(image), check=False, seconds=None)
     run("resize2fs", str(image), seconds=None)
     mount(tenant, mebibytes)

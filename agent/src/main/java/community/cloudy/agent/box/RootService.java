@@ -104,6 +104,7 @@ public record RootService(Path root) {
       case "disk-in-use" -> Message.of("box-disk-in-use", detail);
       case "newest" -> Message.of("box-newest");
       case "no-dhcp" -> Message.of("box-no-dhcp");
+      case "tenant-disk-in-use" -> Message.of("box-tenant-disk-in-use", detail);
       case "no-limits" -> Message.of("box-no-limits", detail);
       case "no-space" -> Message.of("box-no-space", detail);
       case "no-repository" -> Message.of("box-no-repository");
