@@ -1,6 +1,7 @@
 package community.cloudy.agent.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import community.cloudy.containers.backup.Manifest;
 import community.cloudy.services.spi.cli.CliException;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -13,8 +14,12 @@ import java.util.Set;
  * @param path empty for all of its data
  */
 record SavedPath(String stack, String path) {
-  /** The reasons of backups with the side of a split brain that did not go on. */
-  private static final Set<String> DIVERGED = Set.of("set aside", "for a neighbour");
+  /**
+   * The reasons of backups whose data did not go on: a split brain's, or those that were rolled
+   * back.
+   */
+  private static final Set<String> DIVERGED =
+      Set.of("set aside", "for a neighbour", Manifest.FAILED_UPDATE, Manifest.FAILED_RESTORE);
 
   static SavedPath read(String text) {
     String stack = text.replaceFirst(":.*", "");
@@ -30,16 +35,24 @@ record SavedPath(String stack, String path) {
   String backup(ApiClient client, Optional<String> asOf) {
     Instant now = Instant.now();
     Instant latest = asOf.map(when -> AsOf.read(when, now, ZoneId.systemDefault())).orElse(now);
-    for (JsonNode saved : client.get("/v1/backups").path("backups")) {
+    return newest(client.get("/v1/backups").path("backups"), latest)
+        .orElseThrow(
+            () ->
+                new CliException(
+                    Cloudy.FAILED,
+                    "There is no backup of %s%s. See what there is: cloudy backup ls."
+                        .formatted(stack, asOf.map(when -> " as of " + when).orElse(""))));
+  }
+
+  /** Chooses among backups that are listed newest first. */
+  Optional<String> newest(JsonNode backups, Instant latest) {
+    for (JsonNode saved : backups) {
       if (saved.path("stack").asText().equals(stack)
           && !DIVERGED.contains(saved.path("reason").asText())
           && !Instant.parse(saved.path("made").asText()).isAfter(latest)) {
-        return saved.path("id").asText();
+        return Optional.of(saved.path("id").asText());
       }
     }
-    throw new CliException(
-        Cloudy.FAILED,
-        "There is no backup of %s%s. See what there is: cloudy backup ls."
-            .formatted(stack, asOf.map(when -> " as of " + when).orElse("")));
+    return Optional.empty();
   }
 }
