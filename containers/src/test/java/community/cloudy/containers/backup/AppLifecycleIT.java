@@ -166,6 +166,31 @@ final class AppLifecycleIT {
     stacks.remove("wiki", false, Progress.NONE);
   }
 
+  @Test
+  void anotherAddressReplacesNoContainerThatHoldsData() throws Exception {
+    Dockerd dockerd = first.dockerd();
+    String compose =
+        """
+      services:
+        app: {image: %s, init: true, entrypoint: [sleep, "10000"], ports: ["18099:80"]}
+      """
+            .formatted(Dockerd.BUSYBOX);
+    agentAt("10.9.8.17").create("notes", StackFiles.of(compose), "anna", Progress.NONE);
+    String container = dockerd.container("notes", "app");
+    dockerd.docker("exec", container, "sh", "-c", "mkdir /db; echo row >/db/notes.sqlite");
+    dockerd.docker("kill", container);
+
+    Stacks stacks = agentAt("10.9.8.19");
+    stacks.restore();
+    assertThat(dockerd.docker("diff", container)).contains("notes.sqlite");
+    assertThat(stacks.get("notes").problem()).contains("app:/db");
+
+    assertThat(stacks.storage().layers().setDisposable("notes", true)).containsExactly("app");
+    stacks.up("notes", Progress.NONE);
+    assertThat(dockerd.docker("port", dockerd.container("notes", "app"))).contains("10.9.8.19:");
+    stacks.remove("notes", false, Progress.NONE);
+  }
+
   private static void assertAllIsWell(SavingNode node, String id) {
     assertThat(node.stacks().get(id).services().orElseThrow())
         .isNotEmpty()

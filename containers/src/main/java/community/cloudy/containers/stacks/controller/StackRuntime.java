@@ -186,8 +186,23 @@ public record StackRuntime(String name, StackStore store, AppliedStacks applied,
       policies().running();
       return false;
     }
+    if (hasMoved()) {
+      keepLayerData(progress);
+    }
     bringUp(journal.applied(), false, starting, progress);
     return true;
+  }
+
+  /**
+   * Other addresses need new containers. The old ones stop, since their ports may have to close.
+   */
+  private void keepLayerData(Progress progress) {
+    try {
+      applied.layers().requireNone(name);
+    } catch (StackException e) {
+      stop(progress);
+      throw e;
+    }
   }
 
   /**
