@@ -107,6 +107,7 @@ final class CoreState {
           cache("backup-due.json", JSON),
           cache("maintenance.json", JSON),
           cache("layers", TEXT),
+          cache("restart-policies", TEXT),
           cache("made", UNCHECKED),
           cache("*.yaml", UNCHECKED),
           cache("staging", UNCHECKED));

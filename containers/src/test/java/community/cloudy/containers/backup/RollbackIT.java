@@ -1,5 +1,6 @@
 package community.cloudy.containers.backup;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -436,6 +437,55 @@ final class RollbackIT {
 
     update(app("true", disk.resolve("typo")), noting);
     assertThat(notes).anyMatch(it -> it.contains("no longer mounts " + moved));
+  }
+
+  @Test
+  void dockerDoesNotRecreateAFolderThatVanishedOverAReboot() throws Exception {
+    // On the system's disk, so that no missing disk explains it.
+    Path parent = Files.createTempDirectory(Path.of("/srv"), stack);
+    Path folder = Files.createDirectory(parent.resolve("data"));
+    try {
+      node.stacks().grant(stack, new Grant(Grant.Kind.BIND, parent.toString()), "ana");
+      String compose = node.stacks().queries().composeFile(stack);
+      update(
+          StackFiles.of(
+              new String(app("true", folder).content().get(compose), UTF_8)
+                  .replace("\"no\"", "always")),
+          Progress.NONE);
+      Path moved = Files.move(folder, parent.resolve("moved"));
+
+      node.dockerd().restart();
+      node.stacks().restore();
+      assertThat(folder).doesNotExist();
+      assertThat(node.stacks().get(stack).problem()).contains("are gone: " + folder);
+
+      Files.move(moved, folder);
+      node.stacks().restore();
+      assertThat(node.stacks().get(stack).problem()).isEmpty();
+      assertThat(node.dockerd().docker("ps")).contains(stack);
+
+      Exec.run(
+          "env",
+          "DOCKER_HOST=" + node.dockerd().host(),
+          "sh",
+          "../packaging/deb/root/usr/lib/cloudy/restore-restart-policies",
+          temp.toString());
+      node.dockerd().restart();
+      assertThat(node.dockerd().docker("ps")).as("after the package is removed").contains(stack);
+    } finally {
+      Exec.run("rm", "-r", parent.toString());
+    }
+  }
+
+  @Test
+  void aCloneThatWorksOnTheOriginalsFolderSaysSo() throws Exception {
+    shell("echo row >database");
+    node.stacks().grant("clone", new Grant(Grant.Kind.BIND, disk.toString()), "ana");
+    node.backups().restore(save(), Optional.of("clone"), false, false, List.of(), "ana", noting);
+    node.stacks().remove("clone", false, Progress.NONE);
+
+    assertThat(notes).anyMatch(it -> it.contains("clone gets no copy of"));
+    assertThat(data.resolve("database")).hasContent("row");
   }
 
   @Test

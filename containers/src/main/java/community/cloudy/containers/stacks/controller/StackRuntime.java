@@ -158,9 +158,7 @@ public record StackRuntime(String name, StackStore store, AppliedStacks applied,
   private void healthy(Yaml.Fields run) {
     boolean unused = Thread.interrupted();
     applied.disks().note(name, run);
-    if (applied.disks().isNoted(name)) {
-      policies().running();
-    }
+    policies().healthy();
   }
 
   /** Tells whether the applied version runs as it should. */

@@ -114,12 +114,24 @@ public record KnownVolumes(StackStore store, Engine engine) implements StackList
     return all;
   }
 
-  /** Leaves out what is gone after each reboot. */
+  /** Tells whether it writes into a folder outside the node's own whose loss would be noticed. */
+  public boolean hasHostFolder(String stack) {
+    return folders(store.lastRun(stack)).stream()
+        .map(Path::of)
+        .anyMatch(
+            it -> !it.startsWith(store.root()) && (Files.isDirectory(it) || Files.notExists(it)));
+  }
+
   private Set<String> folders(String stack, int version) {
     if (version == 0) {
       return Set.of();
     }
-    return mounts(Deployment.model(store.versions(stack).runText(version)))
+    return folders(Deployment.model(store.versions(stack).runText(version)));
+  }
+
+  /** Leaves out what is gone after each reboot. */
+  private static Set<String> folders(Yaml.Fields run) {
+    return mounts(run)
         .filter(mount -> mount.kind().equals("bind") && !mount.readOnly())
         .map(Mount::source)
         .filter(
