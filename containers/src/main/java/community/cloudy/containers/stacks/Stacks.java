@@ -905,10 +905,10 @@ public final class Stacks {
             throw unknown(name);
           }
           Adoption adoption = Adoption.of(name, containers, store.root());
-          Journal journal = updates.adoptable(name, adoption, containers);
+          Journal journal = updates.adopted().adoptable(name, adoption, containers);
           storage.add(name, adoption.folder(), adoption.added());
           store.write(name, journal);
-          updates.keepAdopted(name, by);
+          updates.adopted().keepAdopted(name, by);
           log.info("stack adopted name={} by={}", name, by);
         });
   }

@@ -4,30 +4,21 @@ import community.cloudy.base.Message;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.data.StackData;
-import community.cloudy.containers.engine.Container;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.lifecycle.Hold;
 import community.cloudy.containers.lifecycle.Operation;
 import community.cloudy.containers.lifecycle.Operation.Flag;
 import community.cloudy.containers.lifecycle.StackRecord;
-import community.cloudy.containers.policy.Exceptions;
 import community.cloudy.containers.policy.Policy;
 import community.cloudy.containers.policy.PolicyException;
-import community.cloudy.containers.policy.Refusal;
-import community.cloudy.containers.policy.Scope;
 import community.cloudy.containers.policy.Yaml;
 import community.cloudy.containers.stacks.ImagePin;
 import community.cloudy.containers.stacks.Obstacle;
-import community.cloudy.containers.stacks.Plan;
 import community.cloudy.containers.stacks.Saving;
 import community.cloudy.containers.stacks.StackFiles;
-import community.cloudy.containers.stacks.StackFolder;
 import community.cloudy.containers.stacks.deploy.Deployment;
 import community.cloudy.containers.stacks.deploy.StackImages;
-import community.cloudy.containers.stacks.model.Adoption;
 import community.cloudy.containers.stacks.model.CopiedStack;
-import community.cloudy.containers.stacks.model.IssuerRoute;
-import community.cloudy.containers.stacks.model.ModelComparison;
 import community.cloudy.containers.stacks.model.Neighbours;
 import community.cloudy.containers.stacks.model.Obstacles;
 import community.cloudy.containers.stacks.model.Resolver;
@@ -35,35 +26,28 @@ import community.cloudy.containers.stacks.store.Journal;
 import community.cloudy.containers.stacks.store.Moves;
 import community.cloudy.containers.stacks.store.StackStore;
 import community.cloudy.containers.stacks.store.Versions;
-import community.cloudy.containers.tenants.TenantPolicy;
-import community.cloudy.containers.tenants.TenantSandbox;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
 /** Turns a request's files into a version, and has the stack's controller apply it. */
 public final class Updates {
 
-  /** The outcome of a version that others have brought up. */
-  private static final String ADOPTED = "adopted";
-
   private final StackStore store;
   private final Engine engine;
   private final AppliedStacks stacks;
   private final StackControllers controllers;
-  private final Policy policy;
+  private final NewVersions newVersions;
+  private final AdoptedVersions adopted;
   private final InstantSource clock;
 
   public Updates(
@@ -76,89 +60,25 @@ public final class Updates {
     this.controllers = controllers;
     this.store = store;
     this.engine = engine;
-    this.policy = policy;
     this.stacks = stacks;
     this.clock = clock;
+    newVersions = new NewVersions(store, engine, policy, stacks, clock);
+    adopted = new AdoptedVersions(newVersions, controllers);
   }
 
-  /** Says what {@code files} come to if {@code allowed} holds; nothing is changed. */
-  Plan plan(String name, StackFiles files, Exceptions allowed, boolean swarm) {
-    boolean isNew = !store.exists(name);
-    Journal journal = isNew ? Journal.NEW.inSwarm(swarm) : store.journal(name);
-    Scope scope =
-        stacks
-            .scope(name, journal)
-            .withExceptions(stacks.sandbox(name).isPresent() ? Exceptions.NONE : allowed);
-    Resolver.Resolved resolved = resolve(name, journal, underOwnName(name, journal, files), scope);
-    List<String> notes = new ArrayList<>(resolved.notes());
-    if (isNew && !swarm) {
-      resolved
-          .run()
-          .map(Neighbours.now(engine)::moved)
-          .ifPresent(moved -> notes.addAll(Neighbours.told(moved)));
-    }
-    return new Plan(resolved.refusals(), resolved.variables(), notes);
+  NewVersions newVersions() {
+    return newVersions;
   }
 
-  /** Resolves the folder with {@code files} laid over it. */
-  private Resolver.Resolved resolve(String name, Journal journal, StackFiles files) {
-    return resolve(name, journal, files, stacks.scope(name, journal));
-  }
-
-  private Resolver.Resolved resolve(String name, Journal journal, StackFiles files, Scope scope) {
-    StackFolder folder = store.folder(name, journal);
-    Function<String, Optional<byte[]>> written =
-        file -> Optional.ofNullable(files.content().get(file)).or(() -> folder.read(file));
-    Map<String, byte[]> supplied = store.hooks().supplied(name, journal, written);
-    Function<String, Optional<byte[]>> reader =
-        file -> Optional.ofNullable(supplied.get(file)).or(() -> written.apply(file));
-    StackFolder staging = store.staging(name);
-    try {
-      Resolver.Resolved resolved =
-          new Resolver(stacks.compose(), policy)
-              .resolve(
-                  scope,
-                  new Resolver.Written(journal.file(), reader, folder.read(StackFiles.ENV)),
-                  staging,
-                  store.noVariables(),
-                  model ->
-                      new IssuerRoute(engine, name, journal, reader)
-                          .addTo(CopiedStack.adapted(model, journal, staging.path(), reader)));
-      return stacks
-          .sandbox(name)
-          .map(it -> forTenant(it, journal, files, resolved))
-          .orElse(resolved);
-    } finally {
-      staging.delete();
-    }
-  }
-
-  private Resolver.Resolved forTenant(
-      TenantSandbox sandbox, Journal journal, StackFiles files, Resolver.Resolved resolved) {
-    if (journal.swarm() || journal.adopted().isPresent()) {
-      store.tenancy().requireOwn(sandbox.stack());
-    }
-    Set<String> running = new TreeSet<>(StackImages.of(store.lastRun(sandbox.stack())));
-    store.versions(sandbox.stack()).images(journal.applied()).forEach(it -> running.add(it.name()));
-    List<Refusal> refusals =
-        resolved
-            .run()
-            .map(run -> sandbox.refusals(run, files.content(), running))
-            .orElseGet(
-                () -> resolved.refusals().stream().map(TenantPolicy::withoutGrants).toList());
-    return new Resolver.Resolved(
-        resolved.files(),
-        refusals,
-        resolved.run().filter(any -> refusals.isEmpty()),
-        resolved.variables(),
-        resolved.notes());
+  public AdoptedVersions adopted() {
+    return adopted;
   }
 
   /** Makes a new stack; where the Swarm runs it that has its own way with ports and names. */
   public void create(String name, StackFiles files, boolean swarm, String by, Progress progress) {
     progress.report(Message.of("step-judge"), 0, Progress.UNKNOWN);
     Journal journal = Journal.NEW.up(true).inSwarm(swarm);
-    Resolver.Resolved resolved = resolve(name, journal, files);
+    Resolver.Resolved resolved = newVersions.resolve(name, journal, files);
     Optional<Journal> beside =
         resolved
             .run()
@@ -166,7 +86,7 @@ public final class Updates {
             .flatMap(run -> Neighbours.now(engine).beside(journal, run));
     if (beside.isPresent()) {
       Neighbours.told(beside.get().ports()).forEach(progress::note);
-      resolved = resolve(name, beside.get(), files);
+      resolved = newVersions.resolve(name, beside.get(), files);
     }
     warnOfKeptVolumes(name, progress);
     change(name, beside.orElse(journal), files, resolved, by, Saving.NONE, progress);
@@ -203,7 +123,10 @@ public final class Updates {
     if (free.isPresent()) {
       Journal copy = journal.copied(Map.of());
       Yaml.Fields run =
-          resolve(name, copy, files).run().orElseThrow(() -> refused(name, copy, files));
+          newVersions
+              .resolve(name, copy, files)
+              .run()
+              .orElseThrow(() -> refused(name, copy, files));
       journal = journal.copied(CopiedStack.ports(run, (address, port) -> free.get().test(port)));
     }
     change(name, journal, files, by, saving, progress);
@@ -223,19 +146,16 @@ public final class Updates {
 
   /** Throws what the policy has against a copy of another's files; nothing is changed. */
   public void judge(String name, String file, StackFiles files) {
-    String unused = resolve(name, Journal.of(true, "", file).copied(Map.of()), files).text();
+    String unused =
+        newVersions.resolve(name, Journal.of(true, "", file).copied(Map.of()), files).text();
   }
 
   private RuntimeException refused(String name, Journal journal, StackFiles files) {
-    return new PolicyException(resolve(name, journal, files).refusals());
-  }
-
-  private StackFiles underOwnName(String name, Journal journal, StackFiles given) {
-    return Adoption.underOwnName(given, journal, store.folder(name, journal)::read);
+    return new PolicyException(newVersions.resolve(name, journal, files).refusals());
   }
 
   public void update(String name, StackFiles given, String by, Saving saving, Progress progress) {
-    StackFiles files = underOwnName(name, store.journal(name), given);
+    StackFiles files = newVersions.underOwnName(name, store.journal(name), given);
     if (!files.content().isEmpty()) {
       keepWhatTheAppWrote(name, files.content().keySet(), by);
     }
@@ -247,7 +167,7 @@ public final class Updates {
   private void change(
       String name, Journal journal, StackFiles files, String by, Saving saving, Progress progress) {
     progress.report(Message.of("step-judge"), 0, Progress.UNKNOWN);
-    change(name, journal, files, resolve(name, journal, files), by, saving, progress);
+    change(name, journal, files, newVersions.resolve(name, journal, files), by, saving, progress);
   }
 
   private void change(
@@ -261,16 +181,16 @@ public final class Updates {
     stacks.layers().requireNone(name);
     resolved.notes().forEach(progress::note);
     resolved.run().ifPresent(saving::judged);
-    Journal known = withWhatOthersMade(name, journal, by, progress);
+    Journal known = adopted.withWhatOthersMade(name, journal, by, progress);
     Yaml.Fields model = Deployment.model(resolved.text());
-    StackFiles all = whole(name, known, files, resolved);
+    StackFiles all = newVersions.whole(name, known, files, resolved);
     images(name).adopt();
     // Before the operation, whose backup stops the stack.
     List<ImagePin> pins = images(name).choose(known, model, all, saving, progress);
     run(
         name,
         known,
-        keep(name, known, all, resolved.text(), pins, by),
+        newVersions.keep(name, known, all, resolved.text(), pins, by),
         files.content().keySet(),
         saving,
         progress);
@@ -282,7 +202,7 @@ public final class Updates {
 
   /** Pulls the missing images of files that the policy allows; nothing else is changed. */
   public void fetch(String name, StackFiles files, Progress progress) {
-    StackImages.of(Deployment.model(resolve(name, store.journal(name), files).text()))
+    StackImages.of(Deployment.model(newVersions.resolve(name, store.journal(name), files).text()))
         .forEach(image -> StackImages.get(engine.images(), image, progress));
   }
 
@@ -293,7 +213,7 @@ public final class Updates {
     Journal journal = store.journal(name).up(true);
     Versions versions = store.versions(name);
     int version =
-        keep(
+        newVersions.keep(
             name,
             journal,
             versions.files(journal.applied()),
@@ -364,59 +284,6 @@ public final class Updates {
   }
 
   /**
-   * Counts what an adopted stack runs as its applied version, before its first change by us: there
-   * must be something to go back to.
-   */
-  private Journal withWhatOthersMade(String name, Journal journal, String by, Progress progress) {
-    if (journal.applied() != 0 || journal.adopted().isEmpty() || !journal.up()) {
-      return journal;
-    }
-    if (!runsAsAdopted(name, journal)) {
-      // Compose was used by hand since, or an earlier release has adopted it.
-      keepAdopted(name, by);
-      if (!runsAsAdopted(name, journal)) {
-        progress.warn(Message.of("adopted-files-changed", name));
-      }
-    }
-    int version = stacks.newest(name, journal);
-    if (!isAdopted(name, version)) {
-      return journal;
-    }
-    controllers.of(name).update(it -> it.withApplied(version));
-    return journal.with(journal.state().withApplied(version));
-  }
-
-  /** Keeps an adopted stack's files as a version, before its owner edits them. */
-  public void keepAdopted(String name, String by) {
-    Journal journal = store.journal(name);
-    StackFiles none = new StackFiles(new TreeMap<>());
-    Resolver.Resolved theirs = resolve(name, journal, none);
-    if (theirs.refusals().isEmpty()) {
-      int version =
-          keep(name, journal, whole(name, journal, none, theirs), theirs.text(), List.of(), by);
-      store.versions(name).outcome(version, ADOPTED);
-    }
-  }
-
-  private boolean isAdopted(String name, int version) {
-    return version != 0 && store.versions(name).get(version).outcome().equals(ADOPTED);
-  }
-
-  private boolean runsAsAdopted(String name, Journal journal) {
-    int version = stacks.newest(name, journal);
-    return isAdopted(name, version)
-        && differences(name, images(name).model(version), stacks.containers(name)).isEmpty();
-  }
-
-  private List<Message> differences(String name, Yaml.Fields run, List<Container> containers) {
-    ModelComparison model = new ModelComparison(name, run);
-    return containers.stream()
-        .flatMap(it -> model.differences(engine.containers().inspect(it.id())).stream())
-        .distinct()
-        .toList();
-  }
-
-  /**
    * Makes part of the applied version what has changed in files that the app may write, unless they
    * are {@code given} anew. A rollback would otherwise overwrite it.
    */
@@ -431,7 +298,7 @@ public final class Updates {
     if (!written.isEmpty()) {
       new WritableFiles(name, store).noteWritten(written.keySet());
       int version =
-          keep(
+          newVersions.keep(
               name,
               journal,
               versions.files(journal.applied()).with(written),
@@ -491,23 +358,6 @@ public final class Updates {
         progress);
   }
 
-  private StackFiles whole(
-      String name, Journal journal, StackFiles given, Resolver.Resolved resolved) {
-    TreeMap<String, byte[]> all = new TreeMap<>(stacks.current(name, journal).content());
-    all.putAll(given.content());
-    // Those it was made from may have more than was given: passwords that were made.
-    all.putAll(resolved.files().content());
-    return new StackFiles(all);
-  }
-
-  private int keep(
-      String name, Journal journal, StackFiles files, String run, List<ImagePin> pins, String by) {
-    int version =
-        store.versions(name).add(files, run, by, clock.instant(), Set.of(journal.applied()));
-    store.versions(name).images(version, pins);
-    return version;
-  }
-
   public void up(String name, Progress progress) {
     Journal journal = store.journal(name);
     if (journal.applied() != 0) {
@@ -517,7 +367,7 @@ public final class Updates {
       return;
     }
     int version = stacks.newest(name, journal);
-    if (version == 0 || isAdopted(name, version)) {
+    if (version == 0 || adopted.isAdopted(name, version)) {
       throw AppliedStacks.neverApplied(name);
     }
     // Its first start failed: try again, with what its tags mean by now.
@@ -566,16 +416,5 @@ public final class Updates {
         Operation.of(Operation.Kind.REMOVE, 0).with(Flag.KEEPS_DATA, keepData).withPlaces(own, ""),
         Saving.first(first),
         progress);
-  }
-
-  /** Returns the journal of a project whose files give what runs now; nothing is changed. */
-  public Journal adoptable(String name, Adoption adoption, List<Container> containers) {
-    Journal journal = adoption.journal();
-    Resolver.Resolved resolved = resolve(name, journal, adoption.added());
-    List<Message> differences = differences(name, Deployment.model(resolved.text()), containers);
-    if (!differences.isEmpty()) {
-      throw Adoption.unfaithful(name, Message.join("; ", differences));
-    }
-    return journal.madeOf(List.copyOf(resolved.files().content().keySet()));
   }
 }

@@ -31,7 +31,7 @@ public final class Wishes {
   /** Says what would become of it; nothing is changed. */
   public Plan plan(String name, Wanted wanted) {
     Exceptions all = allowed(name, wanted.allow(), "nobody").and(store.exceptions(StackNames.ALL));
-    return updates.plan(name, files(name, wanted), all, wanted.swarm());
+    return updates.newVersions().plan(name, files(name, wanted), all, wanted.swarm());
   }
 
   /**
