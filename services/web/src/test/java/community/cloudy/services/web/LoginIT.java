@@ -3,13 +3,16 @@ package community.cloudy.services.web;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import community.cloudy.services.spi.TestCatalogue;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.FutureTask;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -291,10 +294,25 @@ final class LoginIT {
   void passesGoOnWhenTheAgentIsStartedAgain() throws Exception {
     marias();
     web.close();
-    assertThat(maria.once(maria.url("wiki", "/"))).contains(" 503 ").doesNotContain("Path:");
+    assertThat(maria.once(maria.url("wiki", "/"), "--max-time", "120"))
+        .contains(" 503 ")
+        .doesNotContain("Path:");
     assertThat(maria.once(maria.url("open", "/"))).contains("Path: /");
+    Path trace = folder.resolve("trace");
+    FutureTask<String> meanwhile =
+        new FutureTask<>(
+            () ->
+                maria.once(
+                    maria.url("wiki", "/"),
+                    "--max-time",
+                    "120",
+                    "--trace-ascii",
+                    trace.toString()));
+    new Thread(meanwhile).start();
+    await().atMost(Duration.ofMinutes(1)).until(() -> Files.exists(trace));
     String family = "'allow': {'photos': {'groups': ['" + FAMILY + "']}}";
     Bed.well(bed.start(Visit.settings(folder) + ", " + family));
+    assertThat(meanwhile.get()).as("asked during the restart").contains(" 303 ");
     assertThat(maria.once(maria.url("photos", "/"))).contains("Path: /");
   }
 }

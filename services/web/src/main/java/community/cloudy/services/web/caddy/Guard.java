@@ -134,6 +134,8 @@ public record Guard(String dial, Path notes, Set<Site> sites, Map<String, Intege
 
   private ObjectNode question() {
     ObjectNode ask = proxy();
+    // A visitor waits for an agent that restarts.
+    ask.putObject("load_balancing").put("try_duration", "30s").put("try_interval", "250ms");
     ask.putObject("rewrite").put("method", "GET").put("uri", ASK);
     ObjectNode more = (ObjectNode) ask.at("/headers/request/set");
     more.putArray("X-Forwarded-Method").add("{http.request.method}");

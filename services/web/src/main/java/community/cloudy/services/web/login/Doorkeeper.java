@@ -20,11 +20,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** Answers Caddy, and nobody else, who may pass; there is no server until it is needed. */
 public final class Doorkeeper implements AutoCloseable {
+  /** Above the ports that Linux gives to outgoing connections. */
+  private static final int FIRST_PORT = 61_000;
+
+  private static final int PORTS = 4_000;
+  private static final long FIRST_SITES_SECONDS = 5;
+
+  private final CountDownLatch serving = new CountDownLatch(1);
   private final Gate gate;
   private final BiFunction<People, BiFunction<Asked, Places, Answer>, Gate> gates;
   private volatile Function<Asked, Optional<Answer>> others = asked -> Optional.empty();
@@ -71,9 +80,16 @@ public final class Doorkeeper implements AutoCloseable {
     return Opaque.hash("maintenance " + secret);
   }
 
-  /** Returns the host and port at which it answers. */
-  public String dial() {
-    server.open(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)));
+  /**
+   * Returns the host and port at which it answers. Unless it is taken, the port is the same after a
+   * restart, because Caddy retries it for the visitors who came meanwhile.
+   */
+  public synchronized String dial() {
+    for (int port : List.of(FIRST_PORT + Math.floorMod(secret.hashCode(), PORTS), 0)) {
+      if (server.places().isEmpty()) {
+        server.open(List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), port)));
+      }
+    }
     return server.places().stream()
         .findFirst()
         .map(at -> at.getAddress().getHostAddress() + ":" + at.getPort())
@@ -104,6 +120,7 @@ public final class Doorkeeper implements AutoCloseable {
   public void serve(Places now) {
     places = now;
     notes.clear();
+    serving.countDown();
   }
 
   /** Has Caddy ask about everybody again: sessions end by themselves, too. */
@@ -127,6 +144,7 @@ public final class Doorkeeper implements AutoCloseable {
       }
       return nobody;
     }
+    awaitSites();
     int turn = notes.turn();
     Answer answer = others.apply(asked).orElseGet(() -> gate.answer(asked, places));
     if (asked.path().equals(Guard.ASK) && answer.status() == Answer.PASSES) {
@@ -135,6 +153,15 @@ public final class Doorkeeper implements AutoCloseable {
           new Note(asked.host(), pass, Guard.WHO.stream().map(answer::header).toList()), turn);
     }
     return answer;
+  }
+
+  /** The port opens a moment before the first sites are known. */
+  private void awaitSites() {
+    try {
+      boolean unused = serving.await(FIRST_SITES_SECONDS, TimeUnit.SECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   /** Ends what outlives the agent: nobody passes any more. */
