@@ -238,7 +238,7 @@ public record ConfigFiles(Optional<Path> file, List<String> overrides) {
   private static Yaml.Fields read(Path path, Problems problems) {
     Origin origin = Origin.whole(path.toString());
     try {
-      String text = TextFile.read(path, MOST);
+      String text = TextFile.read(new DropInCopy(path).readable(), MOST);
       return asFields(origin, YamlReader.read(path.toString(), text, problems), problems);
     } catch (IllegalArgumentException e) {
       problems.add(origin, "could not be read: " + e.getMessage() + ".");

@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.agent.config.ModulesConfig.ModuleConfig;
+import community.cloudy.base.Message;
 import community.cloudy.base.SafeFile;
+import community.cloudy.services.spi.Issue;
 import community.cloudy.services.spi.ServiceModule;
 import community.cloudy.services.spi.settings.SettingsException;
 import community.cloudy.settings.Origin;
@@ -13,12 +15,14 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,7 +54,35 @@ public final class DropIns {
    * @throws ConfigException with all that is wrong
    */
   public AgentConfig read() {
-    return files.load();
+    AgentConfig config = files.load();
+    copies().forEach(DropInCopy::refresh);
+    return config;
+  }
+
+  /** Returns a warning for each damaged file whose copy is read instead. Thread-safe. */
+  public List<Issue> issues(Instant now) {
+    return copies().stream()
+        .filter(DropInCopy::isDamaged)
+        .map(
+            it ->
+                Issue.warning(
+                        "state " + it.file().getFileName(),
+                        Message.of(
+                            "drop-in-damaged",
+                            it.file(),
+                            Instant.ofEpochSecond(it.path().toFile().lastModified() / 1000)),
+                        now)
+                    .withFix(Message.of("drop-in-fix", it.path(), it.file())))
+        .toList();
+  }
+
+  private List<DropInCopy> copies() {
+    return Stream.ofNullable(files.folder().toFile().list())
+        .flatMap(Stream::of)
+        .filter(OWN.asMatchPredicate())
+        .sorted()
+        .map(name -> new DropInCopy(files.folder().resolve(name)))
+        .toList();
   }
 
   /**
@@ -100,6 +132,7 @@ public final class DropIns {
             Origin.whole(file.toString()),
             "another file, or --set, says otherwise. Remove services.%s there.".formatted(module));
       }
+      new DropInCopy(file).refresh();
     } catch (IOException e) {
       putBack(file, before);
       throw notWritten(file, e);
@@ -125,12 +158,13 @@ public final class DropIns {
   }
 
   /**
-   * Writes again what the first release wrote: whole sections, which hid what people changed in
-   * other files.
+   * Copies the files that the agent has started with. Writes again what the first release wrote:
+   * whole sections, which hid what people changed in other files.
    *
    * @param now how the modules are set
    */
   public void renew(ModulesConfig now) {
+    copies().forEach(DropInCopy::refresh);
     try {
       for (Map.Entry<String, ModuleConfig> module : now.settings().entrySet()) {
         if (isWhole(file(module.getKey()))) {
@@ -213,7 +247,9 @@ public final class DropIns {
 
     String text =
         "# What was changed by the API. May be changed by hand: it is read at the next reload.\n"
-            + new Dump(settings).dumpToString(tree(all));
+            + new Dump(settings).dumpToString(tree(all))
+            + DropInCopy.END
+            + "\n";
     return text.getBytes(StandardCharsets.UTF_8);
   }
 

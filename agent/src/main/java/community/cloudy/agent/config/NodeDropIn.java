@@ -48,7 +48,11 @@ public record NodeDropIn(ConfigFiles files) {
    */
   public void set(Map<String, Object> values) {
     try {
-      byte[] old = Files.exists(file()) ? SafeFile.read(file(), ConfigFiles.MOST) : new byte[0];
+      // An empty file would count as damaged.
+      byte[] old =
+          Files.exists(file())
+              ? SafeFile.read(new DropInCopy(file()).readable(), ConfigFiles.MOST)
+              : (DropInCopy.END + "\n").getBytes(StandardCharsets.UTF_8);
       SafeFile.createFolder(files.folder());
       if (!Files.exists(before())) {
         SafeFile.write(before(), old, PERMISSIONS);
@@ -56,6 +60,7 @@ public record NodeDropIn(ConfigFiles files) {
       SafeFile.write(file(), DropIns.text(with(values)), PERMISSIONS);
       try {
         check(values.keySet());
+        new DropInCopy(file()).refresh();
       } catch (ConfigException e) {
         SafeFile.write(file(), old, PERMISSIONS);
         throw e;
@@ -140,7 +145,7 @@ public record NodeDropIn(ConfigFiles files) {
   private void removeReplacedPasswords() {
     try (DirectoryStream<Path> all =
         Files.newDirectoryStream(files.folder(), "password-????????-????-*.key")) {
-      String inUse = Files.readString(file());
+      String inUse = Files.readString(new DropInCopy(file()).readable());
       for (Path password : all) {
         if (!inUse.contains(String.valueOf(password.getFileName()))) {
           Files.delete(password);

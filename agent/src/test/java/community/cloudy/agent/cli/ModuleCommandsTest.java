@@ -56,6 +56,7 @@ final class ModuleCommandsTest {
             services:
               echo:
                 enabled: true
+            # End of file. Keep this line.
             """);
     FakeServices services = rig.community().services();
     while (services.own().isEmpty()) {

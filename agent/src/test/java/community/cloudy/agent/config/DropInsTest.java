@@ -9,7 +9,9 @@ import community.cloudy.services.spi.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -134,5 +136,47 @@ final class DropInsTest {
     dropIns = new DropIns(new ConfigFiles(Optional.of(main), List.of("services.squid.port=3131")));
     assertThatThrownBy(() -> set("port", 3132)).hasMessageContaining("--set, says otherwise");
     assertThat(own).doesNotExist();
+  }
+
+  @Test
+  void aFileThatIsCutAnywhereOrZeroedChangesNoSettingAndIsAnIssue() throws IOException {
+    Files.writeString(main, "services: {squid: {}}\n");
+    set("port", 3130);
+    String whole = Files.readString(own);
+
+    for (int length = 0; length <= whole.indexOf("3130") + 5; length++) {
+      Files.writeString(own, whole.substring(0, length) + "\0".repeat(length % 2));
+      assertThat(squid().path("port").asInt()).as("%d bytes", length).isEqualTo(3130);
+      assertThat(dropIns.issues(Instant.EPOCH)).hasSize(1);
+    }
+
+    set("memory_mb", 65);
+    assertThat(Files.readString(own)).contains("port: 3130");
+    assertThat(dropIns.issues(Instant.EPOCH)).isEmpty();
+  }
+
+  @Test
+  void aKeyThatIsRemovedByHandDoesNotComeBackWithTheCopy() throws IOException {
+    Files.writeString(main, "services: {squid: {port: 3129}}\n");
+    set("memory_mb", 65);
+    set("port", 3130);
+
+    Files.writeString(own, Files.readString(own).replace("    port: 3130\n", ""));
+    assertThat(squid().path("port").asInt()).isEqualTo(3129);
+    assertThat(dropIns.issues(Instant.EPOCH)).isEmpty();
+
+    Files.writeString(own, "");
+    assertThat(squid().path("port").asInt()).isEqualTo(3129);
+    assertThat(squid().path("memory_mb").asInt()).isEqualTo(65);
+  }
+
+  @Test
+  void aFirstChangeOfTheNodeThatIsTakenBackIsNoDamage() {
+    dropIns.node().set(Map.of("discovery.tell_runs", !dropIns.read().discovery().tellRuns()));
+    boolean changed = dropIns.read().discovery().tellRuns();
+
+    assertThat(dropIns.node().takeBack()).isTrue();
+    assertThat(dropIns.read().discovery().tellRuns()).isNotEqualTo(changed);
+    assertThat(dropIns.issues(Instant.EPOCH)).isEmpty();
   }
 }
