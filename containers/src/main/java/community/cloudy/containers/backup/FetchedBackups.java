@@ -167,7 +167,13 @@ public final class FetchedBackups {
     // Each box has a key from its first start; only one that made a repository has its origin.
     return Origin.beside(old).isKept()
         && Files.exists(old)
-        && !(Files.exists(own) && Files.mismatch(old, own) < 0);
+        && !(Files.exists(own) && (Files.mismatch(old, own) < 0 || isDamaged(own)));
+  }
+
+  /** It may open the repository once it is repaired. */
+  private static boolean isDamaged(Path key) throws IOException {
+    byte[] content = SafeFile.read(key, MOST_KEY);
+    return content.length == 0 || content[content.length - 1] == 0;
   }
 
   private Path aside(int number) {

@@ -71,4 +71,13 @@ final class FetchedBackupsTest {
     assertThat(settle()).isEmpty();
     assertThat(folder.resolve("repository/a")).hasContent("backup");
   }
+
+  @Test
+  void aDamagedKeyMovesNoBackups() throws IOException {
+    Files.writeString(before.resolve("backups.key"), "of the node");
+    newBoxMadeIt();
+    Files.write(own.resolve("backups.key"), new byte[32]);
+
+    assertThat(settle()).isEmpty();
+  }
 }

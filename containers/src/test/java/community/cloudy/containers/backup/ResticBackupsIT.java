@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import community.cloudy.base.SafeFile;
 import community.cloudy.containers.Progress;
+import community.cloudy.containers.backup.repository.Restic;
 import community.cloudy.containers.stacks.StackFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Backups that restic copies from the node's repository to another, and back. */
@@ -201,5 +203,19 @@ final class ResticBackupsIT {
     Backups now = backups(folder, identity.resolve("backups.key"));
     assertThat(now.list()).extracting(SavedStack::id).containsExactly(back.id());
     isRestored(now);
+  }
+
+  @Test
+  @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void withAnEmptyKeyResticFailsInsteadOfAskingForOne() throws IOException {
+    Restic restic =
+        new Restic(
+            keeping.restic(),
+            node.saved().resolve("repository/restic"),
+            Files.createFile(temp.resolve("empty.key")),
+            temp);
+
+    assertThatThrownBy(() -> restic.run("cat", "config", "--no-lock"))
+        .isInstanceOf(IOException.class);
   }
 }

@@ -77,6 +77,8 @@ public record Restic(Path program, Path repository, Path key, Path work) {
                   odd,
                   variables(repository.toString(), key.toString()),
                   work);
+      // With an empty password file it would wait for one to be typed.
+      builder.redirectInput(Path.of("/dev/null").toFile());
       return new Output(
           builder.redirectError(errors.toFile()).redirectErrorStream(withErrors).start(),
           errors,
