@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.agent.state.GoodCopies;
 import community.cloudy.agent.state.Inventory;
 import community.cloudy.agent.state.StateCheck;
-import community.cloudy.base.Printable;
 import community.cloudy.base.SafeFile;
 import community.cloudy.services.spi.cli.CliException;
 import community.cloudy.services.spi.json.Json;
@@ -15,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -74,9 +72,10 @@ final class StateCommand implements Runnable {
       answer.withArray("damaged").add(name.toString());
       lines.add(name + ": damaged or missing. " + check.remedy(name));
     }
-    lines.add(
+    lines.forEach(cloudy::say);
+    cloudy.print(
+        answer,
         "%d files checked, %d damaged.".formatted(answer.path("checked").size(), damaged.size()));
-    cloudy.print(answer, lines.stream().map(Printable::of).collect(Collectors.joining("\n")));
     return damaged.isEmpty() ? 0 : Cloudy.FAILED;
   }
 
