@@ -4,6 +4,7 @@ import community.cloudy.agent.identity.StateException;
 import community.cloudy.agent.identity.StateFolder;
 import community.cloudy.agent.plugins.Plugins;
 import community.cloudy.agent.state.Inventory;
+import community.cloudy.agent.state.StateCheck;
 import community.cloudy.base.Message;
 import community.cloudy.base.SafeFile;
 import community.cloudy.containers.FileTrouble;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Makes this box the node of a backup. All of it is read, checked and written beside first; what
@@ -27,6 +29,8 @@ import java.util.Optional;
  */
 public final class NodeRestore {
   private static final int MOST_NAMED = 20;
+  private static final List<String> ACCESS =
+      List.of("auth", "stacks/.state/.access", "services/agreements.json");
 
   private final Path file;
   private final Path config;
@@ -154,16 +158,42 @@ public final class NodeRestore {
     // If the power went in the middle of an earlier restore, the data are in what it moved aside.
     List<Path> older = stateFolder.older();
     StackFolders stacks = new StackFolders(held.path());
-    for (Path path : Inventory.of(saved.state(), Plugins.load(Optional.empty())).keptByRestore()) {
+    Inventory inventory = Inventory.of(saved.state(), Plugins.load(Optional.empty()));
+    for (Path path : inventory.keptByRestore()) {
       older.forEach(before -> keep(before.resolve(state.relativize(path)), path));
     }
     for (String stack : stacks.names()) {
       keepData(stacks, stack, older);
     }
+    StateCheck check = new StateCheck(inventory);
+    check
+        .damaged()
+        .forEach(name -> notes.add(Message.of("node-backup-had-damage", name, check.remedy(name))));
+    older.stream().findFirst().ifPresent(before -> noteOlderAccess(check.files().keySet(), before));
     noteSkipped();
     unpacked
         .unknownOwners()
         .forEach((who, name) -> notes.add(Message.of("node-backup-owner-unknown", who, at(name))));
+  }
+
+  private void noteOlderAccess(Set<Path> files, Path before) {
+    List<String> changed =
+        files.stream()
+            .filter(it -> ACCESS.stream().anyMatch(it::startsWith) && !isSame(it, before))
+            .map(Path::toString)
+            .limit(MOST_NAMED)
+            .toList();
+    if (!changed.isEmpty() && isSame(Path.of("identity/node.key"), before)) {
+      notes.add(Message.of("node-backup-older-access", String.join(", ", changed)));
+    }
+  }
+
+  private boolean isSame(Path name, Path before) {
+    try {
+      return Files.mismatch(state.resolve(name), before.resolve(name)) < 0;
+    } catch (IOException e) {
+      return false;
+    }
   }
 
   /** Returns what the owner must know of a restore that succeeded. */

@@ -110,6 +110,31 @@ final class NodeBackupTest {
   }
 
   @Test
+  void aRestoreNamesTheDamageThatItBringsBack() throws IOException {
+    put(state.resolve("identity/backups.key"), "\0\0");
+    save();
+    moveAway();
+    restore();
+
+    assertThat(notes)
+        .singleElement()
+        .asString()
+        .contains("cloudy state reset identity/backups.key");
+  }
+
+  @Test
+  void goingBackOnTheSameNodeWarnsOfAccessThatWasWithdrawnSince() throws IOException {
+    put(state.resolve("auth/tokens"), "# tokens\nold\n");
+    save();
+    restore();
+    assertThat(notes).isEmpty();
+
+    put(state.resolve("auth/tokens"), "# tokens\n");
+    restore();
+    assertThat(notes).singleElement().asString().contains("auth/tokens", "withdrawn");
+  }
+
+  @Test
   void theFileIsForItsOwnerOnlyAndNeverReplacesAnother() throws IOException {
     save();
 
@@ -354,7 +379,10 @@ final class NodeBackupTest {
       put(tar, new TarArchiveEntry("config/cloudy.yaml"), new byte[0]);
       put(tar, new TarArchiveEntry("state/"), new byte[0]);
       put(tar, new TarArchiveEntry("state/identity/"), new byte[0]);
-      put(tar, new TarArchiveEntry("state/identity/node.key"), new byte[1]);
+      put(
+          tar,
+          new TarArchiveEntry("state/identity/node.key"),
+          SavedNode.KEY.getBytes(StandardCharsets.UTF_8));
       put(tar, new TarArchiveEntry("state/identity/node.pub"), new byte[1]);
       put(tar, new TarArchiveEntry("state/inner/"), new byte[0]);
       TarArchiveEntry link = new TarArchiveEntry("state/link", TarConstants.LF_SYMLINK);
