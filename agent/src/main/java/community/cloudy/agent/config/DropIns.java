@@ -66,7 +66,7 @@ public final class DropIns {
         .map(
             it ->
                 Issue.warning(
-                        "state " + it.file().getFileName(),
+                        "config " + it.file().getFileName(),
                         Message.of(
                             "drop-in-damaged",
                             it.file(),

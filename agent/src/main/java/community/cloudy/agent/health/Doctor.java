@@ -146,6 +146,7 @@ public final class Doctor {
   List<Finding> setup() {
     List<Finding> found = new ArrayList<>(List.of(release()));
     found.addAll(warnings());
+    found.addAll(Finding.ofAll(node.dropIns().issues(node.clock().instant())));
     found.add(permissions());
     return found;
   }
