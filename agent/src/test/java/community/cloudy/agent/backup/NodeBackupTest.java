@@ -58,7 +58,7 @@ final class NodeBackupTest {
     Files.setPosixFilePermissions(state, PosixFilePermissions.fromString("rwx--x--x"));
     put(state.resolve("services/bind/versions/000002/named.conf"), "zone");
     Files.createSymbolicLink(state.resolve("services/bind/current"), Path.of("versions", "000002"));
-    put(state.resolve("services/syncthing/home/cert.pem"), "certificate");
+    put(state.resolve("services/syncthing/home/cert.pem"), SavedNode.KEY);
     put(state.resolve("services/a name that is longer than a hundred bytes ".repeat(4)), "long");
   }
 

@@ -100,6 +100,13 @@ final class InventoryTest {
   }
 
   @Test
+  void syncthingsEmptyKeyIsDamage() throws IOException {
+    put(Path.of("services/syncthing/home/key.pem"), "");
+
+    assertThat(issues()).hasSize(1);
+  }
+
+  @Test
   void deletingALineIsNoDamage() throws IOException {
     put(USERS, "maria\njoan\npau\n");
     put(USERS, "maria\njoan\n");

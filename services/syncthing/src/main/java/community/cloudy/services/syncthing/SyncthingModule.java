@@ -1,6 +1,7 @@
 package community.cloudy.services.syncthing;
 
 import static community.cloudy.base.state.StateEntry.Form.JSON;
+import static community.cloudy.base.state.StateEntry.Form.PEM;
 import static community.cloudy.base.state.StateEntry.Form.UNCHECKED;
 import static community.cloudy.base.state.StateEntry.cache;
 import static community.cloudy.base.state.StateEntry.data;
@@ -56,6 +57,9 @@ public final class SyncthingModule implements ServiceModule<SyncthingSettings, S
         decision("receive-first.json", JSON),
         cache("home/index-v0.14.0.db", UNCHECKED).notSaved(),
         cache("home/index-v2", UNCHECKED).notSaved(),
+        // Syncthing would replace a damaged one, and become another device.
+        decision("home/key.pem", PEM).asRequired(),
+        decision("home/cert.pem", PEM).asRequired(),
         decision("home", UNCHECKED),
         data("data"));
   }
