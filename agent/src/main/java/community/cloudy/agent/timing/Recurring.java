@@ -33,7 +33,8 @@ public final class Recurring {
         () -> {
           try {
             work.run();
-          } catch (RuntimeException e) {
+          } catch (RuntimeException | Error e) {
+            // The timer would keep an Error to itself, and never run the work again.
             log.warn("Could not {}", what, e);
           }
         };
