@@ -86,7 +86,7 @@ public final class BindModule implements ServiceModule<BindSettings, Bind> {
   public List<StateEntry> state() {
     return List.of(
         decision("serials.json", JSON),
-        decision("public-names.json", JSON),
+        decision("public-names.json", JSON).asRequired(),
         decision("keys/control.key", LINES),
         decision("keys/transfer.key", LINES),
         decision("keys/update.key", LINES),
@@ -95,6 +95,7 @@ public final class BindModule implements ServiceModule<BindSettings, Bind> {
         cache(Serials.HERE, JSON).notSaved(),
         cache("keys/given.key", UNCHECKED),
         cache("guifi", UNCHECKED),
+        cache("included", UNCHECKED),
         cache("state/dynamic", UNCHECKED).notSaved(),
         cache("state", UNCHECKED));
   }

@@ -146,7 +146,12 @@ final class Configuration {
       Taken taken = imported.and(documents.zones(settings.guifi(), self));
       Plan plan = Plan.of(settings, taken, self);
       Keys keys = Keys.open(layout.keys(), settings.transferKeyFile(), rights, context.random());
-      return new InUse(settings, documents, plan, keys, OwnFiles.of(settings.include()));
+      return new InUse(
+          settings,
+          documents,
+          plan,
+          keys,
+          OwnFiles.of(settings.include(), context.folder().resolve("included")));
     } catch (IOException e) {
       throw failed(e);
     } catch (IllegalArgumentException e) {
@@ -236,6 +241,7 @@ final class Configuration {
     boolean isKept = next.settings().equals(inUse.settings()) && Files.exists(file);
     boolean areStored = next.documents().isSameAs(Documents.kept(layout.documents()));
     inUse = next;
+    next.own().keepCopies();
     // The files' times tell their age after a restart.
     if (!areStored) {
       next.documents().keep(layout.documents());

@@ -40,7 +40,7 @@ final class SecondaryZones {
   synchronized void check(InUse used, Dns dns, Instant now) {
     Map<String, Issue> found = new TreeMap<>();
     try {
-      for (ServedZone zone : ServedZone.read(used.settings().statisticsPort())) {
+      for (ServedZone zone : served(used)) {
         if (zone.type().equals("secondary") || zone.type().equals("slave")) {
           issue(zone, used, dns, now)
               .ifPresent(
@@ -54,6 +54,15 @@ final class SecondaryZones {
     }
     issues = found.values().stream().filter(it -> suspects.contains(it.subject())).toList();
     suspects = found.keySet();
+  }
+
+  /** Does not ask a named that can have no secondary zone. */
+  private static List<ServedZone> served(InUse used) throws IOException {
+    boolean mayHaveAny =
+        !used.settings().follow().isEmpty()
+            || !used.own().used().isEmpty()
+            || used.plan().zones().stream().anyMatch(Zone.Secondary.class::isInstance);
+    return mayHaveAny ? ServedZone.read(used.settings().statisticsPort()) : List.of();
   }
 
   private static Optional<Issue> issue(ServedZone zone, InUse used, Dns dns, Instant now)

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -68,9 +69,20 @@ final class OwnFilesIT {
     Files.writeString(zone, ZONE.formatted(2));
     bind.reload(bed.settings(settings));
     answers(2);
-    Files.writeString(own, "");
+    for (String damaged : List.of("", "zone \"own.test\" { type")) {
+      Files.writeString(own, damaged);
+      bind.reload(bed.settings(settings));
+      answers(2);
+      assertThat(bind.issues()).singleElement().asString().contains("last good version");
+    }
+    Files.delete(own);
+    bind.reload(bed.settings(settings));
+    answers(2);
+
+    Files.writeString(own, "// no zones\n");
     bind.reload(bed.settings(settings));
     assertThat(bed.dig("web.own.test", "A")).doesNotContain("10.1.2.2");
+    assertThat(bind.issues()).isEmpty();
   }
 
   @Test

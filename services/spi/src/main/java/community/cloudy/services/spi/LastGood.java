@@ -78,10 +78,14 @@ public final class LastGood {
     }
   }
 
-  /** A full disk must not make a good input unusable. */
-  private static void keep(Path copy, byte[] content, int limit) {
+  /**
+   * Writes a copy if it differs. A failure is only logged: a full disk must not make a good input
+   * unusable.
+   */
+  public static void keep(Path copy, byte[] content, int limit) {
     try {
       if (!Files.exists(copy) || !Arrays.equals(SafeFile.read(copy, limit), content)) {
+        SafeFile.createFolder(copy.resolveSibling(""));
         SafeFile.write(copy, content, "rw-------");
       }
     } catch (IOException e) {

@@ -11,6 +11,7 @@ import community.cloudy.services.bind.settings.IncludeSettings;
 import community.cloudy.services.bind.settings.View;
 import community.cloudy.services.bind.zone.Serial;
 import community.cloudy.services.bind.zone.Zone;
+import community.cloudy.services.spi.LastGood;
 import community.cloudy.services.spi.settings.SettingsException.Problem;
 import community.cloudy.settings.TextFile;
 import java.io.IOException;
@@ -20,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -37,39 +39,97 @@ import org.xbill.DNS.Name;
 
 /**
  * The site's own files in the language of BIND. They are read where they lie and never written. One
- * that cannot be used is left out, as is a record that a zone file of theirs cannot have.
+ * that cannot be used is replaced by its last good copy. Without one it is left out, as is a record
+ * that a zone file of theirs cannot have.
  *
  * @param used by the setting that names them: {@code options}, {@code internal}, {@code external}
  * @param repaired what is read in the place of zone files that BIND refuses
  * @param leftOut what is not used, and why
+ * @param lastGood where the copy of each is kept, by the same setting
  */
-public record OwnFiles(Map<String, Path> used, Map<Path, String> repaired, List<Problem> leftOut) {
+public record OwnFiles(
+    Map<String, Path> used,
+    Map<Path, String> repaired,
+    List<Problem> leftOut,
+    Map<String, Path> lastGood) {
   private static final int MAX_FILE = 64 << 20;
   private static final Pattern NAMED = Pattern.compile("\\b(?:file|include)\\s+\"([^\"]+)\"");
 
-  /** Copies both. */
+  /** Copies them. */
   public OwnFiles {
     used = Map.copyOf(used);
+    lastGood = Map.copyOf(lastGood);
     repaired = Map.copyOf(repaired);
     leftOut = List.copyOf(leftOut);
   }
 
-  /** Returns those that are there. */
-  public static OwnFiles of(IncludeSettings settings) {
+  private static Map<String, Path> named(IncludeSettings settings) {
     Map<String, Path> named = new TreeMap<>();
     settings.options().ifPresent(file -> named.put("options", file));
     settings.internal().ifPresent(file -> named.put("internal", file));
     settings.external().ifPresent(file -> named.put("external", file));
-    List<Problem> leftOut = new ArrayList<>();
-    for (String key : List.copyOf(named.keySet())) {
+    return named;
+  }
+
+  /** Returns those that are there. */
+  public static OwnFiles of(IncludeSettings settings) {
+    return of(named(settings), Map.of());
+  }
+
+  /** Returns the same, with the copies in {@code folder} for those that are missing or emptied. */
+  public static OwnFiles of(IncludeSettings settings, Path folder) {
+    Map<String, Path> lastGood = named(settings);
+    lastGood.replaceAll(
+        (key, file) ->
+            folder.resolve(
+                key + "-" + Sha256.of(file.toString().getBytes(StandardCharsets.UTF_8))));
+    return of(named(settings), lastGood);
+  }
+
+  private static OwnFiles of(Map<String, Path> named, Map<String, Path> lastGood) {
+    OwnFiles own = new OwnFiles(named, Map.of(), List.of(), lastGood);
+    for (Map.Entry<String, Path> file : named.entrySet()) {
       try {
-        check(named.getOrDefault(key, Path.of("")));
+        check(file.getValue());
+        if (file.getValue().toFile().length() == 0 && own.unusedCopy(file.getKey()).isPresent()) {
+          own = own.replacing(file.getKey(), Message.of("input-empty", file.getValue()));
+        }
       } catch (IllegalArgumentException e) {
-        named.remove(key);
-        leftOut.add(new Problem("/include/" + key, Message.from(e)));
+        own = own.replacing(file.getKey(), Message.from(e));
       }
     }
-    return new OwnFiles(named, Map.of(), leftOut);
+    return own;
+  }
+
+  private Optional<Path> unusedCopy(String key) {
+    return Optional.ofNullable(lastGood.get(key))
+        .filter(it -> Files.exists(it) && !used.containsValue(it));
+  }
+
+  /** Returns the same with a file's last good copy in its place, or else without it. */
+  private OwnFiles replacing(String key, Message why) {
+    Optional<Path> copy = unusedCopy(key);
+    Map<String, Path> others = new TreeMap<>(used);
+    others.remove(key);
+    copy.ifPresent(it -> others.put(key, it));
+    List<Problem> all = new ArrayList<>(leftOut);
+    all.add(
+        new Problem(
+            "/include/" + key,
+            copy.map(it -> Instant.ofEpochSecond(it.toFile().lastModified() / 1000))
+                .map(at -> Message.of("include-last-good", at, why))
+                .orElse(why)));
+    return new OwnFiles(others, repaired, all, lastGood);
+  }
+
+  /** Keeps a copy of each, once BIND has accepted them. */
+  public void keepCopies() {
+    lastGood.forEach(
+        (key, copy) ->
+            Optional.ofNullable(used.get(key))
+                .map(OwnFiles::content)
+                .filter(it -> it.length > 0)
+                .ifPresent(it -> LastGood.keep(copy, it, MAX_FILE)));
   }
 
   private static void check(Path file) {
@@ -87,11 +147,9 @@ public record OwnFiles(Map<String, Path> used, Map<Path, String> repaired, List<
    */
   public Optional<OwnFiles> without(String complaint) {
     for (Map.Entry<String, Path> file : used.entrySet()) {
-      if (complaint.contains(file.getValue().toString())) {
-        Map<String, Path> others = new TreeMap<>(used);
-        others.remove(file.getKey());
-        return Optional.of(
-            new OwnFiles(others, repaired, leftOut).and("/include/" + file.getKey(), complaint));
+      if (complaint.contains(file.getValue().toString())
+          || complaint.contains(copy(file.getKey()))) {
+        return Optional.of(replacing(file.getKey(), Message.uncoded(complaint)));
       }
     }
     return Optional.empty();
@@ -101,7 +159,7 @@ public record OwnFiles(Map<String, Path> used, Map<Path, String> repaired, List<
   public OwnFiles and(String pointer, String why) {
     List<Problem> all = new ArrayList<>(leftOut);
     all.add(new Problem(pointer, Message.uncoded(why)));
-    return new OwnFiles(used, repaired, all);
+    return new OwnFiles(used, repaired, all, lastGood);
   }
 
   /**
@@ -129,7 +187,7 @@ public record OwnFiles(Map<String, Path> used, Map<Path, String> repaired, List<
         });
     return all.size() == repaired.size()
         ? Optional.empty()
-        : Optional.of(new OwnFiles(used, all, problems));
+        : Optional.of(new OwnFiles(used, all, problems, lastGood));
   }
 
   private static Optional<String> text(Path folder, String file) {
@@ -148,6 +206,10 @@ public record OwnFiles(Map<String, Path> used, Map<Path, String> repaired, List<
     Map<String, String> copies = new TreeMap<>();
     for (Map.Entry<String, Path> one : used.entrySet()) {
       String text = text(folder, one.getValue().toString()).orElse("");
+      if (lastGood.containsValue(one.getValue())) {
+        // named may not read it where it is kept.
+        copies.put(copy(one.getKey()), text);
+      }
       for (Map.Entry<Path, String> zone : repaired.entrySet()) {
         String name = "own/" + zone.getKey().toString().substring(1).replace('/', '-');
         if (text.contains('"' + zone.getKey().toString() + '"')) {
