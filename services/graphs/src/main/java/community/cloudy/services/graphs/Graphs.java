@@ -172,6 +172,11 @@ final class Graphs implements ServiceInstance<GraphsSettings> {
     return Stream.concat(watch.issues().stream(), judging.incidents().issues().stream()).toList();
   }
 
+  @Override
+  public boolean hasStoppedChecking(String subject) {
+    return judging.incidents().isDropped(subject);
+  }
+
   private void tidy() {
     try {
       store.tidy(context.clock().instant());

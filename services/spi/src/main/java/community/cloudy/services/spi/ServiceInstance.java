@@ -44,6 +44,14 @@ public interface ServiceInstance<C extends Record> extends AutoCloseable {
   }
 
   /**
+   * Tells whether a subject left {@link #issues} because it is no longer checked, and not because
+   * it works again.
+   */
+  default boolean hasStoppedChecking(String subject) {
+    return false;
+  }
+
+  /**
    * Tells whether its health is unknown only because it has nothing to do yet, such as a streamer
    * without a channel. That is no trouble.
    */

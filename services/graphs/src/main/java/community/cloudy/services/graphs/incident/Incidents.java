@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.stream.Stream;
 
 /**
@@ -60,6 +61,9 @@ public final class Incidents {
 
   /** The devices that have answered since the agent began. */
   private final Set<String> seen = new HashSet<>();
+
+  /** The subjects of the newest alerts that ended without a recovery. */
+  private final Deque<String> dropped = new ConcurrentLinkedDeque<>();
 
   private volatile List<Incident> all;
 
@@ -140,12 +144,18 @@ public final class Incidents {
         }
       }
     }
-    List.copyOf(open.keySet()).stream()
-        .filter(it -> isOver(it, round))
-        .forEach(it -> end(it, round.second()));
+    for (Incident incident : List.copyOf(open.values())) {
+      if (hasRecovered(incident.key(), round)) {
+        end(incident.key(), round.second());
+      } else if (isUnwatched(incident.key(), round)) {
+        drop(incident);
+        end(incident.key(), round.second());
+      }
+    }
     followAll(round);
     explain(round);
     tell(troubled, round);
+    open.values().stream().filter(Incident::wasTold).forEach(it -> dropped.remove(it.subject()));
     List<Incident> now = Stream.concat(outages.stream(), open.values().stream()).toList();
     if (now.equals(all)) {
       return false;
@@ -195,17 +205,35 @@ public final class Incidents {
     open.computeIfAbsent(key, any -> Incident.begun(key, link.name(), round.second()));
   }
 
-  private boolean isOver(Incident.Key key, Round round) {
-    Optional<Device> device = round.inventory().device(key.device());
+  private static boolean hasRecovered(Incident.Key key, Round round) {
+    return key.device().equals(Incident.ALL)
+        ? isAnyUp(round)
+        : key.port() == Incident.WHOLE && round.links().answers(key.device());
+  }
+
+  private static boolean isUnwatched(Incident.Key key, Round round) {
     if (key.device().equals(Incident.ALL)) {
-      return round.inventory().all().size() <= FEW || isAnyUp(round);
-    } else if (device.flatMap(Device::address).isEmpty()) {
-      return true;
+      return round.inventory().all().size() <= FEW;
     }
-    return key.port() == Incident.WHOLE
-        ? round.links().answers(key.device())
-        : device.flatMap(Device::credential).isEmpty()
-            || round.links().hasLost(key.device(), key.port());
+    Optional<Device> device = round.inventory().device(key.device());
+    return device.flatMap(Device::address).isEmpty()
+        || (key.port() != Incident.WHOLE
+            && (device.flatMap(Device::credential).isEmpty()
+                || round.links().hasLost(key.device(), key.port())));
+  }
+
+  private void drop(Incident incident) {
+    if (incident.wasTold()) {
+      dropped.add(incident.subject());
+      if (dropped.size() > MAX_OUTAGES) {
+        dropped.remove();
+      }
+    }
+  }
+
+  /** Tells whether an alert ended because its device or port is no longer watched or alerted. */
+  public boolean isDropped(String subject) {
+    return dropped.contains(subject);
   }
 
   private static boolean isAnyUp(Round round) {
@@ -276,6 +304,7 @@ public final class Incidents {
       List<String> others =
           key.port() == Incident.WHOLE ? behind.getOrDefault(key.device(), List.of()) : List.of();
       if (!round.alerted().test(key.device()) && others.stream().noneMatch(round.alerted())) {
+        drop(incident);
         open.put(key, incident.told("", ""));
       } else if (!incident.cause().isEmpty() || isToldAtOtherEnd(key)) {
         unexplained.remove(key);

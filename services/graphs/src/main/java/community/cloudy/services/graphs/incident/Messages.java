@@ -1,5 +1,6 @@
 package community.cloudy.services.graphs.incident;
 
+import community.cloudy.base.Message;
 import community.cloudy.services.graphs.link.Link;
 import community.cloudy.services.graphs.model.Device;
 import java.net.InetAddress;
@@ -15,9 +16,8 @@ final class Messages {
   /** Returns the outage of a device, or of all, with what is said of it. */
   static Incident down(Incident incident, Collection<String> behind, Round round) {
     if (incident.device().equals(Incident.ALL)) {
-      return incident.told(
-          "the way to the devices",
-          "none of them answers. Look at the link of this node, and at the router before it.");
+      return told(
+          incident, Message.of("alert-way-to-devices"), Message.of("alert-no-device-answers"));
     }
     String address =
         round
@@ -32,31 +32,47 @@ final class Messages {
             .limit(MAX_NAMED)
             .map(round::title)
             .collect(Collectors.joining(", "));
-    String more = behind.size() > MAX_NAMED ? " and " + (behind.size() - MAX_NAMED) + " more" : "";
-    return incident.told(
-        "device " + round.title(incident.device()),
-        address
-            + " does not answer."
-            + (behind.isEmpty() ? "" : " Behind it: " + named + more + "."));
+    Message text =
+        behind.isEmpty()
+            ? Message.of("alert-device-down", address)
+            : behind.size() > MAX_NAMED
+                ? Message.of(
+                    "alert-device-down-with-more", address, named, behind.size() - MAX_NAMED)
+                : Message.of("alert-device-down-with", address, named);
+    return incident.told("device " + round.title(incident.device()), text.toString());
   }
 
   /** Returns the incident of a port with what is said of it. */
   static Incident of(Incident incident, Link link, Round round) {
-    String port = incident.name() + " of " + round.title(incident.device());
+    String device = round.title(incident.device());
     return switch (incident.trouble()) {
       case BUSY ->
-          incident.told(
-              "the capacity of " + port,
-              "it is %d %% full. See who uses it: cloudy graphs users %s %d"
-                  .formatted(Math.round(100 * link.load()), incident.device(), incident.port()));
+          told(
+              incident,
+              Message.of("alert-capacity", incident.name(), device),
+              Message.of(
+                  "alert-link-busy",
+                  Math.round(100 * link.load()),
+                  incident.device(),
+                  incident.port()));
       case FADING ->
-          incident.told(
-              "the signal of " + port,
-              "it has become %d dB weaker in %d days. Look at the antenna before the link fails."
-                  .formatted(Math.round(link.habit().fade()), Math.round(link.habit().days())));
+          told(
+              incident,
+              Message.of("alert-signal", incident.name(), device),
+              Message.of(
+                  "alert-link-fading",
+                  Math.round(link.habit().fade()),
+                  Math.round(link.habit().days())));
       default ->
-          incident.told(
-              "link " + port, "it receives nothing. Look at the cable, and at the other end.");
+          told(
+              incident,
+              Message.of("alert-link", incident.name(), device),
+              Message.of("alert-link-cut"));
     };
+  }
+
+  /** They are stored in English, and translated by matching their phrases. */
+  private static Incident told(Incident incident, Message subject, Message text) {
+    return incident.told(subject.toString(), text.toString());
   }
 }

@@ -175,6 +175,11 @@ final class TimeLapse implements AutoCloseable {
     return Optional.ofNullable(boxes.get(id)).orElseThrow();
   }
 
+  void remove(String id) {
+    boxes.remove(id);
+    devices.remove(id);
+  }
+
   private Inventory inventory() {
     return new Inventory(devices, Map.of());
   }

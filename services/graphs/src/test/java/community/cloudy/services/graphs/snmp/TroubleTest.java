@@ -135,6 +135,28 @@ final class TroubleTest {
   }
 
   @Test
+  void aDeviceThatIsRemovedOrMutedHasNotRecovered() throws IOException {
+    mastWithHomes();
+    List<String> homes = List.of("home13", "home14", "home15");
+    homes.forEach(id -> lapse.box(id).off = true);
+    lapse.rounds(9);
+    assertThat(told()).hasSize(3);
+
+    lapse.remove("home13");
+    lapse.alerted = id -> !id.equals("home14");
+    lapse.box("home15").off = false;
+    lapse.rounds(1);
+    assertThat(told()).isEmpty();
+    assertThat(homes)
+        .filteredOn(id -> lapse.incidents.isDropped("device " + id))
+        .containsExactly("home13", "home14");
+
+    lapse.alerted = id -> true;
+    lapse.rounds(3);
+    assertThat(lapse.incidents.isDropped("device home14")).isFalse();
+  }
+
+  @Test
   void oneRoundWithoutAnAnswerIsLoggedAndTellsNobody() throws IOException {
     mastWithHomes();
 
