@@ -78,7 +78,7 @@ public final class CopiesModule implements ServiceModule<CopiesSettings, Copies>
     return List.of(
         decision("recovery.key", LINES).asRequired(),
         decision("guests.json", JSON).asRequired(),
-        decision("copies.json", JSON),
+        decision("copies.json", JSON).asRequired(),
         decision("disks.json", JSON),
         data("store"),
         cache("restic", UNCHECKED).notSaved());

@@ -122,6 +122,16 @@ public interface Archives {
     return new RestoreProof(tryOut(id, coming), true, Optional.empty());
   }
 
+  /**
+   * Reads what {@link #writeNode} wrote as a restore does, and keeps nothing of it.
+   *
+   * @throws IOException if a new box could not become this node with it
+   * @throws ServiceException if this node cannot test it now
+   */
+  default void testNode(InputStream in) throws IOException {
+    in.transferTo(OutputStream.nullOutputStream());
+  }
+
   /** Returns the IDs of backups that the disk has damaged; {@link #take} replaces them. */
   default Set<String> damaged() {
     return Set.of();

@@ -8,6 +8,7 @@ import community.cloudy.services.spi.restore.RestoreProof;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -160,11 +161,62 @@ final class Visit {
         : session.read(copy, errand.archives()::test);
   }
 
+  /**
+   * A new box needs the node before any app, so its failure fails the test of every stack there.
+   */
+  private boolean nodeComesBack(String stack) throws IOException {
+    // The second attempt begins with a listing, which throws if it was the link that failed.
+    Optional<IOException> failure = testNode().isEmpty() ? Optional.empty() : testNode();
+    if (failure.isEmpty()) {
+      return true;
+    } else if (errand.session().isStopped() || Thread.currentThread().isInterrupted()) {
+      throw failure.get();
+    }
+    IOException why =
+        new IOException(
+            Message.of("node-copy-not-restored", errand.node(), failure.get()).toString());
+    Set<String> stacks = new HashSet<>(Set.of(stack));
+    errand.archives().newest().forEach(it -> stacks.add(it.stack()));
+    for (Snapshot copy : errand.session().newest()) {
+      if (stacks.contains(copy.name())) {
+        Trial failed = Trial.failed(errand.node(), copy.made(), errand.now(), why, true);
+        Ledger unused = errand.ledger().change(all -> all.with(copy.name(), failed));
+      }
+    }
+    errand.works().tell(String.valueOf(why.getMessage()));
+    return false;
+  }
+
+  private Optional<IOException> testNode() throws IOException {
+    Optional<Snapshot> copy =
+        errand.session().newest().stream()
+            .filter(it -> it.what().equals(Snapshot.NODE))
+            .findFirst();
+    if (copy.isEmpty()) {
+      return Optional.of(new IOException(Message.of("node-copy-missing").toString()));
+    }
+    try {
+      return errand
+          .session()
+          .read(
+              copy.get(),
+              in -> {
+                errand.archives().testNode(in);
+                return Optional.empty();
+              });
+    } catch (NoMoreException | ServiceException e) {
+      // That says nothing of the copy.
+      throw new IOException(e.getMessage(), e);
+    } catch (IOException e) {
+      return Optional.of(e);
+    }
+  }
+
   /** Brings a stack up from its newest copy there, cut off from every network. */
   void tryOut(String stack) throws IOException {
     errand.works().doing(Message.of("trying-copy", stack, errand.node()));
     Optional<Snapshot> copy = errand.session().newest(stack);
-    if (copy.isPresent()) {
+    if (copy.isPresent() && nodeComesBack(stack)) {
       Instant made = copy.get().made();
       String node = errand.node();
       Trial trial;

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
@@ -150,6 +151,25 @@ final class DiskIT extends AtticAndCellar {
       Files.write(pack, new byte[(int) Files.size(pack)]);
     }
     assertThatThrownBy(() -> done(copies.trial("album"))).hasMessageContaining("decrypting blob");
+  }
+
+  @Test
+  void noAppPassesWhileTheNodeCannotBeRestored() throws Exception {
+    archives.save("album", FIRST, photos(1000));
+    archives.save("wiki", FIRST, photos(2000));
+    archives.node = "something else";
+    copies.add("backpack", disk.toString());
+    done(copies.now());
+
+    for (String stack : List.of("album", "wiki")) {
+      assertThat(copies.offSite().tested(stack).orElseThrow().problem())
+          .contains("node backup at backpack", "no backup of a node");
+    }
+
+    archives.node = "the node";
+    done(copies.now());
+    done(copies.trial("wiki"));
+    assertThat(copies.offSite().tested("wiki").orElseThrow().problem()).isEmpty();
   }
 
   @Test

@@ -32,6 +32,9 @@ final class KeptArchives implements Archives {
 
   volatile boolean keyLost;
 
+  /** What its backup holds from now on; only this first text can be restored. */
+  volatile String node = "the node";
+
   /** Makes a backup of a stack. */
   void save(String stack, Instant made, byte[] content) {
     String id = stack + "_" + made.getEpochSecond();
@@ -119,8 +122,15 @@ final class KeptArchives implements Archives {
     if (keyLost) {
       throw new IOException("the node's key is missing");
     }
-    out.write("the node".getBytes(StandardCharsets.UTF_8));
+    out.write(node.getBytes(StandardCharsets.UTF_8));
     return List.of(Path.of("/etc/secret"));
+  }
+
+  @Override
+  public void testNode(InputStream in) throws IOException {
+    if (!new String(in.readAllBytes(), StandardCharsets.UTF_8).equals("the node")) {
+      throw new IOException("it is no backup of a node");
+    }
   }
 
   @Override
