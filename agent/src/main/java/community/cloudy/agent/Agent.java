@@ -24,6 +24,7 @@ import community.cloudy.agent.containers.AppSupply;
 import community.cloudy.agent.containers.ContainerHost;
 import community.cloudy.agent.containers.EngineEvents;
 import community.cloudy.agent.events.EventLog;
+import community.cloudy.agent.health.Issues;
 import community.cloudy.agent.identity.Identity;
 import community.cloudy.agent.identity.MachineName;
 import community.cloudy.agent.identity.NodeClock;
@@ -42,8 +43,8 @@ import community.cloudy.agent.setup.FirstConfig;
 import community.cloudy.agent.state.Inventory;
 import community.cloudy.agent.state.StateMonitor;
 import community.cloudy.agent.updates.Updates;
-import community.cloudy.base.state.ClosedFiles;
 import community.cloudy.containers.apps.FrontDoor;
+import community.cloudy.containers.tenants.Tenancy;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.gossip.serf.MemberStatus;
 import community.cloudy.gossip.serf.Networks;
@@ -165,7 +166,7 @@ final class Agent implements AutoCloseable {
         config
             .containers()
             .engine()
-            .filter(any -> !ClosedFiles.has(state.file(Inventory.TENANTS)))
+            .filter(any -> Tenancy.checkOrClose(state.file(Inventory.TENANTS)))
             .map(
                 socket ->
                     parts.add(
@@ -241,7 +242,7 @@ final class Agent implements AutoCloseable {
             clock.instant(),
             stop::countDown,
             startAgain);
-    ApiServer api = parts.add(ApiServer.start(node));
+    ApiServer api = parts.add(ApiServer.start(node, new Issues(node, monitor::issues)));
     parts.add(node.peers().start());
     containers.ifPresent(host -> parts.add(new Hosting(node, host).start()));
     api.port()

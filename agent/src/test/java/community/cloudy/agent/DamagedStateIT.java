@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import community.cloudy.agent.cli.Shell;
 import community.cloudy.agent.config.AgentConfig;
 import community.cloudy.agent.config.ConfigFiles;
@@ -14,6 +16,7 @@ import community.cloudy.agent.state.StateCheck;
 import community.cloudy.auth.LoginResult;
 import community.cloudy.auth.Role;
 import community.cloudy.auth.Secret;
+import community.cloudy.base.Mappers;
 import community.cloudy.base.SafeFile;
 import community.cloudy.base.state.StateEntry;
 import community.cloudy.containers.Exec;
@@ -25,15 +28,18 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** An agent in this process, on a release's accounts and stacks with one damaged file. */
@@ -135,6 +141,55 @@ final class DamagedStateIT {
     assertThat(cloudy("state check --config " + config)).matches("\\d+ files checked, 0 damaged. ");
   }
 
+  /** Files that close others with them are damaged apart, so that the others are read. */
+  @ParameterizedTest
+  @CsvSource({"0, {}", "0, [null]", "1, [{}]", "2, null"})
+  void wrongValuesStopNeitherTheAgentNorACheck(int depth, String value) throws IOException {
+    Map<String, List<Path>> groups = new TreeMap<>();
+    new StateCheck(Inventory.of(state, Plugins.none()))
+        .files()
+        .forEach(
+            (name, entry) -> {
+              if (entry.form() == StateEntry.Form.JSON
+                  && entry.kind() != StateEntry.Kind.IDENTITY) {
+                boolean isApart = name.endsWith(".tenants.json") || name.endsWith("stack.json");
+                groups
+                    .computeIfAbsent(isApart ? entry.path() : "", any -> new ArrayList<>())
+                    .add(state.resolve(name));
+              }
+            });
+    for (List<Path> files : groups.values()) {
+      Map<Path, byte[]> good = new TreeMap<>();
+      for (Path file : files) {
+        good.put(file, Files.readAllBytes(file));
+        Files.writeString(
+            file,
+            replaced(Mappers.STRICT.readTree(file.toFile()), depth, Mappers.STRICT.readTree(value))
+                .toString());
+      }
+      try (Agent agent = start()) {
+        assertThat(agent.isWell()).isTrue();
+        assertThat(cloudy("doctor -o json")).contains("clock").doesNotContain("check-failed");
+      }
+      for (Map.Entry<Path, byte[]> file : good.entrySet()) {
+        Files.write(file.getKey(), file.getValue());
+      }
+    }
+  }
+
+  private static JsonNode replaced(JsonNode json, int depth, JsonNode value) {
+    if (depth == 0) {
+      return value;
+    }
+    json.properties().forEach(it -> it.setValue(replaced(it.getValue(), depth - 1, value)));
+    if (json instanceof ArrayNode list) {
+      for (int i = 0; i < list.size(); i++) {
+        list.set(i, replaced(list.get(i), depth - 1, value));
+      }
+    }
+    return json;
+  }
+
   private static String stamp(Path file) throws IOException {
     return Files.exists(file) ? SafeFile.stamp(file) : "";
   }
@@ -208,8 +263,12 @@ final class DamagedStateIT {
   void aBackupOfADamagedNodeIsRestoredWithItsRemedy() throws IOException {
     List<String> names =
         List.of("backup-schedules.json", Inventory.TENANTS, "stacks/.state/wiki/stack.json");
-    for (String name : names) {
-      Damage.ZEROED.apply(state.resolve(name));
+    Damage.ZEROED.apply(state.resolve(names.get(0)));
+    try (Agent agent = start()) {
+      for (String name : names.subList(1, 3)) {
+        Files.writeString(state.resolve(name), "{}");
+      }
+      assertThat(agent.isWell()).isTrue();
     }
     String where = folder.resolve("node.tar.gz") + " --config " + config;
     assertThat(cloudy("backup node " + where)).contains(names).contains("Saved attic");

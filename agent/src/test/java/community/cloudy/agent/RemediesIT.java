@@ -94,8 +94,16 @@ final class RemediesIT {
       try (RunningAgent agent = RunningAgent.beside(engine, "10.9.8.9", "", folder, "")) {
         node = agent;
         mends("backup-missed", 0);
+        aDamagedStackHidesNoOther(bash);
       }
     }
+  }
+
+  private void aDamagedStackHidesNoOther(Bash bash) throws Exception {
+    bash.said("cd state/stacks/.state; mkdir album; echo '{' > album/stack.json");
+
+    assertThat(remedy("check-failed")).isEmpty();
+    assertThat(node.run("doctor").output()).contains("album/stack.json");
   }
 
   private void ofTheNode() throws Exception {

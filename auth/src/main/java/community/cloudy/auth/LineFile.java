@@ -71,12 +71,14 @@ final class LineFile {
 
   /** Reads the records; none if there is no file or it is closed. */
   List<List<String>> read() {
-    String text;
     try {
-      text = file.isClosed() ? "" : file.read();
+      return file.isClosed() ? List.of() : file.read(this::records);
     } catch (IOException e) {
       throw failed(Message.of("action-read"), e).inFile(path);
     }
+  }
+
+  private List<List<String>> records(String text) {
     List<List<String>> records = new ArrayList<>();
     int number = 0;
     for (String line : text.split("\n", -1)) {

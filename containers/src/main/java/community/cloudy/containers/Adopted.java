@@ -1,9 +1,9 @@
 package community.cloudy.containers;
 
+import com.fasterxml.jackson.core.type.TypeReference;
 import community.cloudy.base.Mappers;
 import community.cloudy.base.Message;
 import community.cloudy.base.SafeFile;
-import community.cloudy.base.state.ClosedFiles;
 import community.cloudy.base.state.StateFile;
 import community.cloudy.base.state.StateFormat;
 import community.cloudy.containers.engine.ComposeLabels;
@@ -34,7 +34,7 @@ public final class Adopted {
   private static final int MAX_FILE = 256 * 1024;
   private static final int MOST = 500;
 
-  private final StateFile<Entry[]> file;
+  private final StateFile<List<Entry>> file;
   private final Engine engine;
   private final Containers containers;
   private final Function<String, Exceptions> granted;
@@ -70,12 +70,15 @@ public final class Adopted {
       InstantSource clock) {
     this.file =
         new StateFile<>(
-            file, StateFormat.indentedJson(Mappers.STRICT, Entry[].class), new Entry[0], MAX_FILE);
+            file,
+            StateFormat.json(Mappers.NON_NULL, new TypeReference<List<Entry>>() {}),
+            List.of(),
+            MAX_FILE);
     this.engine = engine;
     this.containers = containers;
     this.granted = granted;
     this.clock = clock;
-    read();
+    this.file.readOrClose(it -> it).orElse(List.of()).forEach(it -> entries.put(it.id(), it));
   }
 
   /** Returns the one with this id, if it was taken over. */
@@ -180,19 +183,10 @@ public final class Adopted {
     }
   }
 
-  private void read() {
-    try {
-      List.of(file.read()).forEach(entry -> entries.put(entry.id(), entry));
-    } catch (IOException e) {
-      log.error("Could not read {}: {}", file.path(), e.getMessage());
-      ClosedFiles.close(file.path());
-    }
-  }
-
   private void write() {
     try {
       SafeFile.createFolder(file.path().toAbsolutePath().resolveSibling(".").normalize());
-      file.write(entries.values().toArray(Entry[]::new));
+      file.write(List.copyOf(entries.values()));
     } catch (IOException e) {
       throw failed(Message.of("action-write"), e);
     }

@@ -71,14 +71,14 @@ public final class ApiServer implements AutoCloseable {
   private final Optional<ServerConnector> tcp;
   private final Optional<SocketFile> socketFile;
 
-  private ApiServer(Node node) {
+  private ApiServer(Node node, Issues issues) {
     ApiConfig config = node.config().api();
     QueuedThreadPool threads = threads();
     server = new Server(threads, new ScheduledExecutorScheduler("api-timer", true), null);
     waiting = Waiting.on(node, threads);
     jobs = new Jobs(node.clock(), new SecureRandom(), node.events(), waiting.jobs());
     node.containers().ifPresent(host -> host.stacks().showJobsBy(jobs));
-    issues = new Issues(node);
+    this.issues = issues;
     Routes routes = Routes.of(node, issues, waiting, blocking, engine, modules, jobs);
     server.setHandler(new HttpsRedirect(new ApiHandler(node, routes, socketUsers::get)));
     server.setErrorHandler(new ErrorPage());
@@ -97,7 +97,12 @@ public final class ApiServer implements AutoCloseable {
    * @throws ApiStartException if either cannot be opened
    */
   public static ApiServer start(Node node) {
-    ApiServer api = new ApiServer(node);
+    return start(node, new Issues(node));
+  }
+
+  /** Starts it in the same way, with these checks. */
+  public static ApiServer start(Node node, Issues issues) {
+    ApiServer api = new ApiServer(node, issues);
     api.open(node.config().api().operators());
     return api;
   }

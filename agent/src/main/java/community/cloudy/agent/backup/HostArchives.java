@@ -2,6 +2,7 @@ package community.cloudy.agent.backup;
 
 import community.cloudy.agent.config.AgentConfig;
 import community.cloudy.agent.containers.ContainerHost;
+import community.cloudy.agent.state.Inventory;
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
 import community.cloudy.base.SafeFile;
@@ -33,6 +34,8 @@ import java.util.stream.Collectors;
 
 /** Lends this node's backups to modules. */
 public final class HostArchives implements Archives {
+
+  private static final long LEAST_FOR_TEST = 64L << 20;
 
   private final AgentConfig config;
   private final Path configFile;
@@ -128,6 +131,18 @@ public final class HostArchives implements Archives {
   public List<Path> writeNode(OutputStream out) throws IOException {
     Saved saved = NodeBackup.of(config, configFile, version, Clock.systemUTC());
     return NodeBackup.writePlain(config, saved, out);
+  }
+
+  @Override
+  public void testNode(InputStream in) throws IOException {
+    Inventory inventory = Inventory.of(config);
+    // It has the node's keys, so it stays off the backup disk.
+    Path folder = inventory.root().resolve(Inventory.WORK).resolve("node.test");
+    if (inventory.root().toFile().getUsableSpace() < LEAST_FOR_TEST) {
+      throw new ServiceException(
+          Code.UNAVAILABLE, Message.of("node-test-no-space", inventory.root()));
+    }
+    NodeRestore.test(in, folder, inventory.entries());
   }
 
   @Override

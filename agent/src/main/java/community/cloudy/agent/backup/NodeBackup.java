@@ -166,9 +166,7 @@ public final class NodeBackup {
   private void goodCopies() throws IOException {
     Set<Path> added = new HashSet<>();
     for (Path name : new StateCheck(inventory).damaged()) {
-      if (!GoodCopies.canReset(name) && !Files.exists(new GoodCopies(inventory).of(name))) {
-        throw new IOException(Message.of("node-backup-no-key", name.getFileName()).toString());
-      }
+      requireRepairable(inventory, name);
       notes.accept(Message.of("state-damaged", inventory.root().resolve(name)));
       Path copy = Path.of(GoodCopies.FOLDER).resolve(name);
       for (int depth = 1; depth <= copy.getNameCount(); depth++) {
@@ -182,6 +180,13 @@ public final class NodeBackup {
           putEmpty(entry(path, inTar + "/"));
         }
       }
+    }
+  }
+
+  /** Throws for a damaged file that the node can neither get back nor do without. */
+  static void requireRepairable(Inventory inventory, Path name) throws IOException {
+    if (!GoodCopies.canReset(name) && !Files.exists(new GoodCopies(inventory).of(name))) {
+      throw new IOException(Message.of("node-backup-no-key", name.getFileName()).toString());
     }
   }
 

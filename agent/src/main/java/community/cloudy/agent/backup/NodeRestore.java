@@ -7,10 +7,13 @@ import community.cloudy.agent.state.Inventory;
 import community.cloudy.agent.state.StateCheck;
 import community.cloudy.base.Message;
 import community.cloudy.base.SafeFile;
+import community.cloudy.base.state.ClosedFiles;
+import community.cloudy.base.state.StateEntry;
 import community.cloudy.containers.FileTrouble;
 import community.cloudy.containers.backup.Schedules;
 import community.cloudy.containers.stacks.StackStorage;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -91,12 +94,38 @@ public final class NodeRestore {
     unpacked = new Unpacked(newConfig(), newState());
     unpacked.unpack(file, Files.getFileStore(parent).getUsableSpace());
     createMainConfig();
-    StackStorage.dropOperations(newState().resolve("stacks"));
-    Path schedules = newState().resolve(Schedules.FILE);
+    prepare(newState());
+    return saved;
+  }
+
+  private static void prepare(Path state) throws IOException {
+    StackStorage.dropOperations(state.resolve("stacks"));
+    Path schedules = state.resolve(Schedules.FILE);
     if (Files.exists(schedules)) {
       Schedules.countFrom(schedules, Instant.now());
     }
-    return saved;
+  }
+
+  /**
+   * Does what {@link #read} does with a plain tar in {@code folder}, checks the node's key, and
+   * deletes the folder.
+   */
+  static void test(InputStream tar, Path folder, List<StateEntry> entries) throws IOException {
+    SafeFile.deleteTree(folder);
+    SafeFile.createFolder(folder);
+    try {
+      Path state = folder.resolve(Saved.STATE);
+      new Unpacked(folder.resolve(Saved.CONFIG), state)
+          .unpackForTest(tar, Files.getFileStore(folder).getUsableSpace() / 2);
+      prepare(state);
+      Inventory inventory = new Inventory(state, entries);
+      for (Path name : new StateCheck(inventory).damaged()) {
+        NodeBackup.requireRepairable(inventory, name);
+      }
+    } finally {
+      ClosedFiles.reopen(folder);
+      SafeFile.deleteTree(folder);
+    }
   }
 
   /**

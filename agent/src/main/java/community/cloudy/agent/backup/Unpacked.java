@@ -41,6 +41,7 @@ final class Unpacked {
   private final Map<String, Path> unknownOwners = new LinkedHashMap<>();
   private final Set<String> withData = new TreeSet<>();
   private int skips;
+  private boolean setsOwners = true;
 
   /** Will unpack into these; neither may exist. */
   Unpacked(Path config, Path state) {
@@ -80,7 +81,9 @@ final class Unpacked {
 
   /** Reads and checks all of it as {@link #unpack} does, and writes nothing. */
   static void verify(Path file) throws IOException {
-    read(file, Long.MAX_VALUE, (name, entry, content) -> {});
+    try (InputStream in = open(file)) {
+      read(in, Long.MAX_VALUE, (name, entry, content) -> {});
+    }
   }
 
   /**
@@ -90,7 +93,19 @@ final class Unpacked {
    * @throws IOException if it is cut short, damaged or holds what no backup does
    */
   void unpack(Path file, long room) throws IOException {
-    read(file, room, this::put);
+    try (InputStream in = open(file)) {
+      unpack(in, room);
+    }
+  }
+
+  /** Unpacks a plain tar for a test, without owners and modes: the agent may not set them. */
+  void unpackForTest(InputStream tar, long room) throws IOException {
+    setsOwners = false;
+    unpack(tar, room);
+  }
+
+  private void unpack(InputStream tar, long room) throws IOException {
+    read(tar, room, this::put);
     if (!Files.isDirectory(config) || !Files.isDirectory(state)) {
       throw new IOException("it is not whole");
     }
@@ -100,8 +115,8 @@ final class Unpacked {
     void put(Path name, TarArchiveEntry entry, InputStream content) throws IOException;
   }
 
-  private static void read(Path file, long room, Sink sink) throws IOException {
-    try (InputStream in = open(file)) {
+  private static void read(InputStream in, long room, Sink sink) throws IOException {
+    try {
       TarArchiveInputStream tar = tar(in);
       head(tar);
       EntryCheck check = new EntryCheck();
@@ -166,7 +181,9 @@ final class Unpacked {
       } else {
         write(content, path);
       }
-      own(path, name, entry);
+      if (setsOwners) {
+        own(path, name, entry);
+      }
     }
   }
 

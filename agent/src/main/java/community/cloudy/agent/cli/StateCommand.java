@@ -5,6 +5,7 @@ import community.cloudy.agent.state.GoodCopies;
 import community.cloudy.agent.state.Inventory;
 import community.cloudy.agent.state.StateCheck;
 import community.cloudy.base.SafeFile;
+import community.cloudy.containers.stacks.StackStorage;
 import community.cloudy.services.spi.cli.CliException;
 import community.cloudy.services.spi.json.Json;
 import java.io.IOException;
@@ -82,7 +83,14 @@ final class StateCommand implements Runnable {
   @Command(name = "restore", description = "Replaces a damaged file by its last good copy.")
   void restore(
       @Parameters(paramLabel = "FILE", description = FILE) Path name, @Mixin ConfigOptions config) {
-    repair(name, "restored", () -> new GoodCopies(inventory(config)).restore(name));
+    repair(
+        name,
+        "restored",
+        () -> {
+          Inventory inventory = inventory(config);
+          new GoodCopies(inventory).restore(name);
+          StackStorage.catchUp(inventory.root().resolve("stacks"), inventory.root().resolve(name));
+        });
   }
 
   @Command(

@@ -10,6 +10,7 @@ import community.cloudy.agent.modules.ModuleState;
 import community.cloudy.agent.state.Inventory;
 import community.cloudy.agent.state.StateCheck;
 import community.cloudy.containers.stacks.Stack;
+import community.cloudy.services.spi.Issue;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -29,6 +30,7 @@ public final class Issues {
 
   private final Node node;
   private final Doctor doctor;
+  private final Function<Instant, List<Issue>> state;
   private final AtomicReference<@Nullable Slow> last = new AtomicReference<>();
 
   /** The checks that read every backup's manifest and every configuration file. */
@@ -37,6 +39,12 @@ public final class Issues {
 
   /** Checks nothing until it is asked. */
   public Issues(Node node) {
+    this(node, now -> new StateCheck(Inventory.of(node.config())).issues(now));
+  }
+
+  /** Takes the issues of the state folder from {@code state}. */
+  public Issues(Node node, Function<Instant, List<Issue>> state) {
+    this.state = state;
     this.node = node;
     doctor = new Doctor(node);
   }
@@ -72,8 +80,9 @@ public final class Issues {
             host ->
                 Check.run("hosting", now, () -> Finding.ofAll(new Hosting(node, host).issues())))
         .ifPresent(it -> checks.add(it.needing(Check.ENGINE)));
-    modules.forEach(it -> checks.add(OwnFindings.ofModule(it, now)));
+
     OwnFindings own = new OwnFindings(node, modules, stacks);
+    modules.forEach(it -> checks.add(own.ofModule(it, now)));
     checks.add(Check.run("service", now, own::services, own::unlisted).needing(Check.NETWORK));
     ofStacks.ifPresent(checks::add);
     checks.addAll(slow.checks());
@@ -114,11 +123,7 @@ public final class Issues {
     checks.add(BackupFindings.check(node, verdicts, needs));
     node.containers().ifPresent(host -> checks.add(dataDisks(host, now)));
     checks.add(Check.run("config", now, doctor::setup));
-    checks.add(
-        Check.run(
-            "state",
-            now,
-            () -> Finding.ofAll(new StateCheck(Inventory.of(node.config())).issues(now))));
+    checks.add(Check.run("state", now, () -> Finding.ofAll(state.apply(now))));
     Slow made = new Slow(begun, stacks, verdicts, checks);
     last.updateAndGet(other -> other != null && other.begun().isAfter(begun) ? other : made);
     return made;

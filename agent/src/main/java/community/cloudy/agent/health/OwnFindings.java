@@ -22,16 +22,20 @@ import java.util.stream.Stream;
 /** What the doctor finds of what the node offers: modules and services. */
 record OwnFindings(Node node, List<ModuleState> modules, List<Stack> stacks) {
   /** A module's silence about a subject counts only while it works and can list its issues. */
-  static Check ofModule(ModuleState state, Instant now) {
+  Check ofModule(ModuleState state, Instant now) {
     boolean isReliable =
         (state.idle() || state.status().health().state() == Health.State.OK)
             && state.issues().stream().noneMatch(it -> it.code().equals("it-failed"));
+    Outcome unlisted = isReliable ? Outcome.PASSES : Outcome.UNRESOLVED;
     Check check =
         Check.run(
                 "module " + state.descriptor().id(),
                 now,
                 () -> findings(state),
-                any -> isReliable ? Outcome.PASSES : Outcome.UNRESOLVED)
+                subject ->
+                    node.modules().hasStoppedChecking(state.descriptor().id(), subject)
+                        ? Outcome.REMOVED
+                        : unlisted)
             .needing(Check.NETWORK);
     return state.evidence().has("engine-unreachable") ? check.needing(Check.ENGINE) : check;
   }

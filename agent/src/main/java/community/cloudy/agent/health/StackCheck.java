@@ -3,11 +3,14 @@ package community.cloudy.agent.health;
 import community.cloudy.agent.alerts.Outcome;
 import community.cloudy.agent.containers.ContainerHost;
 import community.cloudy.agent.containers.StackState;
+import community.cloudy.base.Message;
 import community.cloudy.base.Printable;
 import community.cloudy.containers.Mounted;
 import community.cloudy.containers.engine.EngineStatus;
+import community.cloudy.containers.policy.PolicyException;
 import community.cloudy.containers.stacks.ServiceState;
 import community.cloudy.containers.stacks.Stack;
+import community.cloudy.containers.stacks.StackException;
 import community.cloudy.services.spi.Issue;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -72,7 +75,7 @@ final class StackCheck {
   /** Returns the subjects without which a stack can neither run nor be backed up. */
   List<String> needs(String stack) {
     return Stream.concat(
-            Stream.of(Check.ENGINE),
+            Stream.of(Check.ENGINE, "state stacks/.state/" + stack + "/stack.json"),
             Stream.ofNullable(missingDisks.get(stack)).map(disk -> "disk " + disk))
         .toList();
   }
@@ -93,14 +96,20 @@ final class StackCheck {
 
   /** A volume that is gone also concerns a stack that is down, and says more than that it fails. */
   private Optional<Finding> volumeLoss(Stack stack) {
-    return Optional.of(stack.name())
-        .filter(any -> stack.managed() && stack.services().isPresent())
-        .flatMap(host.stacks().storage()::volumeLoss)
-        .map(
-            loss ->
-                Finding.of(
-                    Issue.failing("stack " + stack.name(), loss, now),
-                    Map.of("stack", stack.name())));
+    Optional<Message> loss;
+    try {
+      loss =
+          Optional.of(stack.name())
+              .filter(any -> stack.managed() && stack.services().isPresent())
+              .flatMap(host.stacks().storage()::volumeLoss);
+    } catch (StackException | PolicyException e) {
+      // Its own files are damaged, which must not end the check of the others.
+      loss = Optional.of(Message.from(e));
+    }
+    return loss.map(
+        it ->
+            Finding.of(
+                Issue.failing("stack " + stack.name(), it, now), Map.of("stack", stack.name())));
   }
 
   private Outcome unlisted(String subject) {

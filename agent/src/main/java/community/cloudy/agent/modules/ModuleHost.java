@@ -431,6 +431,11 @@ public final class ModuleHost implements AutoCloseable {
         .findFirst();
   }
 
+  /** Tells whether a module no longer checks the subject of an earlier issue. */
+  public boolean hasStoppedChecking(String id, String subject) {
+    return one(id).instance().filter(it -> it.hasStoppedChecking(subject)).isPresent();
+  }
+
   /** Returns the module itself. */
   public ServiceModule<?, ?> module(String id) {
     return one(id).module();

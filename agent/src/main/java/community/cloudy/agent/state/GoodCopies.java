@@ -1,17 +1,16 @@
 package community.cloudy.agent.state;
 
 import community.cloudy.base.SafeFile;
-import community.cloudy.base.state.ClosedFiles;
 import community.cloudy.base.state.StateEntry;
-import community.cloudy.containers.stacks.StackStorage;
+import community.cloudy.base.state.WatchedFolder;
+import community.cloudy.gossip.discovery.store.Sha256;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFileAttributeView;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.Arrays;
 
 /**
  * The last good copy of each checked decision and identity file. Only a person puts one back: it
@@ -21,44 +20,68 @@ public record GoodCopies(Inventory inventory) {
   /** Where they are in the state folder. */
   public static final String FOLDER = "last-good";
 
-  private static final Logger log = LoggerFactory.getLogger(GoodCopies.class);
-
   /** Returns where the copy of a file is, if it has one. */
   public Path of(Path name) {
     return inventory.root().resolve(FOLDER).resolve(name);
   }
 
-  /** Copies the intact files that have changed, and deletes the copies of removed ones. */
-  void refresh() {
-    new StateCheck(inventory)
-        .files()
-        .forEach(
-            (name, entry) -> {
-              try {
-                if (entry.kind() != StateEntry.Kind.CACHE) {
-                  refresh(name, entry);
-                }
-              } catch (IOException e) {
-                // A full or read-only disk is an issue of its own.
-                log.debug("No good copy made file={} reason={}", name, e.toString());
-              }
-            });
+  /** Returns where the agent notes the hash of content that the file's reader has refused. */
+  private Path refusal(Path name) {
+    return Path.of(of(name) + ".refused");
   }
 
-  private void refresh(Path name, StateEntry entry) throws IOException {
+  /** Tells whether a file is the same as its copy. */
+  boolean isCurrent(Path name) throws IOException {
+    return Files.exists(of(name)) && Files.mismatch(inventory.root().resolve(name), of(name)) < 0;
+  }
+
+  /** Copies a file if it has changed and is intact, or deletes the copy of a removed one. */
+  void refresh(Path name, StateEntry entry) throws IOException {
     Path file = inventory.root().resolve(name);
-    Path copy = of(name);
-    if (ClosedFiles.has(file)) {
-      return;
-    }
     if (Files.notExists(file) && !entry.required()) {
-      delete(copy);
-    } else if (!Files.exists(copy) || Files.mismatch(file, copy) >= 0) {
+      delete(of(name));
+    } else if (!isCurrent(name)) {
       byte[] content = SafeFile.read(file, StateCheck.MAX_BYTES);
       if (new StateCheck(inventory).isIntact(name, entry, content)) {
-        SafeFile.createFolder(copy.resolveSibling(""));
-        SafeFile.write(copy, content, "rw-------");
+        write(of(name), content);
       }
+    }
+    boolean unused = refusal(name).toFile().delete();
+  }
+
+  /** Lets commands, which do not run a file's reader, know that it has refused the file. */
+  void noteRefusal(Path name, WatchedFolder folder) throws IOException {
+    byte[] content = SafeFile.read(inventory.root().resolve(name), StateCheck.MAX_BYTES);
+    if (!hasRefusal(name, content) && folder.refuses(name, content)) {
+      write(refusal(name), hash(content));
+    }
+  }
+
+  boolean hasRefusal(Path name, byte[] content) {
+    try {
+      return Arrays.equals(SafeFile.read(refusal(name), StateCheck.MAX_BYTES), hash(content));
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  private static byte[] hash(byte[] content) {
+    return Sha256.begin().digest(content);
+  }
+
+  private static void write(Path file, byte[] content) throws IOException {
+    SafeFile.createFolder(file.resolveSibling(""));
+    SafeFile.write(file, content, "rw-------");
+  }
+
+  /** Tells whether a file has a copy that is itself intact. */
+  boolean has(Path name, StateEntry entry) {
+    try {
+      return Files.isRegularFile(of(name), LinkOption.NOFOLLOW_LINKS)
+          && new StateCheck(inventory)
+              .isIntact(name, entry, SafeFile.read(of(name), StateCheck.MAX_BYTES));
+    } catch (IOException e) {
+      return false;
     }
   }
 
@@ -72,22 +95,15 @@ public record GoodCopies(Inventory inventory) {
 
   /** Puts the good copy in the place of a file, which is kept beside it. */
   public void restore(Path name) throws IOException {
-    StateEntry entry = entryOf(name);
-    Path copy = of(name);
-    if (!Files.isRegularFile(copy, LinkOption.NOFOLLOW_LINKS)
-        || !new StateCheck(inventory)
-            .isIntact(name, entry, SafeFile.read(copy, StateCheck.MAX_BYTES))) {
+    if (!has(name, entryOf(name))) {
       throw new IOException("it has no good copy");
     }
     Path file = inventory.root().resolve(name);
     createFolder(file.resolveSibling(""));
     setAside(file);
     // A move keeps the owner. The agent makes a new copy.
-    Files.move(copy, file);
+    Files.move(of(name), file);
     SafeFile.sync(file.resolveSibling(""));
-    if (entry.path().equals("stacks/.state/*/stack.json")) {
-      StackStorage.catchUp(inventory.root().resolve("stacks"), name.getName(2).toString());
-    }
   }
 
   private void createFolder(Path folder) throws IOException {

@@ -29,7 +29,9 @@ public record Inventory(Path root, List<StateEntry> entries) {
   public static final String PINS = "discovery/pins.txt";
 
   static final String LOCK = "agent.lock";
-  static final String WORK = "stacks/.state/.work";
+
+  /** Has temporary files, and is in no backup. */
+  public static final String WORK = "stacks/.state/.work";
 
   /** What an interrupted write or a repair leaves, and the file system's own folder. */
   private static final Pattern LEFTOVER = Pattern.compile(".*\\.(new|damaged)|lost\\+found");
@@ -71,11 +73,14 @@ public record Inventory(Path root, List<StateEntry> entries) {
   }
 
   private static boolean matches(String pattern, String name) {
-    if (!pattern.contains("*")) {
+    int star = pattern.indexOf('*');
+    if (star < 0) {
       return pattern.equals(name);
     }
+    String end = pattern.substring(star + 1);
     return pattern.startsWith(".") == name.startsWith(".")
-        && name.matches(Pattern.quote(pattern).replace("*", "\\E.*\\Q"));
+        && name.regionMatches(0, pattern, 0, star)
+        && name.substring(star).endsWith(end);
   }
 
   /** Returns the paths that the node backup leaves out. */

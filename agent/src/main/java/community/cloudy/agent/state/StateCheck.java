@@ -7,6 +7,7 @@ import community.cloudy.base.Message;
 import community.cloudy.base.SafeFile;
 import community.cloudy.base.state.ClosedFiles;
 import community.cloudy.base.state.StateEntry;
+import community.cloudy.base.state.WatchedFolder;
 import community.cloudy.services.spi.Issue;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -36,14 +37,17 @@ public record StateCheck(Inventory inventory) {
 
   /** Returns the relative paths of damaged or closed files, apart from caches. */
   public SortedSet<Path> damaged() {
+    return damaged(files());
+  }
+
+  SortedSet<Path> damaged(SortedMap<Path, StateEntry> files) {
     SortedSet<Path> names = new TreeSet<>();
-    files()
-        .forEach(
-            (name, entry) -> {
-              if (entry.kind() != StateEntry.Kind.CACHE && isDamaged(name, entry)) {
-                names.add(name);
-              }
-            });
+    files.forEach(
+        (name, entry) -> {
+          if (entry.kind() != StateEntry.Kind.CACHE && isDamaged(name, entry)) {
+            names.add(name);
+          }
+        });
     Path root = inventory.root().normalize();
     ClosedFiles.damagedIn(root).forEach(it -> names.add(root.relativize(it)));
     return names;
@@ -51,7 +55,11 @@ public record StateCheck(Inventory inventory) {
 
   /** Returns an issue for each of those. */
   public List<Issue> issues(Instant now) {
-    return damaged().stream()
+    return issues(damaged(), now);
+  }
+
+  List<Issue> issues(SortedSet<Path> damaged, Instant now) {
+    return damaged.stream()
         .map(name -> Issue.failing("state " + name, evidence(name), now).withFix(remedy(name)))
         .toList();
   }
@@ -62,8 +70,9 @@ public record StateCheck(Inventory inventory) {
 
   /** Says how to repair a damaged file. */
   public Message remedy(Path name) {
-    long copied = new GoodCopies(inventory).of(name).toFile().lastModified();
-    if (copied > 0) {
+    GoodCopies copies = new GoodCopies(inventory);
+    if (inventory.entryOf(name).filter(it -> copies.has(name, it)).isPresent()) {
+      long copied = copies.of(name).toFile().lastModified();
       return Message.of("state-fix-restore", Instant.ofEpochSecond(copied / 1000), name);
     }
     return GoodCopies.canReset(name)
@@ -73,17 +82,32 @@ public record StateCheck(Inventory inventory) {
 
   boolean isDamaged(Path name, StateEntry entry) {
     Path file = inventory.root().resolve(name);
+    GoodCopies copies = new GoodCopies(inventory);
     try {
-      return Files.size(file) <= MAX_BYTES
-          && !isIntact(name, entry, SafeFile.read(file, MAX_BYTES));
+      if (Files.size(file) > MAX_BYTES) {
+        return false;
+      }
+      byte[] content = SafeFile.read(file, MAX_BYTES);
+      // Running every reader each minute would keep an idle node busy.
+      boolean isSuspect =
+          WatchedFolder.of(file).map(it -> it.wasRefused(name)).orElse(true)
+              || !copies.isCurrent(name);
+      return isSuspect ? !isIntact(name, entry, content) : !hasForm(name, entry, content);
     } catch (NoSuchFileException e) {
-      return entry.required();
+      return entry.required() && Files.exists(copies.of(name));
     } catch (IOException e) {
       return true;
     }
   }
 
   boolean isIntact(Path name, StateEntry entry, byte[] content) {
+    return hasForm(name, entry, content)
+        && !WatchedFolder.of(inventory.root())
+            .map(it -> it.refuses(name, content))
+            .orElseGet(() -> new GoodCopies(inventory).hasRefusal(name, content));
+  }
+
+  private boolean hasForm(Path name, StateEntry entry, byte[] content) {
     String text = new String(content, StandardCharsets.ISO_8859_1);
     return text.indexOf(0) < 0
         && switch (entry.form()) {

@@ -10,7 +10,11 @@ public final class Subjects {
   public static Message title(String subject) {
     String name = subject.replaceFirst("^access to ", "access ");
     String kind = name.split(" ", 2)[0];
-    return Message.of("part-joined", ofKind(kind), name.substring(kind.length()));
+    Message title = ofKind(kind);
+    // A module's own subject is translated if it is one of its phrases.
+    return title.isEmpty()
+        ? Message.of("part-joined", Message.uncoded(subject), "")
+        : Message.of("part-joined", title, name.substring(kind.length()));
   }
 
   private static Message ofKind(String kind) {
@@ -26,6 +30,7 @@ public final class Subjects {
       case "clock" -> Message.of("subject-clock");
       case "compose" -> Message.of("subject-compose");
       case "config" -> Message.of("subject-config");
+      case "device" -> Message.of("subject-device");
       case "disk" -> Message.of("subject-disk");
       case "gossip" -> Message.of("subject-gossip");
       case "ldap" -> Message.of("subject-ldap");
@@ -43,7 +48,7 @@ public final class Subjects {
       case "stack" -> Message.of("subject-stack");
       case "test" -> Message.of("subject-test");
       case "tunnel" -> Message.of("subject-tunnel");
-      default -> Message.of("part-joined", kind, "");
+      default -> Message.EMPTY;
     };
   }
 }

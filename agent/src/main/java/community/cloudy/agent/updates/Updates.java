@@ -5,7 +5,6 @@ import community.cloudy.agent.containers.AppsHost;
 import community.cloudy.agent.containers.ContainerHost;
 import community.cloudy.agent.containers.StackState;
 import community.cloudy.agent.timing.Recurring;
-import community.cloudy.base.state.ClosedFiles;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.apps.App;
 import community.cloudy.containers.apps.AppCard;
@@ -15,7 +14,6 @@ import community.cloudy.containers.apps.ShippedApps;
 import community.cloudy.containers.apps.StickApps;
 import community.cloudy.containers.stacks.Stack;
 import community.cloudy.gossip.serf.DaemonThreads;
-import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.json.Doc;
 import community.cloudy.services.spi.json.StateFile;
 import java.nio.file.Files;
@@ -142,20 +140,10 @@ public final class Updates implements AutoCloseable {
     var unused = Recurring.begin(timer, HOUR, HOUR, this::look, log, "look after updates");
   }
 
-  /** A damaged file stops no node: without it, nothing is updated by itself. */
+  /** A damaged file stops no node: until it is repaired, nothing is updated by itself. */
   private synchronized StateFile<Kept> kept() {
     if (kept.isEmpty()) {
-      Kept first = new Kept(List.of(), Map.of());
-      try {
-        kept = Optional.of(new StateFile<>(file, Kept.class, first));
-      } catch (ServiceException e) {
-        if (ClosedFiles.has(file)) {
-          throw e;
-        }
-        log.warn("How versions ran, and when apps are updated, is lost: {}", e.getMessage());
-        boolean unused = file.toFile().renameTo(Path.of(file + ".damaged").toFile());
-        kept = Optional.of(new StateFile<>(file, Kept.class, first));
-      }
+      kept = Optional.of(new StateFile<>(file, Kept.class, new Kept(List.of(), Map.of())));
     }
     return kept.get();
   }

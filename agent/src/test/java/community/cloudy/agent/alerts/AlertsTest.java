@@ -3,6 +3,7 @@ package community.cloudy.agent.alerts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import community.cloudy.base.Message;
+import community.cloudy.containers.apps.Language;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -10,8 +11,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -163,5 +166,24 @@ final class AlertsTest {
     Files.writeString(folder.resolve("alerts.json"), "{\"%s\": [\"disk\"]}".formatted(ANA));
     start();
     assertThat(look(4)).containsExactly("mailto attic: disk works again");
+  }
+
+  @Test
+  void storedDeviceAlertsComeInTheOwnersLanguage() {
+    Alert alert =
+        new Alert(
+            "attic",
+            new TreeMap<>(
+                Map.of(
+                    "device mast",
+                    Message.uncoded("10.0.0.2 does not answer. Behind it: a, b, c and 9 more."))),
+            new TreeSet<>(List.of("the signal of wlan0 of mast")),
+            new TreeSet<>());
+
+    assertThat(alert.forOwner(Language.CA, Optional.empty()).text())
+        .contains(
+            "Dispositiu mast",
+            "no respon. En depenen: a, b, c i 9 més.",
+            "El senyal de wlan0 de mast");
   }
 }

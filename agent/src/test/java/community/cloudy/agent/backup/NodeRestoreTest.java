@@ -1,18 +1,23 @@
 package community.cloudy.agent.backup;
 
 import static community.cloudy.agent.backup.SavedNode.put;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import community.cloudy.agent.config.ConfigFiles;
 import community.cloudy.base.SafeFile;
 import community.cloudy.containers.Exec;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -269,5 +274,28 @@ final class NodeRestoreTest {
 
     assertThat(notes).singleElement().asString().contains("before-restore/stacks/shop");
     assertThat(node.shop("compose.yaml")).hasContent("as saved");
+  }
+
+  @Test
+  void aRestoreTestReadsTheNodeBackAndLeavesNothing() throws IOException {
+    HostArchives archives =
+        new HostArchives(
+            new ConfigFiles(Optional.of(node.config()), List.of()).load(),
+            node.config(),
+            "1",
+            Optional.empty());
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    archives.writeNode(out);
+    String tar = out.toString(ISO_8859_1);
+
+    archives.testNode(new ByteArrayInputStream(out.toByteArray()));
+
+    for (String bad :
+        List.of("", tar.substring(0, 2000), tar.replace("-END PRIVATE", "-\0\0\0 PRIVATE"))) {
+      assertThatThrownBy(
+              () -> archives.testNode(new ByteArrayInputStream(bad.getBytes(ISO_8859_1))))
+          .isInstanceOf(IOException.class);
+    }
+    assertThat(node.state("stacks/.state/.work")).isEmptyDirectory();
   }
 }

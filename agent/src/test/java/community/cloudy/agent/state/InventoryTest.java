@@ -9,6 +9,7 @@ import community.cloudy.base.state.StateEntry.Form;
 import community.cloudy.base.state.StateEntry.Kind;
 import community.cloudy.base.state.StateFile;
 import community.cloudy.containers.Exec;
+import community.cloudy.containers.stacks.store.StackStore;
 import community.cloudy.services.spi.Issue;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class InventoryTest {
   private static final Plugins MODULES = Plugins.load(Optional.empty());
@@ -36,7 +38,7 @@ final class InventoryTest {
   private Path put(Path name, String content) throws IOException {
     Files.createDirectories(root.resolve(name).resolveSibling(""));
     Path file = Files.writeString(root.resolve(name), content);
-    new GoodCopies(inventory()).refresh();
+    new GoodCopies(inventory()).refresh(name, inventory().entryOf(name).orElseThrow());
     return file;
   }
 
@@ -90,6 +92,75 @@ final class InventoryTest {
     assertThat(issues()).singleElement().asString().contains(remedy);
   }
 
+  record Counted(int count) {}
+
+  static Stream<StateEntry> jsonEntries() {
+    return Inventory.of(Path.of(""), MODULES).entries().stream()
+        .filter(it -> it.form() == Form.JSON);
+  }
+
+  @ParameterizedTest
+  @MethodSource("jsonEntries")
+  void whatItsReaderRefusesIsTreatedByKind(StateEntry entry) throws IOException {
+    Path name = Path.of(entry.path().replace("*", "any"));
+    StateFile<Counted> file =
+        StateFile.of(put(name, "{\"count\": 1}"), Counted.class, new Counted(0));
+    try (StateMonitor monitor = StateMonitor.open(inventory())) {
+      monitor.keepCopies();
+      assertThat(file.read().count()).isOne();
+      Files.writeString(file.path(), "{\"count\": \"many\"}");
+      assertThat(monitor.issues(Instant.EPOCH)).hasSize(entry.kind() == Kind.CACHE ? 0 : 1);
+      assertThat(file.isDamaged()).isTrue();
+    }
+
+    if (entry.kind() == Kind.CACHE) {
+      assertThat(file.path()).doesNotExist();
+    } else {
+      assertThat(issues()).singleElement().asString().contains("cloudy state restore " + name);
+      new GoodCopies(inventory()).restore(name);
+      assertThat(file.read().count()).isOne();
+    }
+    assertThat(issues()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "identity/keyring-1.json",
+        "identity/revocations.json",
+        "unshared",
+        "updates.json",
+        "backup-choices.json",
+        "stacks/.state/wiki/stack.json",
+        "stacks/.state/wiki/backup-baseline.json",
+        "services/copies/copies.json",
+        "services/web/own/access.json"
+      })
+  void aDeletedRestrictionOrScheduleIsNotTakenForNone(Path name) throws IOException {
+    Path file = put(name, "{}");
+    try (StateMonitor monitor = StateMonitor.open(inventory())) {
+      Files.delete(file);
+
+      assertThat(StateFile.text(file, 100).isDamaged()).isTrue();
+      assertThat(monitor.issues(Instant.EPOCH)).hasSize(1);
+    }
+  }
+
+  @Test
+  void aStackWithoutItsRecordStaysUntilItIsRemoved() throws IOException {
+    put(Path.of("stacks/.state/wiki/backup-baseline.json"), "{}");
+    Files.delete(put(Path.of("stacks/.state/wiki/stack.json"), "{}"));
+    try (StateMonitor monitor = StateMonitor.open(inventory())) {
+      StackStore store = new StackStore(root.resolve("stacks"));
+      assertThat(store.names()).containsExactly("wiki");
+
+      store.forget("wiki");
+
+      assertThat(store.names()).isEmpty();
+      assertThat(monitor.issues(Instant.EPOCH)).isEmpty();
+    }
+  }
+
   @Test
   void damageWhileTheAgentRunsDoesNotReachTheCopy() throws IOException {
     put(USERS, "maria\n");
@@ -137,7 +208,8 @@ final class InventoryTest {
     List<Path> odd =
         Stream.of("odd", "services/web/own/odd", "stacks/.state/wiki/odd").map(Path::of).toList();
     for (Path name : odd) {
-      put(name, "");
+      Files.createDirectories(root.resolve(name).resolveSibling(""));
+      Files.createFile(root.resolve(name));
     }
     put(Path.of("stacks/wiki/db/table"), "");
 

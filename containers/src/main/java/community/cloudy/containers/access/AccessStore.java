@@ -1,8 +1,10 @@
 package community.cloudy.containers.access;
 
+import community.cloudy.base.Mappers;
 import community.cloudy.base.SafeFile;
 import community.cloudy.base.state.ClosedFiles;
 import community.cloudy.base.state.StateFile;
+import community.cloudy.base.state.StateFormat;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;
@@ -23,6 +25,8 @@ import org.slf4j.LoggerFactory;
  * and backups may. Thread-safe.
  */
 public final class AccessStore {
+  private static final StateFormat<StackAccess> FORMAT =
+      StateFormat.json(Mappers.LENIENT, StackAccess.class);
   private static final Logger log = LoggerFactory.getLogger(AccessStore.class);
   private static final String ENDING = ".json";
   private static final int MAX_BYTES = 1 << 20;
@@ -64,10 +68,12 @@ public final class AccessStore {
   private void read(Path file) {
     String name = String.valueOf(file.getFileName());
     String stack = name.substring(0, name.length() - ENDING.length());
+    StackAccess closed = StackAccess.of(AccessRule.CLOSED);
     try {
-      stacks.put(stack, StackAccess.read(StateFile.text(file, MAX_BYTES).readExisting()));
+      stacks.put(stack, new StateFile<>(file, FORMAT, closed, MAX_BYTES).readExisting());
     } catch (IOException e) {
-      stacks.put(stack, StackAccess.of(AccessRule.CLOSED));
+      ClosedFiles.closeUnreadable(file, e);
+      stacks.put(stack, closed);
     }
   }
 

@@ -21,13 +21,13 @@ import community.cloudy.containers.stacks.Stacks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.DateTimeException;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.LocalTime;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -131,7 +131,10 @@ public final class Schedules {
     this.zone = zone;
     this.random = random;
     saver = new Saver(backups, room, clock, zone);
-    read();
+    for (Stored one : this.file.readOrClose(Schedules::parse).orElse(List.of())) {
+      entries.put(one.entry().schedule().stack(), one.entry());
+      attempts.put(one.entry().schedule().stack(), one.attempts());
+    }
     Set<String> before = new TreeSet<>(stacks.names());
     before.removeAll(entries.keySet());
     choices = Choices.read(file.resolveSibling(CHOICES), before);
@@ -387,7 +390,8 @@ public final class Schedules {
 
   /** Data that were set aside may yet be rejected, and must not come back as an ordinary backup. */
   private boolean hasDiverged(String stack) {
-    return stacks.relief().runsElsewhere(stack)
+    return stacks.queries().isReadable(stack)
+        && stacks.relief().runsElsewhere(stack)
         && backups
             .files()
             .about(backups.list().stream().filter(it -> it.stack().equals(stack)).limit(1).toList())
@@ -561,35 +565,31 @@ public final class Schedules {
     }
   }
 
-  private void read() {
-    try {
-      JsonNode root = file.read();
-      for (Map.Entry<String, JsonNode> field : root.properties()) {
-        JsonNode node = field.getValue();
-        attempts.put(field.getKey(), node.path("attempts").asInt());
-        Schedule schedule =
-            new Schedule(
-                field.getKey(),
-                text(node, "day").map(day -> DayOfWeek.valueOf(day.toUpperCase(Locale.ROOT))),
-                LocalTime.parse(node.path("at").asText()),
-                Instant.parse(node.path("since").asText()),
-                new Retention(
-                    node.path("daily").asInt(),
-                    node.path("weekly").asInt(),
-                    node.path("monthly").asInt()));
-        entries.put(
-            field.getKey(),
-            new Entry(
-                schedule,
-                text(node, "last").map(Instant::parse),
-                node.path("problem").asText(),
-                node.path("by_itself").asBoolean()));
-      }
-    } catch (IOException | DateTimeException | IllegalArgumentException e) {
-      LOG.error("Could not read {}: {}", file.path(), e.getMessage());
-      ClosedFiles.close(file.path());
-      entries.clear();
+  private record Stored(Entry entry, int attempts) {}
+
+  private static List<Stored> parse(JsonNode root) {
+    List<Stored> all = new ArrayList<>();
+    for (Map.Entry<String, JsonNode> field : root.properties()) {
+      JsonNode node = field.getValue();
+      Schedule schedule =
+          new Schedule(
+              field.getKey(),
+              text(node, "day").map(day -> DayOfWeek.valueOf(day.toUpperCase(Locale.ROOT))),
+              LocalTime.parse(node.path("at").asText()),
+              Instant.parse(node.path("since").asText()),
+              new Retention(
+                  node.path("daily").asInt(),
+                  node.path("weekly").asInt(),
+                  node.path("monthly").asInt()));
+      Entry entry =
+          new Entry(
+              schedule,
+              text(node, "last").map(Instant::parse),
+              node.path("problem").asText(),
+              node.path("by_itself").asBoolean());
+      all.add(new Stored(entry, node.path("attempts").asInt()));
     }
+    return all;
   }
 
   private static Optional<String> text(JsonNode node, String key) {

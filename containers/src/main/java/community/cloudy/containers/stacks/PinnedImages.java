@@ -52,9 +52,10 @@ public final class PinnedImages {
   /** Records the images of stacks that an earlier release took down; a start does so for others. */
   public void adoptStopped() {
     for (String name : store.names()) {
-      store
-          .unlessGone(name, () -> store.journal(name))
-          .filter(it -> !it.up() && it.applied() != 0 && ids(name, it.applied()).isEmpty())
+      StackStore.ifReadable(() -> store.journal(name))
+          .filter(it -> !it.up() && it.applied() != 0)
+          .flatMap(it -> StackStore.ifReadable(() -> ids(name, it.applied())))
+          .filter(Set::isEmpty)
           .ifPresent(any -> stacks.controllers().of(name).ifFree(versions(name)::adopt));
     }
   }

@@ -95,6 +95,7 @@ public final class Relief {
     if (System.nanoTime() - begun >= LAPSE.toNanos()) {
       stacks.names().stream()
           .filter(it -> !controllers.holds().isAnswered(it))
+          .filter(stacks.queries()::isReadable)
           .forEach(this::letGo);
     }
   }

@@ -103,6 +103,13 @@ public final class StackQueries {
     }
   }
 
+  /**
+   * Tells whether a stack's record can be read. Work on all stacks must go on past one that cannot.
+   */
+  public boolean isReadable(String name) {
+    return StackStore.ifReadable(() -> store.journal(name)).isPresent();
+  }
+
   /** Returns the folder of a stack; one that need not exist yet gets it. */
   public Path home(String name) {
     StackNames.check(name);

@@ -2,7 +2,6 @@ package community.cloudy.containers.stacks;
 
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException.Code;
-import community.cloudy.base.state.StateFile;
 import community.cloudy.containers.Mounted;
 import community.cloudy.containers.data.HostData;
 import community.cloudy.containers.data.HostWrites;
@@ -77,10 +76,15 @@ public final class StackStorage {
    * program before must not meet its data.
    *
    * @param root the folder of the stacks
+   * @param file the state file that was put back; any but a stack's record is left as it is
    */
-  public static void catchUp(Path root, String name) throws IOException {
+  public static void catchUp(Path root, Path file) throws IOException {
+    String name = String.valueOf(file.resolveSibling("").getFileName());
+    if (!file.equals(root.resolve(".state").resolve(name).resolve(StackStore.RECORD))) {
+      return;
+    }
     StackStore store = new StackStore(root);
-    long copied = store.state(name).resolve(StackStore.RECORD).toFile().lastModified();
+    long copied = file.toFile().lastModified();
     Optional<Integer> later = store.versions(name).appliedAfter(copied);
     if (later.isPresent()) {
       changeOffline(
@@ -96,11 +100,13 @@ public final class StackStorage {
     // The restored agent reports a damaged record, and does not start that stack.
     if (StackNames.isOne(name)
         && Files.exists(file)
-        && !StateFile.object(file, StackStore.MAX_RECORD).isDamaged()) {
+        && StackStore.ifReadable(() -> new StackStore(root).journal(name)).isPresent()) {
       UserPrincipal owner = Files.getOwner(file);
       new StackStore(root)
           .change(name, true, journal -> journal.with(change.apply(journal.state())));
-      Files.setOwner(file, owner);
+      if (!Files.getOwner(file).equals(owner)) {
+        Files.setOwner(file, owner);
+      }
       // They were the old box's.
       KnownVolumes.forget(file.resolveSibling(""));
     }
@@ -149,7 +155,7 @@ public final class StackStorage {
     for (String name : store.names()) {
       Set<Path> folders = new TreeSet<>(Set.of(docker));
       if (store.tenancy().owner(name).isEmpty()) {
-        store.unlessGone(name, () -> HostData.writable(lastRun(name))).ifPresent(folders::addAll);
+        StackStore.ifReadable(() -> HostData.writable(lastRun(name))).ifPresent(folders::addAll);
       }
       folders.stream()
           .map(Disks::real)

@@ -31,7 +31,7 @@ public final class Tenancy {
   private static final int LABEL_LENGTH = 12;
 
   private final StateFile<Stored> file;
-  private volatile Stored stored = new Stored(HostingOffer.OFF, List.of());
+  private volatile Stored stored;
   private volatile Optional<Host> host = Optional.empty();
   private volatile Optional<Message> failure = Optional.empty();
 
@@ -51,14 +51,25 @@ public final class Tenancy {
 
   /** Reads {@code file}. A damaged one is refused: tenants' stacks would run as the owner's. */
   public Tenancy(Path file) {
-    this.file =
-        new StateFile<>(
-            file, StateFormat.indentedJson(Mappers.LENIENT, Stored.class), stored, MAX_BYTES);
+    this.file = fileAt(file);
     try {
       stored = this.file.read();
     } catch (IOException e) {
       throw new TenantException(Code.STORAGE, Message.of("not-read", file, e));
     }
+  }
+
+  private static StateFile<Stored> fileAt(Path file) {
+    return new StateFile<>(
+        file,
+        StateFormat.indentedJson(Mappers.NON_NULL, Stored.class),
+        new Stored(HostingOffer.OFF, List.of()),
+        MAX_BYTES);
+  }
+
+  /** Tells whether {@code file} can be used, and closes it if not. */
+  public static boolean checkOrClose(Path file) {
+    return fileAt(file).readOrClose(it -> it).isPresent();
   }
 
   /** Sets what the node adds; until then no tenant's stack starts. */

@@ -126,6 +126,27 @@ final class EachNightIT {
   }
 
   @Test
+  void aDamagedStackStopsNoOtherBackup() throws IOException {
+    Path record = node.stacks().storage().stateFile("clock", "stack.json");
+    byte[] good = Files.readAllBytes(record);
+    Files.writeString(
+        state.resolve(Schedules.FILE),
+        "{\"clock\": {\"at\": \"03:00\", \"since\": \"%s\", \"daily\": 1}}".formatted(now));
+    Schedules schedules = ofNewNode();
+    pass(schedules, Duration.ZERO);
+    try {
+      Files.writeString(record, "{");
+      pass(schedules, Duration.ofDays(1));
+      node.stacks().pinnedImages().adoptStopped();
+    } finally {
+      Files.write(record, good);
+    }
+
+    assertThat(backups().list()).extracting(SavedStack::stack).containsExactly("wiki");
+    assertThat(schedules.list().get(0).problem()).contains("stack.json");
+  }
+
+  @Test
   void savesWhatHasDataUntilItIsTurnedOff() throws IOException {
     Schedules schedules = ofNewNode();
     pass(schedules, Duration.ZERO);

@@ -1,5 +1,7 @@
 package community.cloudy.base;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 
@@ -12,9 +14,12 @@ public final class Mappers {
   public static final ObjectMapper LENIENT =
       new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 
-  /** Ignores unknown fields, but no component of a record may be null. */
+  /** Ignores unknown fields, but no component of a record and no element may be null. */
   public static final ObjectMapper NON_NULL =
-      LENIENT.copy().enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
+      LENIENT
+          .copy()
+          .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
+          .setDefaultSetterInfo(JsonSetter.Value.forContentNulls(Nulls.FAIL));
 
   private Mappers() {}
 }

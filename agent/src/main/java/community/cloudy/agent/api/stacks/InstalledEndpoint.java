@@ -121,21 +121,26 @@ public final class InstalledEndpoint {
   private Optional<InstalledJson> ifThere(
       ContainerHost host, Stack stack, Map<String, Schedules.Entry> backups, Language language) {
     try {
-      return Optional.of(json(host, stack, backups, language));
+      Optional<InstalledApp> app =
+          stack.managed()
+              ? InstalledApp.among(host.stacks().appliedFiles(stack.name()).content())
+              : Optional.empty();
+      return Optional.of(json(host, stack, app, backups, language));
     } catch (StackException e) {
       if (e.reason() == RefusedException.Code.NOT_FOUND) {
         return Optional.empty();
       }
-      throw e;
+      // It is listed with its damaged file as its problem.
+      return Optional.of(json(host, stack, Optional.empty(), backups, language));
     }
   }
 
   private InstalledJson json(
-      ContainerHost host, Stack stack, Map<String, Schedules.Entry> backups, Language language) {
-    Optional<InstalledApp> app =
-        stack.managed()
-            ? InstalledApp.among(host.stacks().appliedFiles(stack.name()).content())
-            : Optional.empty();
+      ContainerHost host,
+      Stack stack,
+      Optional<InstalledApp> app,
+      Map<String, Schedules.Entry> backups,
+      Language language) {
     List<Container> containers =
         stack.services().orElse(List.of()).stream()
             .flatMap(service -> service.containers().stream())

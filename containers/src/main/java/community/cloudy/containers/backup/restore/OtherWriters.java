@@ -53,11 +53,13 @@ record OtherWriters(Engine engine, Stacks stacks, String stack) {
     return stacks.names().stream()
         .filter(name -> !name.equals(stack))
         .flatMap(
-            name ->
-                StackData.declared(
-                    stacks.storage().lastRun(name), name, stacks.queries().home(name))
-                    .stream())
+            name -> StackData.declared(stacks.storage().lastRun(name), name, home(name)).stream())
         .map(Place::source);
+  }
+
+  /** Without its record, all of a stack's folders count as shared. */
+  private Path home(String name) {
+    return stacks.queries().isReadable(name) ? stacks.queries().home(name) : stacks.work();
   }
 
   private Stream<String> ofContainers() {

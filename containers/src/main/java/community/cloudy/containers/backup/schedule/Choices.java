@@ -8,6 +8,7 @@ import community.cloudy.base.state.StateFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.slf4j.Logger;
@@ -38,14 +39,30 @@ public final class Choices {
   public static Choices read(Path file, Collection<String> before) {
     Choices choices = new Choices(file);
     if (choices.file.exists()) {
-      JsonNode root = choices.file.get();
-      root.path("off").forEach(name -> choices.off.add(name.asText()));
-      root.path("open").forEach(name -> choices.open.add(name.asText()));
+      choices
+          .file
+          .readOrClose(Choices::checked)
+          .ifPresent(
+              root -> {
+                root.path("off").forEach(name -> choices.off.add(name.asText()));
+                root.path("open").forEach(name -> choices.open.add(name.asText()));
+              });
     } else {
       choices.open.addAll(before);
       choices.write();
     }
     return choices;
+  }
+
+  private static JsonNode checked(JsonNode root) throws IOException {
+    for (String key : List.of("off", "open")) {
+      JsonNode names = root.path(key);
+      if (root.has(key)
+          && !(names.isArray() && names.valueStream().allMatch(JsonNode::isTextual))) {
+        throw new IOException(key + " is no list of names");
+      }
+    }
+    return root;
   }
 
   /** Tells whether a stack waits for an answer. */

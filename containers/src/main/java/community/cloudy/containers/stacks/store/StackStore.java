@@ -6,9 +6,11 @@ import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException.Code;
 import community.cloudy.base.SafeFile;
 import community.cloudy.base.state.StateFile;
+import community.cloudy.base.state.WatchedFolder;
 import community.cloudy.containers.FileTrouble;
 import community.cloudy.containers.access.AccessStore;
 import community.cloudy.containers.policy.Exceptions;
+import community.cloudy.containers.policy.PolicyException;
 import community.cloudy.containers.policy.Yaml;
 import community.cloudy.containers.policy.YamlWriter;
 import community.cloudy.containers.stacks.StackException;
@@ -145,11 +147,15 @@ public final class StackStore {
     Path journal = state(name).resolve(RECORD);
     try {
       // First, so that whoever misses one of its other files finds that the stack is gone.
-      Files.deleteIfExists(journal);
+      WatchedFolder.delete(
+          state(name),
+          () -> {
+            Files.deleteIfExists(journal);
+            new StackFolder(state(name)).delete();
+          });
     } catch (IOException e) {
       throw failed(Message.of("action-delete"), journal, e);
     }
-    new StackFolder(state(name)).delete();
   }
 
   /** Reads of a stack without its lock; empty if it is gone, or goes meanwhile. */
@@ -160,6 +166,15 @@ public final class StackStore {
       if (exists(name)) {
         throw e;
       }
+      return Optional.empty();
+    }
+  }
+
+  /** Reads of one stack among all; empty if it is gone or damaged, which is an issue of its own. */
+  public static <T> Optional<T> ifReadable(Supplier<T> reading) {
+    try {
+      return Optional.of(reading.get());
+    } catch (StackException | PolicyException e) {
       return Optional.empty();
     }
   }
@@ -235,7 +250,8 @@ public final class StackStore {
   }
 
   public boolean exists(String name) {
-    return Files.exists(state(name).resolve(RECORD));
+    Path file = state(name).resolve(RECORD);
+    return Files.exists(file) || WatchedFolder.expects(file);
   }
 
   public List<String> names() {
@@ -257,9 +273,11 @@ public final class StackStore {
     }
     Path file = state(name).resolve(RECORD);
     try {
-      ObjectNode json = StateFile.object(file, MAX_RECORD).readExisting();
-      return new LegacyMarkers(this, name)
-          .read(Mappers.LENIENT.treeToValue(json, Journal.class), json);
+      Map.Entry<Journal, ObjectNode> stored =
+          StateFile.object(file, MAX_RECORD)
+              .readExisting(
+                  json -> Map.entry(Mappers.LENIENT.treeToValue(json, Journal.class), json));
+      return new LegacyMarkers(this, name).read(stored.getKey(), stored.getValue());
     } catch (IOException e) {
       throw failed(Message.of("action-read"), file, e);
     }

@@ -1,10 +1,13 @@
 package community.cloudy.containers.stacks.store;
 
+import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import community.cloudy.base.Mappers;
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException.Code;
 import community.cloudy.base.SafeFile;
+import community.cloudy.base.state.StateFile;
+import community.cloudy.base.state.StateFormat;
 import community.cloudy.containers.stacks.ImagePin;
 import community.cloudy.containers.stacks.StackException;
 import community.cloudy.containers.stacks.StackFiles;
@@ -68,10 +71,10 @@ public final class Versions {
   public Version get(int number) {
     Path file = path(number).resolve("about.json");
     try {
-      About about = JSON.readValue(SafeFile.read(file, StackFiles.MAX_FILE), About.class);
-      return new Version(
-          number, Instant.parse(about.at()), about.by(), about.hash(), about.outcome());
-    } catch (IOException | java.time.DateTimeException e) {
+      return StateFile.of(file, About.class, new About("", "", "", ""))
+          .readExisting(
+              it -> new Version(number, Instant.parse(it.at()), it.by(), it.hash(), it.outcome()));
+    } catch (IOException e) {
       throw StackStore.failed(Message.of("action-read"), file, e);
     }
   }
@@ -131,9 +134,12 @@ public final class Versions {
   public List<ImagePin> images(int number) {
     Path file = path(number).resolve("images.json");
     try {
-      return Files.exists(file)
-          ? List.of(JSON.readValue(SafeFile.read(file, MAX_RUN), ImagePin[].class))
-          : List.of();
+      return new StateFile<>(
+              file,
+              StateFormat.json(Mappers.NON_NULL, new TypeReference<List<ImagePin>>() {}),
+              List.<ImagePin>of(),
+              MAX_RUN)
+          .read();
     } catch (IOException e) {
       throw StackStore.failed(Message.of("action-read"), file, e);
     }

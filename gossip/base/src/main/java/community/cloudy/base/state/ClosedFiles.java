@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.LoggerFactory;
 
 /**
  * The state files that were damaged when the agent started. {@link StateFile} neither reads nor
@@ -25,6 +26,13 @@ public final class ClosedFiles {
   /** Closes a file that is not safe to use without the damaged file {@code cause}. */
   public static void close(Path file, Path cause) {
     CAUSES.putIfAbsent(key(file), key(cause));
+  }
+
+  /** Closes a file that its reader has refused, and logs why. */
+  public static void closeUnreadable(Path file, Exception reason) {
+    LoggerFactory.getLogger(ClosedFiles.class)
+        .error("Could not read {}: {}", file, reason.getMessage());
+    close(file);
   }
 
   /** Tells whether the file is closed. */
@@ -54,7 +62,7 @@ public final class ClosedFiles {
     }
   }
 
-  private static Path key(Path file) {
+  static Path key(Path file) {
     return file.toAbsolutePath().normalize();
   }
 }

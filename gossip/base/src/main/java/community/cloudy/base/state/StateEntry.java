@@ -3,7 +3,8 @@ package community.cloudy.base.state;
 /**
  * Declares a file of the node's state, or a folder with all that is in it.
  *
- * @param path relative, with slashes. {@code *} stands for any part of a name but a leading dot.
+ * @param path relative, with slashes. One {@code *} in a name stands for any part of it but a
+ *     leading dot.
  * @param saved whether the node backup has it; if not, {@code path} is taken literally
  * @param required whether it counts as damaged when it is gone after it was written
  */
@@ -59,7 +60,10 @@ public record StateEntry(String path, Kind kind, Form form, boolean saved, boole
     return new StateEntry(path, kind, form, false, required);
   }
 
-  /** Returns it for a file that is never deleted, and whose loss would open access or lose data. */
+  /**
+   * Returns it for a file whose loss would open access or lose data. Only {@link
+   * WatchedFolder#delete} may delete it.
+   */
   public StateEntry asRequired() {
     return new StateEntry(path, kind, form, saved, true);
   }

@@ -2,7 +2,9 @@ package community.cloudy.base.state;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.base.Mappers;
+import community.cloudy.base.Message;
 import community.cloudy.base.SafeFile;
+import community.cloudy.base.state.StateFormat.Conversion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -43,9 +45,9 @@ public record StateFile<T>(Path path, StateFormat<T> format, T initial, int maxB
     return new StateFile<>(path, StateFormat.TEXT, "", maxBytes);
   }
 
-  /** Tells whether it was ever written. A closed file was, even if it is gone. */
+  /** Tells whether it was ever written. A closed or required file was, even if it is gone. */
   public boolean exists() {
-    return isClosed() || Files.exists(path);
+    return isClosed() || Files.exists(path) || WatchedFolder.expects(path);
   }
 
   /** Tells whether it is among the {@link ClosedFiles}. */
@@ -53,23 +55,60 @@ public record StateFile<T>(Path path, StateFormat<T> format, T initial, int maxB
     return ClosedFiles.has(path);
   }
 
-  /** Returns the content, and throws if it is unreadable, malformed or closed. */
+  /** Returns the content, and throws if it is unreadable, malformed, lost or closed. */
   public T read() throws IOException {
+    return read(it -> it);
+  }
+
+  /**
+   * Returns what {@code parser} makes of the same. What it refuses is damaged. It must change
+   * nothing, because the check of the state folder runs it too.
+   */
+  public <R> R read(Conversion<T, R> parser) throws IOException {
     try {
-      return readExisting();
+      return readExisting(parser);
     } catch (NoSuchFileException e) {
-      return initial;
+      if (WatchedFolder.expects(path)) {
+        throw new IOException(Message.of("state-damaged", path).toString(), e);
+      }
+      return parser.apply(initial);
     }
   }
 
   /** Returns the content of a file that must exist. */
   public T readExisting() throws IOException {
+    return readExisting(it -> it);
+  }
+
+  /** Parses it as {@link #read(Conversion)} does. */
+  public <R> R readExisting(Conversion<T, R> parser) throws IOException {
     ClosedFiles.requireOpen(path);
+    Conversion<byte[], R> reader =
+        bytes ->
+            parser.apply(
+                Optional.ofNullable(format.reader().apply(bytes))
+                    .orElseThrow(() -> new IOException("it has no value")));
+    boolean refused = false;
     try {
-      return Optional.ofNullable(format.reader().apply(SafeFile.read(path, maxBytes)))
-          .orElseThrow(() -> new IOException("it has no value"));
+      byte[] content = SafeFile.read(path, maxBytes);
+      refused = true;
+      R value = reader.apply(content);
+      refused = false;
+      return value;
     } catch (IllegalArgumentException | DateTimeException e) {
       throw new IOException(e.getMessage(), e);
+    } finally {
+      WatchedFolder.noteRead(path, reader, refused);
+    }
+  }
+
+  /** Parses a decision that is read once. If that fails, it closes the file and returns nothing. */
+  public <R> Optional<R> readOrClose(Conversion<T, R> parser) {
+    try {
+      return Optional.of(read(parser));
+    } catch (IOException e) {
+      ClosedFiles.closeUnreadable(path, e);
+      return Optional.empty();
     }
   }
 

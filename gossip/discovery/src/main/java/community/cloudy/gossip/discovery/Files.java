@@ -70,8 +70,7 @@ final class Files {
     try {
       return reading.read();
     } catch (IOException e) {
-      log.error("Could not read {}: {}", folder.resolve(file), e.getMessage());
-      ClosedFiles.close(folder.resolve(file));
+      ClosedFiles.closeUnreadable(folder.resolve(file), e);
       return none;
     }
   }

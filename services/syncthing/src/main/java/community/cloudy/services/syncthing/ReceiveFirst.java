@@ -8,7 +8,6 @@ import community.cloudy.base.state.StateFile;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -87,14 +86,16 @@ final class ReceiveFirst {
   ReceiveFirst(Path file, InstantSource clock) {
     this.file = file;
     this.clock = clock;
-    if (Files.exists(file)) {
+    if (StateFile.object(file, MOST).exists()) {
       try {
-        SortedMap<String, Held> all = new TreeMap<>();
-        StateFile.object(file, MOST)
-            .read()
-            .properties()
-            .forEach(one -> all.put(one.getKey(), Held.of(one.getValue())));
-        held = all;
+        held =
+            StateFile.object(file, MOST)
+                .read(
+                    json -> {
+                      SortedMap<String, Held> all = new TreeMap<>();
+                      json.forEachEntry((id, one) -> all.put(id, Held.of(one)));
+                      return all;
+                    });
       } catch (IOException e) {
         throw new ServiceException(Code.FAILED, Message.of("not-read", file, e), e);
       }

@@ -97,8 +97,8 @@ public final class WebModule implements ServiceModule<WebSettings, WebInstance> 
   public List<StateEntry> state() {
     return List.of(
         decision("own/access.json", JSON).asRequired(),
-        decision("own/access/*.json", JSON),
-        decision("own/lodgers.json", JSON),
+        decision("own/access/*.json", JSON).asRequired(),
+        decision("own/lodgers.json", JSON).asRequired(),
         decision("own/login.key", LINES),
         decision("own/key.pem", LINES),
         decision("own/lodgers.pem", LINES),

@@ -36,7 +36,9 @@ public final class StateFile<T extends Record> {
   static {
     // What an older version did not write yet.
     for (Class<?> type : List.of(List.class, Map.class, String.class)) {
-      MAPPER.configOverride(type).setSetterInfo(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY));
+      MAPPER
+          .configOverride(type)
+          .setSetterInfo(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY, Nulls.FAIL));
     }
   }
 
