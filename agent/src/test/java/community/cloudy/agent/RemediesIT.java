@@ -104,6 +104,11 @@ final class RemediesIT {
 
     assertThat(remedy("check-failed")).isEmpty();
     assertThat(node.run("doctor").output()).contains("album/stack.json");
+
+    bash.said("rm state/stacks/.state/notes/stack.json");
+    assertThat(node.run("doctor").output())
+        .containsIgnoringWhitespaces("state restore stacks/.state/notes/stack.json");
+    assertThat(node.run("backup", "status").output()).contains("notes");
   }
 
   private void ofTheNode() throws Exception {

@@ -1,6 +1,7 @@
 package community.cloudy.agent.state;
 
 import community.cloudy.base.SafeFile;
+import community.cloudy.base.state.GoodCopy;
 import community.cloudy.base.state.StateEntry;
 import community.cloudy.base.state.WatchedFolder;
 import community.cloudy.gossip.discovery.store.Sha256;
@@ -10,7 +11,6 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFileAttributeView;
-import java.util.Arrays;
 
 /**
  * The last good copy of each checked decision and identity file. Only a person puts one back: it
@@ -26,8 +26,12 @@ public record GoodCopies(Inventory inventory) {
   }
 
   /** Returns where the agent notes the hash of content that the file's reader has refused. */
-  private Path refusal(Path name) {
-    return Path.of(of(name) + ".refused");
+  private GoodCopy refusal(Path name) {
+    return copy(Path.of(name + ".refused"));
+  }
+
+  GoodCopy copy(Path name) {
+    return new GoodCopy(of(name), StateCheck.MAX_BYTES);
   }
 
   /** Tells whether a file is the same as its copy. */
@@ -43,35 +47,26 @@ public record GoodCopies(Inventory inventory) {
     } else if (!isCurrent(name)) {
       byte[] content = SafeFile.read(file, StateCheck.MAX_BYTES);
       if (new StateCheck(inventory).isIntact(name, entry, content)) {
-        write(of(name), content);
+        copy(name).keep(content);
       }
     }
-    boolean unused = refusal(name).toFile().delete();
+    boolean unused = refusal(name).path().toFile().delete();
   }
 
   /** Lets commands, which do not run a file's reader, know that it has refused the file. */
   void noteRefusal(Path name, WatchedFolder folder) throws IOException {
     byte[] content = SafeFile.read(inventory.root().resolve(name), StateCheck.MAX_BYTES);
-    if (!hasRefusal(name, content) && folder.refuses(name, content)) {
-      write(refusal(name), hash(content));
+    if (folder.refuses(name, content)) {
+      refusal(name).keep(hash(content));
     }
   }
 
   boolean hasRefusal(Path name, byte[] content) {
-    try {
-      return Arrays.equals(SafeFile.read(refusal(name), StateCheck.MAX_BYTES), hash(content));
-    } catch (IOException e) {
-      return false;
-    }
+    return refusal(name).has(hash(content));
   }
 
   private static byte[] hash(byte[] content) {
     return Sha256.begin().digest(content);
-  }
-
-  private static void write(Path file, byte[] content) throws IOException {
-    SafeFile.createFolder(file.resolveSibling(""));
-    SafeFile.write(file, content, "rw-------");
   }
 
   /** Tells whether a file has a copy that is itself intact. */

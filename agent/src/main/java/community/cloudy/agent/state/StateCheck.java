@@ -115,7 +115,7 @@ public record StateCheck(Inventory inventory) {
           case PEM ->
               text.contains("-----END ")
                   && text.lastIndexOf("-----") > text.lastIndexOf("-----END ");
-          case LINES -> text.endsWith("\n") || !isCut(name, text);
+          case LINES -> !new GoodCopies(inventory).copy(name).isCutTo(content);
           case TEXT, UNCHECKED -> true;
         };
   }
@@ -125,21 +125,6 @@ public record StateCheck(Inventory inventory) {
       JsonToken first = parser.nextToken();
       parser.skipChildren();
       return first != null && first.isStructStart();
-    } catch (IOException e) {
-      return false;
-    }
-  }
-
-  /** People may delete whole lines, and their editor may drop the last line break. */
-  private boolean isCut(Path name, String text) {
-    try {
-      String good =
-          new String(
-              SafeFile.read(new GoodCopies(inventory).of(name), MAX_BYTES),
-              StandardCharsets.ISO_8859_1);
-      return good.length() > text.length()
-          && good.startsWith(text)
-          && good.charAt(text.length()) != '\n';
     } catch (IOException e) {
       return false;
     }

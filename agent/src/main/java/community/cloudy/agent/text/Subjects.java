@@ -46,6 +46,7 @@ public final class Subjects {
       case "router" -> Message.of("subject-router");
       case "service" -> Message.of("subject-service");
       case "stack" -> Message.of("subject-stack");
+      case "state" -> Message.of("subject-state");
       case "test" -> Message.of("subject-test");
       case "tunnel" -> Message.of("subject-tunnel");
       default -> Message.EMPTY;

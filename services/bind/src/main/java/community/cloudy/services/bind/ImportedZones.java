@@ -77,7 +77,12 @@ record ImportedZones(Path folder) {
       return List.of();
     }
     try (var entries = Files.list(of)) {
-      return entries.filter(file -> file.toString().endsWith(ENDING)).sorted().toList();
+      return entries
+          .map(LastGood::originalOf)
+          .distinct()
+          .filter(file -> file.toString().endsWith(ENDING))
+          .sorted()
+          .toList();
     }
   }
 
@@ -117,7 +122,7 @@ record ImportedZones(Path folder) {
     boolean was = false;
     for (View view : View.values()) {
       was |= Files.deleteIfExists(file(zone, view));
-      Files.deleteIfExists(LastGood.copyOf(file(zone, view)));
+      was |= Files.deleteIfExists(LastGood.copyOf(file(zone, view)));
     }
     return was;
   }

@@ -136,7 +136,7 @@ final class ImportIT {
   }
 
   @Test
-  void anEmptiedZoneFileKeepsItsLastGoodVersion() throws IOException {
+  void anEmptiedCutOrDeletedZoneFileKeepsItsLastGoodVersion() throws IOException {
     Bind bind = bed.ready("");
     imported(bind, FILE.formatted(4), true);
     try (Stream<Path> files = Files.walk(folder.resolve("imported"))) {
@@ -150,5 +150,15 @@ final class ImportIT {
     assertThat(bind.issues()).extracting(Issue::code).containsExactly("input-stale");
     imported(bind, FILE.formatted(5), true);
     assertThat(bind.issues()).isEmpty();
+
+    Path file = folder.resolve("imported/both/mill.test.zone");
+    String whole = Files.readString(file);
+    Files.writeString(file, whole.substring(0, whole.length() - 5));
+    bind.readAgain();
+    assertThat(bind.issues()).extracting(Issue::code).containsExactly("input-stale");
+    Files.delete(file);
+    bind.readAgain();
+    assertThat(bind.issues()).extracting(Issue::code).containsExactly("input-stale");
+    assertThat(bed.dig("web.mill.test", "A")).containsExactly("10.1.2.5");
   }
 }

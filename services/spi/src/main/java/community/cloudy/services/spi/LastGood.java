@@ -2,13 +2,14 @@ package community.cloudy.services.spi;
 
 import community.cloudy.base.Message;
 import community.cloudy.base.SafeFile;
+import community.cloudy.base.state.GoodCopy;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Arrays;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,6 +50,11 @@ public final class LastGood {
     }
   }
 
+  /** Returns the file that a copy is of; any other path as it is. */
+  public static Path originalOf(Path path) {
+    return Path.of(path.toString().replaceFirst("\\.last-good$", ""));
+  }
+
   /** Returns where {@link #read} keeps the last good version of a file. */
   public static Path copyOf(Path file) {
     return file.resolveSibling(file.getFileName() + ".last-good");
@@ -63,12 +69,17 @@ public final class LastGood {
     try {
       byte[] content = SafeFile.read(file, limit);
       requireEntries(content.length, String.valueOf(file.getFileName()));
+      if (new GoodCopy(copy, limit).isCutTo(content)) {
+        throw new ServiceException(
+            ServiceException.Code.INVALID, Message.of("input-cut", file.getFileName()));
+      }
       T parsed = parser.parse(content);
       keep(copy, content, limit);
       succeeded();
       return parsed;
     } catch (IOException | IllegalArgumentException | ServiceException e) {
-      failed(Message.from(e));
+      failed(
+          e instanceof NoSuchFileException ? Message.of("input-missing", file) : Message.from(e));
       if (!Files.exists(copy)) {
         throw e;
       }
@@ -84,10 +95,7 @@ public final class LastGood {
    */
   public static void keep(Path copy, byte[] content, int limit) {
     try {
-      if (!Files.exists(copy) || !Arrays.equals(SafeFile.read(copy, limit), content)) {
-        SafeFile.createFolder(copy.resolveSibling(""));
-        SafeFile.write(copy, content, "rw-------");
-      }
+      new GoodCopy(copy, limit).keep(content);
     } catch (IOException e) {
       log.warn("Could not keep a copy file={} reason={}", copy, e.getMessage());
     }

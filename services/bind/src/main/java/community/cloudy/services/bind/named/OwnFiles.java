@@ -24,6 +24,7 @@ import java.security.MessageDigest;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashSet;
@@ -152,7 +153,20 @@ public record OwnFiles(
         return Optional.of(replacing(file.getKey(), Message.uncoded(complaint)));
       }
     }
-    return Optional.empty();
+    // BIND blames the main file for one that ends within a statement.
+    return used.entrySet().stream()
+        .filter(
+            it ->
+                complaint.contains(ConfigFiles.MAIN + ":")
+                    && differsFromCopy(it.getKey(), it.getValue()))
+        .map(Map.Entry::getKey)
+        .sorted()
+        .findFirst()
+        .map(key -> replacing(key, Message.uncoded(complaint)));
+  }
+
+  private boolean differsFromCopy(String key, Path file) {
+    return unusedCopy(key).filter(it -> !Arrays.equals(content(it), content(file))).isPresent();
   }
 
   /** Returns the same with something else that is wrong with them. */
