@@ -13,8 +13,7 @@ def has(box: Host, module: str) -> bool:
     return f"cloudy-services-{module}-" in box.sh("ls /mnt/lib")
 
 
-def join(lab: Lab, trees: list[Path]) -> list[Host]:
-    switch = lab.host("switch")
+def join(lab: Lab, switch: Host, trees: list[Path]) -> list[Host]:
     make_switch(switch, "10.138.0.254")
     boxes = [lab.host("today"), *(lab.host(f"release{i + 1}", tree) for i, tree in enumerate(trees))]
     for number, box in enumerate(boxes):
@@ -54,9 +53,29 @@ def watch(box: Host, other: Host) -> None:
     until(f"{other.name} watches {box.name}", lambda: other.sh(f"cloudy watch allow {box.name}"))
 
 
+def upgrade(old: Host, today: Host, switch: Host) -> None:
+    """The agreements outlast the upgrade of the other node, and an ending then reaches it."""
+    old.cut_power()
+    old.tree = today.tree
+    old.power_on()
+    plug(old, switch, old.ip)
+    old.start_agent()
+    for box, other in ((old, today), (today, old)):
+        stored = f"{other.name}: has copies of all"
+        until(f"{box.name} still stores its backups", lambda: stored in box.sh("cloudy copies now || true"))
+
+    def states() -> list[str]:
+        return [it["state"] for it in old.api("/v1/agreements")["agreements"]]
+
+    until("copies and watch are still granted both ways", lambda: states() == ["granted"] * 4)
+    today.sh(f"cloudy agreements end {old.name}")
+    until("and end at both nodes", lambda: states() == ["ended"] * 4)
+
+
 def run(lab: Lab, trees: list[Path], passed: list[str]) -> None:
     """Checks both directions, with the modules' own commands and ports."""
-    today, *released = join(lab, trees)
+    switch = lab.host("switch")
+    today, *released = join(lab, switch, trees)
     for old in released:
         for check in (discovery, *(it for it in (copies, watch) if has(old, it.__name__))):
             check(today, old)
@@ -64,3 +83,6 @@ def run(lab: Lab, trees: list[Path], passed: list[str]) -> None:
             if check is not discovery:
                 until("it is among the agreements", lambda: agreed(today, old, check.__name__, "granted"))
             passed.append(f"{old.name} {check.__name__}")
+        if has(old, "watch"):
+            upgrade(old, today, switch)
+            passed.append(f"{old.name} upgrade")

@@ -131,7 +131,16 @@ final class AgreementsIT {
     says(attic, "agreements", "backup +you +granted +room 6g");
     says(attic, "agreements ask cellar copies --room 9g", "until cellar agrees");
     says(cellar, "copies refuse attic", "attic");
-    says(cellar, "agreements", "^(?s)(?!.*9g).*copies +them +granted .* room 6g");
+    says(cellar, "agreements", "^(?s)(?!.*asked).*copies +them +granted .* room 6g");
+    says(
+        attic,
+        "agreements",
+        "(?s)copies +you +granted .* room 6g.*copies +you +refused .* room 9g");
+
+    says(cellar, "watch refuse attic", "attic");
+    says(attic, "agreements", "watch +you +ended");
+    says(cellar, "watch allow attic", "attic +is watched");
+    says(attic, "agreements", "watch +you +granted");
 
     cellar.run("module", "stop", "watch");
     assertThat(cellar.run("agreements", "end", "attic").output())

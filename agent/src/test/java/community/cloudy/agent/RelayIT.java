@@ -173,6 +173,12 @@ final class RelayIT {
       does(mill, "relay allow " + SHOP);
       does(tower, "relay refuse " + SHOP);
       assertThat(shop(TOWER)).startsWith("curl: ");
+      await()
+          .atMost(SOON)
+          .untilAsserted(
+              () ->
+                  assertThat(attic.run("agreements").output())
+                      .containsPattern("tower +relay +you +ended +" + SHOP));
       assertThat(curl(TOWER, "-I https://" + LOGIN + "/.cloudy/login")).startsWith("HTTP/");
       does(tower, "module disable relay");
       assertThat(shop(TOWER + "," + MILL)).as("the second takes over").contains("Bread");

@@ -18,6 +18,7 @@ import community.cloudy.services.spi.peer.Agreement.Direction;
 import community.cloudy.services.spi.peer.Agreement.State;
 import community.cloudy.services.spi.peer.AgreementHandler;
 import community.cloudy.services.spi.peer.Agreements;
+import community.cloudy.services.spi.peer.OwnRequests;
 import community.cloudy.services.spi.peer.PeerRoute;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -29,7 +30,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Carries out what the owner decides. Thread-safe; methods block while modules act. */
-public final class AgreementDecisions {
+public final class AgreementDecisions implements AgreementExchange.Owner {
 
   private static final String SET_UP = "set_up.";
   private static final String DONE = "done.";
@@ -55,8 +56,8 @@ public final class AgreementDecisions {
     }
   }
 
-  /** Tells whether the nodes themselves exchange requests of this kind. */
-  boolean isExchanged(String kind) {
+  @Override
+  public boolean needsNoHandler(String kind) {
     return kind.equals(Agreement.BACKUP)
         || kind.equals(Agreement.TUNNEL)
         || modules.all().stream()
@@ -65,7 +66,8 @@ public final class AgreementDecisions {
             .anyMatch(it -> it.callers() == PeerRoute.Callers.AGREED);
   }
 
-  private Optional<AgreementHandler> handler(String kind) {
+  @Override
+  public Optional<AgreementHandler> handler(String kind) {
     return modules
         .running(kind)
         .map(it -> it.instance() instanceof AgreementHandler handler ? handler : null);
@@ -87,7 +89,7 @@ public final class AgreementDecisions {
             .max(Comparator.comparing(called::equals))
             .orElseThrow(
                 () -> new ServiceException(Code.NOT_FOUND, Message.of("peer-unknown", called)));
-    if (!isExchanged(kind)) {
+    if (!needsNoHandler(kind)) {
       requireHandler(kind).request(node, terms);
       return;
     }
@@ -108,12 +110,18 @@ public final class AgreementDecisions {
         .ifPresentOrElse(it -> askNewTerms(it, terms), () -> store.ask(kind, node, terms));
   }
 
-  /** Only the parts that have those terms ask again, so the other owner gets one request. */
+  /** The terms of a backup agreement are those of its parts, and a tunnel's are fixed. */
   private void askNewTerms(Agreement granted, Map<String, String> terms) {
+    if (!List.of(Agreement.BACKUP, Agreement.TUNNEL).contains(granted.kind())) {
+      OwnRequests requests = new OwnRequests(store, granted.kind());
+      requests.ask(requests.to(granted.node(), "").withTerms(terms));
+      return;
+    }
     List<Agreement> parts =
         store.all().stream()
             .filter(it -> isPart(it, granted) && granted.notes().containsKey(DONE + it.kind()))
-            .filter(it -> !Collections.disjoint(it.terms().keySet(), terms.keySet()))
+            .filter(
+                it -> !it.amends() && !Collections.disjoint(it.terms().keySet(), terms.keySet()))
             .toList();
     if (parts.isEmpty()) {
       throw new ServiceException(
@@ -131,8 +139,10 @@ public final class AgreementDecisions {
                 it ->
                     it.state() == State.ASKED
                         || (it.state() == State.REFUSED
+                            && !it.amends()
+                            && !it.notes().containsKey(Agreement.CLOSED_THERE)
                             && !which.kind().isEmpty()
-                            && !isExchanged(it.kind())))
+                            && !needsNoHandler(it.kind())))
             .toList();
     if (asked.isEmpty()) {
       throw new ServiceException(Code.NOT_FOUND, Message.of("agreement-not-asked", which.node()));
@@ -146,11 +156,15 @@ public final class AgreementDecisions {
 
   private void grant(Agreement request) {
     Agreement granted = request.with(State.GRANTED).withNote(Agreement.END_OWED, "");
-    if (!isExchanged(request.kind())) {
+    if (!needsNoHandler(request.kind())) {
       requireHandler(request.kind()).grant(granted);
-      if (!request.notes().containsKey(Agreement.NEW_TERMS)) {
-        store.put(granted);
+      boolean isStored = store.find(request).map(Agreement::granted).orElse(request.amends());
+      if (!isStored) {
+        store.grant(granted);
       }
+      return;
+    } else if (request.amends()) {
+      store.grant(granted);
       return;
     }
     if (request.kind().equals(Agreement.TUNNEL)) {
@@ -166,14 +180,14 @@ public final class AgreementDecisions {
    */
   public synchronized void end(Selection which) {
     List<Agreement> open =
-        store.all().stream().filter(it -> which.matches(it) && it.open()).toList();
+        store.all().stream().filter(it -> which.matches(it) && it.pursued()).toList();
     if (open.isEmpty()) {
       throw new ServiceException(Code.NOT_FOUND, Message.of("agreement-none", which.node()));
     }
     List<RefusedException> failures = new ArrayList<>();
     for (Agreement one : open) {
       try {
-        store.find(one).filter(Agreement::open).ifPresent(this::end);
+        store.find(one).filter(Agreement::pursued).ifPresent(this::end);
       } catch (RefusedException e) {
         failures.add(e);
       }
@@ -183,20 +197,18 @@ public final class AgreementDecisions {
     }
   }
 
-  synchronized void end(Agreement one) {
-    boolean isRefusal = one.direction() == Direction.INCOMING && !one.granted();
-    Agreement closed =
-        one.with(isRefusal ? State.REFUSED : State.ENDED).withNote(Agreement.AUTOMATIC, "");
-    if (one.notes().containsKey(Agreement.REQUEST_ID)) {
-      store.put(closed.withNote(Agreement.UNSENT, "yes"));
-      store.all().stream()
-          .filter(it -> it.open() && isPart(it, one) && one.notes().containsKey(DONE + it.kind()))
-          .forEach(this::end);
-      return;
-    }
-    Optional<AgreementHandler> handler = handler(one.kind());
+  @Override
+  public synchronized void end(Agreement one) {
+    boolean hasHandler = !one.amends() && !needsNoHandler(one.kind());
+    Optional<AgreementHandler> handler = handler(one.kind()).filter(any -> hasHandler);
     handler.ifPresent(it -> it.end(one));
-    store.update(one, any -> closed.withNote(Agreement.END_OWED, handler.isPresent() ? "" : "yes"));
+    if (hasHandler && handler.isEmpty()) {
+      store.update(one, it -> it.withNote(Agreement.END_OWED, "yes"));
+    }
+    store.end(one);
+    store.all().stream()
+        .filter(it -> it.pursued() && isPart(it, one) && one.notes().containsKey(DONE + it.kind()))
+        .forEach(this::end);
   }
 
   private static boolean isPart(Agreement part, Agreement backup) {
@@ -253,8 +265,7 @@ public final class AgreementDecisions {
       }
       if (one.direction() == Direction.INCOMING
           && one.state() == State.ASKED
-          && (one.notes().containsKey(Agreement.REQUEST_ID)
-              || one.notes().containsKey(Agreement.NEW_TERMS))) {
+          && (needsNoHandler(one.kind()) || one.amends())) {
         issues.add(
             Issue.warning(
                     "agreement " + one.node() + " " + one.kind(),
@@ -308,8 +319,14 @@ public final class AgreementDecisions {
   private static Agreement withTermsOf(Agreement backup, Agreement part) {
     Map<String, String> terms = new TreeMap<>(backup.terms());
     terms.keySet().retainAll(part.terms().keySet());
-    return Agreement.incoming(part.kind(), part.node(), part.key(), part.subject())
-        .withTerms(terms)
-        .withNote(Agreement.NEW_TERMS, part.notes().getOrDefault(Agreement.NEW_TERMS, ""));
+    return new Agreement(
+        part.kind(),
+        part.direction(),
+        part.node(),
+        part.key(),
+        part.subject(),
+        part.state(),
+        terms,
+        part.notes());
   }
 }

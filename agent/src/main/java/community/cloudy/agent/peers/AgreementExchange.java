@@ -6,6 +6,7 @@ import community.cloudy.services.spi.json.Json;
 import community.cloudy.services.spi.peer.Agreement;
 import community.cloudy.services.spi.peer.Agreement.Direction;
 import community.cloudy.services.spi.peer.Agreement.State;
+import community.cloudy.services.spi.peer.AgreementHandler;
 import community.cloudy.services.spi.peer.Agreements;
 import community.cloudy.services.spi.peer.Peer;
 import community.cloudy.services.spi.web.Exchange;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,22 +27,45 @@ import org.slf4j.LoggerFactory;
  */
 final class AgreementExchange {
   static final String PATH = "/1/agreement";
+
+  /**
+   * For modules' kinds and new terms, which older releases would refuse or misread at the first.
+   */
+  static final String SUBJECT_PATH = "/2/agreement";
+
   static final String NEWS_PATH = "/1/agreement-news";
 
   private static final Logger log = LoggerFactory.getLogger(AgreementExchange.class);
   private static final int MOST_UNANSWERED = 200;
   private static final long PENDING_NANOS = TimeUnit.SECONDS.toNanos(10);
+  private static final long RETRY_NANOS = TimeUnit.MINUTES.toNanos(1);
   private static final long GRANTED_NANOS = TimeUnit.MINUTES.toNanos(10);
 
   private final Agreements store;
-  private final AgreementDecisions decisions;
-  private final NodeCalls calls;
+  private final Owner owner;
+  private final Transport transport;
   private final Map<Agreement, Long> sentAt = new ConcurrentHashMap<>();
+  private final Map<String, Object> sending = new ConcurrentHashMap<>();
 
-  AgreementExchange(Agreements store, AgreementDecisions decisions, NodeCalls calls) {
+  /** What acts on agreements at this node. */
+  interface Owner {
+    /** Tells whether the node itself carries out this kind. Only a new request reopens those. */
+    boolean needsNoHandler(String kind);
+
+    Optional<AgreementHandler> handler(String kind);
+
+    void end(Agreement agreement);
+  }
+
+  /** Posts to another node. */
+  interface Transport {
+    JsonNode post(String node, String path, JsonNode body) throws IOException;
+  }
+
+  AgreementExchange(Agreements store, Owner owner, Transport transport) {
     this.store = store;
-    this.decisions = decisions;
-    this.calls = calls;
+    this.owner = owner;
+    this.transport = transport;
   }
 
   private static String id(Agreement agreement) {
@@ -51,6 +76,8 @@ final class AgreementExchange {
     ObjectNode json =
         Json.object()
             .put("kind", agreement.kind())
+            .put("subject", agreement.subject())
+            .put("detail", agreement.note(Agreement.DETAIL))
             .put("id", id(agreement))
             .put("state", agreement.state().name());
     ObjectNode terms = json.putObject("terms");
@@ -70,7 +97,39 @@ final class AgreementExchange {
         .withNote(Agreement.REQUEST_ID, id);
   }
 
+  private static String word(JsonNode json, String name) {
+    String word = json.path(name).asText();
+    if (!word.matches("[A-Za-z0-9_.+-]{0,255}")) {
+      throw new IllegalArgumentException("an agreement is out of bounds");
+    }
+    return word;
+  }
+
   void answer(Peer caller, Exchange exchange) throws IOException {
+    Optional<JsonNode> answer = answer(caller, NodeCalls.read(exchange.text()));
+    if (answer.isPresent()) {
+      NodeCalls.answer(exchange, answer.get());
+    } else {
+      exchange.answer(503, "cannot take this request now");
+    }
+  }
+
+  Optional<JsonNode> answer(Peer caller, JsonNode json) {
+    Agreement theirs =
+        read(
+                json,
+                Agreement.incoming(
+                    word(json, "kind"),
+                    caller.name(),
+                    caller.key().fingerprint(),
+                    word(json, "subject")))
+            .withNote(Agreement.DETAIL, word(json, "detail"));
+    return receive(withStoredKey(theirs))
+        .map(it -> write(it.withNote(Agreement.REQUEST_ID, id(theirs))));
+  }
+
+  /** Answers at the first path, whose callers expect a refusal of a kind that is not known. */
+  void answerPlain(Peer caller, Exchange exchange) throws IOException {
     JsonNode json = NodeCalls.read(exchange.text());
     Agreement theirs =
         read(
@@ -78,30 +137,113 @@ final class AgreementExchange {
             Agreement.incoming(
                 json.path("kind").asText(), caller.name(), caller.key().fingerprint(), ""));
     Agreement answer =
-        decisions.isExchanged(theirs.kind()) ? receive(theirs) : theirs.with(State.REFUSED);
+        isPlain(theirs) ? receive(theirs).orElse(theirs) : theirs.with(State.REFUSED);
     NodeCalls.answer(exchange, write(answer.withNote(Agreement.REQUEST_ID, id(theirs))));
   }
 
+  private boolean isPlain(Agreement one) {
+    return one.subject().isEmpty() && owner.needsNoHandler(one.kind());
+  }
+
+  /** Older releases stored some grants by the node's name alone. */
+  private Agreement withStoredKey(Agreement one) {
+    Agreement byName =
+        new Agreement(
+            one.kind(),
+            one.direction(),
+            one.node(),
+            "",
+            one.subject(),
+            one.state(),
+            one.terms(),
+            one.notes());
+    return store.find(byName.amended()).isPresent() ? byName : one;
+  }
+
   /** Nothing that the caller says can make it granted. */
-  private synchronized Agreement receive(Agreement theirs) {
+  private Optional<Agreement> receive(Agreement theirs) {
+    if (theirs.state() == State.ENDED || (isPlain(theirs) && !theirs.open())) {
+      store
+          .find(theirs)
+          .filter(Agreement::open)
+          .filter(
+              it -> List.of("", theirs.note(Agreement.DETAIL)).contains(it.note(Agreement.DETAIL)))
+          .ifPresent(this::withdrawn);
+      return Optional.of(theirs);
+    }
+    return admit(theirs).flatMap(this::merge);
+  }
+
+  private void withdrawn(Agreement ours) {
+    if (isPlain(ours)) {
+      owner.end(ours);
+    } else {
+      store.end(ours);
+      store.update(ours, it -> it.with(State.ENDED).withNote(Agreement.CLOSED_THERE, "yes"));
+    }
+  }
+
+  private Optional<Agreement> admit(Agreement theirs) {
+    if (owner.needsNoHandler(theirs.kind())) {
+      boolean isFixed = List.of(Agreement.BACKUP, Agreement.TUNNEL).contains(theirs.kind());
+      return Optional.of(theirs).filter(it -> isPlain(isFixed ? it : it.amended()));
+    }
+    // While its module is off, only what was admitted before is answered.
+    return owner
+        .handler(theirs.kind())
+        .map(it -> it.admit(theirs))
+        .orElseGet(
+            () ->
+                store.find(theirs).filter(it -> id(it).equals(id(theirs)) && !reopens(theirs, it)));
+  }
+
+  private synchronized Optional<Agreement> merge(Agreement theirs) {
     Optional<Agreement> ours = store.find(theirs);
-    if (!theirs.open()) {
-      ours.filter(Agreement::open).ifPresent(decisions::end);
-      return theirs;
-    } else if (ours.filter(it -> it.granted() || id(it).equals(id(theirs))).isPresent()) {
-      return ours.get();
-    } else if (theirs.granted()) {
-      return theirs.with(State.ENDED);
+    if (theirs.amends()) {
+      Optional<Agreement> base = store.find(theirs.amended()).filter(Agreement::granted);
+      if (base.isEmpty()) {
+        return Optional.of(theirs.with(State.ENDED));
+      } else if (base.get().note(Agreement.AMENDED_BY).equals(id(theirs))) {
+        return base;
+      }
+    }
+    if (isPlain(theirs)
+        && theirs.granted()
+        && ours.filter(it -> it.granted() || id(it).equals(id(theirs))).isEmpty()) {
+      return Optional.of(theirs.with(State.ENDED));
+    } else if (ours.isPresent()) {
+      store.update(
+          theirs,
+          it -> reopens(theirs, it) ? theirs : it.withNote(Agreement.REQUEST_ID, id(theirs)));
+    } else if (!theirs.open()) {
+      return Optional.of(theirs);
     } else if (store.all().stream().filter(it -> it.state() == State.ASKED).count()
         < MOST_UNANSWERED) {
-      store.put(theirs);
+      // A module's grant of which this node has no record is a request again.
+      store.putIfAbsent(theirs.with(State.ASKED));
     }
-    return theirs;
+    return store.find(theirs);
+  }
+
+  /**
+   * A refusal without an id may answer this very request, which an older protocol brought first.
+   */
+  private static boolean reopens(Agreement theirs, Agreement ours) {
+    boolean isNew =
+        !List.of(id(ours), Agreement.STANDING_ID).contains(id(theirs))
+            && !(id(ours).isEmpty() && ours.state() == State.REFUSED);
+    return theirs.state() == State.ASKED
+        && !ours.granted()
+        && (isNew || ours.notes().containsKey(Agreement.CLOSED_THERE));
   }
 
   void answerNews(Peer caller, Exchange exchange) throws IOException {
-    sentAt.keySet().removeIf(it -> it.node().equals(caller.name()));
+    hasNews(caller.name());
     NodeCalls.answer(exchange, Json.object());
+  }
+
+  void hasNews(String node) {
+    sentAt.keySet().removeIf(it -> it.node().equals(node));
   }
 
   /** Sends what is due; blocks. */
@@ -110,37 +252,89 @@ final class AgreementExchange {
     sentAt.keySet().retainAll(all);
     for (Agreement one : all) {
       boolean isUnsent = one.notes().containsKey(Agreement.UNSENT);
-      try {
-        if (one.direction() == Direction.INCOMING && isUnsent) {
-          store.update(one, it -> it.withNote(Agreement.UNSENT, ""));
-          calls.post(one.node(), NEWS_PATH, Json.object(), json -> json);
-        } else if (one.direction() == Direction.OUTGOING
-            && (isUnsent || one.open())
-            && isDue(one)) {
-          sentAt.put(one, System.nanoTime());
-          take(one, calls.post(one.node(), PATH, write(one), json -> read(json, one)));
-        }
-      } catch (IOException e) {
-        log.debug("Could not send an agreement node={} reason={}", one.node(), e.getMessage());
+      if (one.direction() == Direction.INCOMING && isUnsent) {
+        store.update(one, it -> it.withNote(Agreement.UNSENT, ""));
+        var unused = post(one, NEWS_PATH, Json.object(), any -> one);
+      } else if (one.direction() == Direction.OUTGOING
+          && (isUnsent || one.pursued())
+          && isDue(one)) {
+        deliver(one);
       }
     }
   }
 
   private boolean isDue(Agreement one) {
+    long pause = RETRY_NANOS;
+    if (one.state() == State.ASKED || (isPlain(one) && !one.granted())) {
+      pause = PENDING_NANOS;
+    } else if (isPlain(one) || one.notes().containsKey(Agreement.EXCHANGED)) {
+      pause = GRANTED_NANOS;
+    }
     Long last = sentAt.get(one);
-    return last == null
-        || System.nanoTime() - last > (one.granted() ? GRANTED_NANOS : PENDING_NANOS);
+    return last == null || System.nanoTime() - last > pause;
+  }
+
+  /** Sends one of this node's as it is stored now, and tells whether it was answered; blocks. */
+  boolean deliver(Agreement like) {
+    Agreement sent;
+    Optional<Agreement> answer;
+    // One at a time, so that an ending cannot arrive after the request that follows it.
+    synchronized (sending.computeIfAbsent(like.node(), any -> new Object())) {
+      Optional<Agreement> stored = store.find(like);
+      if (stored.isEmpty()) {
+        return like.amends();
+      }
+      sent = stored.get();
+      sentAt.put(sent, System.nanoTime());
+      Agreement said = sent.pursued() && !sent.open() ? sent.with(State.REFUSED) : sent;
+      answer =
+          post(sent, isPlain(sent) ? PATH : SUBJECT_PATH, write(said), json -> read(json, sent));
+      if (answer.isPresent()) {
+        take(sent, answer.get());
+      } else {
+        store.update(sent, it -> it.withNote(Agreement.EXCHANGED, ""));
+      }
+    }
+    if (isPlain(sent) && sent.granted() && answer.filter(it -> !it.open()).isPresent()) {
+      owner.end(sent);
+    }
+    return answer.isPresent();
+  }
+
+  private Optional<Agreement> post(
+      Agreement one, String path, JsonNode body, Function<JsonNode, Agreement> reader) {
+    try {
+      boolean hasThatKey =
+          isPlain(one)
+              || one.direction() == Direction.INCOMING
+              || store.outgoing(one.kind(), one.node(), "").key().equals(one.key());
+      return hasThatKey
+          ? Optional.of(reader.apply(transport.post(one.node(), path, body)))
+          : Optional.empty();
+    } catch (IOException | IllegalArgumentException e) {
+      log.debug("Could not send an agreement node={} reason={}", one.node(), e.getMessage());
+      return Optional.empty();
+    }
   }
 
   private void take(Agreement sent, Agreement answer) {
-    if (sent.granted() && !answer.open()) {
-      decisions.end(sent);
-    } else if (sent.granted() && answer.granted() && sent.kind().equals(Agreement.BACKUP)) {
-      // The other owner may have granted new terms.
-      store.update(sent, now -> now.withTerms(answer.terms()));
+    if (sent.amends() && answer.granted()) {
+      store.update(sent.amended(), it -> it.withTerms(answer.terms()));
+      store.remove(sent);
     } else {
-      Agreement next = sent.state() == State.ASKED ? answer : sent.withNote(Agreement.UNSENT, "");
+      Agreement next = next(sent, answer);
       store.update(sent, now -> now.equals(sent) ? next : now);
     }
+  }
+
+  private Agreement next(Agreement sent, Agreement answer) {
+    if (!sent.pursued()) {
+      return sent.withNote(Agreement.UNSENT, "");
+    } else if (isPlain(sent) || sent.amends()) {
+      return sent.granted() && !answer.granted() ? sent : answer;
+    }
+    return answer
+        .withNote(Agreement.EXCHANGED, "yes")
+        .withNote(Agreement.CLOSED_THERE, answer.open() ? "" : "yes");
   }
 }

@@ -1,5 +1,6 @@
 package community.cloudy.agent.peers;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import community.cloudy.agent.community.Community;
 import community.cloudy.agent.community.GossipPort;
 import community.cloudy.agent.modules.HostPeers;
@@ -7,6 +8,7 @@ import community.cloudy.agent.modules.ModuleHost;
 import community.cloudy.agent.peers.TunnelClient.Route;
 import community.cloudy.base.Message;
 import community.cloudy.gossip.discovery.PortExposure;
+import community.cloudy.gossip.serf.MemberStatus;
 import community.cloudy.services.spi.Issue;
 import community.cloudy.services.spi.peer.Agreement;
 import community.cloudy.services.spi.peer.PeerClient;
@@ -63,7 +65,8 @@ final class PeerNetwork implements AutoCloseable {
     ModuleHost modules = node.modules();
     fixed = node.config().gossip().advertise().isPresent();
     calls = new NodeCalls(new PeerClient(modules.peers(), PeerServer.NODE, Duration.ofSeconds(4)));
-    exchange = new AgreementExchange(modules.agreements(), decisions, calls);
+    exchange = new AgreementExchange(modules.agreements(), decisions, this::post);
+    modules.agreements().deliverBy(exchange::deliver);
     ReachProtocol reach = new ReachProtocol(community, gossip, calls);
     reachability =
         new Reachability(new ReachCheck(community, gossip, reach, node.clock()), router, fixed);
@@ -82,9 +85,24 @@ final class PeerNetwork implements AutoCloseable {
                 TunnelHost.PATH,
                 host::answer,
                 AgreementExchange.PATH,
+                exchange::answerPlain,
+                AgreementExchange.SUBJECT_PATH,
                 exchange::answer,
                 AgreementExchange.NEWS_PATH,
                 exchange::answerNews));
+  }
+
+  /** Waiting for nodes that are down would delay the agreements with all others. */
+  private JsonNode post(String to, String path, JsonNode body) throws IOException {
+    if (path.equals(AgreementExchange.SUBJECT_PATH)
+        && node.community()
+            .services()
+            .node(to)
+            .filter(it -> it.member().status() == MemberStatus.ALIVE)
+            .isEmpty()) {
+      throw new IOException("it is not alive");
+    }
+    return calls.post(to, path, body, json -> json);
   }
 
   /** Acts on what is known; waits for no other node. */

@@ -15,6 +15,7 @@ import community.cloudy.services.spi.Status;
 import community.cloudy.services.spi.Tally;
 import community.cloudy.services.spi.peer.Agreement;
 import community.cloudy.services.spi.peer.AgreementHandler;
+import community.cloudy.services.spi.peer.Agreements;
 import community.cloudy.services.spi.restore.OffSite;
 import community.cloudy.services.spi.settings.Settings;
 import community.cloudy.services.spi.web.Exchange;
@@ -44,10 +45,11 @@ final class Copies implements ServiceInstance<CopiesSettings>, AgreementHandler 
     this.settings = settings;
     address = context.listenAddress();
     own = new OwnCopies(settings.own(), context);
-    own.listAgreements();
+    own.importAgreements();
     store = open(settings);
     timers =
         List.of(
+            Agreements.of(context).onChange(context::changed),
             context.every(OFTEN, () -> own.look()),
             context.every(Duration.ofSeconds(15), () -> own.lookIfExpected()),
             context.every(OFTEN, this::tally),
@@ -85,28 +87,32 @@ final class Copies implements ServiceInstance<CopiesSettings>, AgreementHandler 
 
   @Override
   public void grant(Agreement agreement) {
-    allow(store().requester(agreement), room(agreement.terms()));
+    long room = room(agreement.terms());
+    store().offerNeeded(agreement, room).ifPresent(this::offer);
+    store().allow(agreement, room);
+  }
+
+  @Override
+  public Optional<Agreement> admit(Agreement request) {
+    return store.flatMap(it -> it.admit(request));
+  }
+
+  void allow(String node, long room) {
+    store().offerNeeded(node, room).ifPresent(this::offer);
+    store().allow(node, room);
   }
 
   /** The offer grows with a backup neighbour's quota, as it did when that was first granted. */
-  void allow(String node, long room) {
-    Optional<Long> needed = store().offerNeeded(node, room);
-    if (needed.isPresent()) {
-      context.configure(
-          "offer",
-          Settings.json(settings)
-              .withObjectProperty("offer")
-              .put("room", Values.size(needed.get())));
-    }
-    store().allow(node, room);
+  private void offer(long bytes) {
+    context.configure(
+        "offer",
+        Settings.json(settings).withObjectProperty("offer").put("room", Values.size(bytes)));
   }
 
   @Override
   public void end(Agreement agreement) {
     if (agreement.direction() == Agreement.Direction.OUTGOING) {
-      own.leave(agreement.node());
-    } else {
-      store.ifPresent(it -> it.end(agreement));
+      own.forget(agreement.node());
     }
   }
 

@@ -2,6 +2,7 @@ package community.cloudy.services.relay;
 
 import community.cloudy.base.Message;
 import community.cloudy.gossip.discovery.Service;
+import community.cloudy.services.relay.compat.OlderRelay;
 import community.cloudy.services.spi.Catalogue;
 import community.cloudy.services.spi.Labels;
 import community.cloudy.services.spi.ModuleContext;
@@ -27,10 +28,12 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Who asks for which name, what the owner has said, and how much has passed. Thread-safe. */
 final class Guests {
-  private static final int MOST_REQUESTS = 100;
+  private static final Logger log = LoggerFactory.getLogger(Guests.class);
 
   private final ModuleContext context;
   private final StateFile<Kept> kept;
@@ -46,13 +49,17 @@ final class Guests {
       return new Word(agreement.subject(), agreement.node(), agreement.key());
     }
 
-    Agreement agreement(Agreement.State state) {
-      return Agreement.incoming(Relays.TYPE, node, key, name).with(state);
+    Agreement agreement() {
+      return Agreement.incoming(Relays.TYPE, node, key, name);
     }
   }
 
-  /** The words repeat the agreements, for a return to an older release. */
-  record Kept(List<Word> allowed, List<Word> refused, String month, Map<String, Long> bytes) {}
+  /** Only files of older releases have decisions. */
+  record Kept(
+      List<OlderRelay.Decision> allowed,
+      List<OlderRelay.Decision> refused,
+      String month,
+      Map<String, Long> bytes) {}
 
   enum State {
     /** The owner has not answered. */
@@ -84,14 +91,15 @@ final class Guests {
             Kept.class,
             new Kept(List.of(), List.of(), "", Map.of()));
     agreements = Agreements.of(context);
-    agreements.importAll(
-        Stream.concat(
-                kept.get().allowed().stream().map(it -> it.agreement(Agreement.State.GRANTED)),
-                kept.get().refused().stream().map(it -> it.agreement(Agreement.State.REFUSED)))
-            .toList());
+    new OlderRelay(agreements).importAll(kept.get().allowed(), kept.get().refused());
+    try {
+      kept.change(now -> new Kept(List.of(), List.of(), now.month(), now.bytes()));
+    } catch (ServiceException e) {
+      log.warn("Imported decisions stay in their old file reason={}", e.getMessage());
+    }
   }
 
-  private List<Wish> wishes() {
+  List<Wish> wishes() {
     return context.catalogue().withAttribute("door", Relays.ASKED).stream()
         .flatMap(service -> Relays.wishes(service, context.node()).stream())
         .distinct()
@@ -163,19 +171,10 @@ final class Guests {
     return words(it -> !it.open());
   }
 
-  /** Lists in the node's agreements who asks. */
-  void listRequests() {
-    agreements.setRequests(
-        Relays.TYPE,
-        wishes().stream()
-            .map(it -> Word.of(it).agreement(Agreement.State.ASKED))
-            .limit(MOST_REQUESTS)
-            .toList());
-  }
-
-  void decide(Word word, Agreement.State state) {
-    agreements.put(word.agreement(state));
-    kept.change(now -> new Kept(allowed(), refused(), now.month(), now.bytes()));
+  /** Tells whether a name is agreed, or its node announces the port for it. */
+  boolean knows(Agreement request) {
+    return agreements.find(request).isPresent()
+        || wishes().stream().map(Word::of).anyMatch(Word.of(request)::equals);
   }
 
   private String month() {
@@ -268,8 +267,8 @@ final class Guests {
     if (allowed().size() - former.size() >= Relays.MOST_LED) {
       throw new ServiceException(Code.CONFLICT, Message.of("relay-full", Relays.MOST_LED));
     }
-    former.forEach(it -> decide(it, Agreement.State.ASKED));
-    decide(word, Agreement.State.GRANTED);
+    former.stream().filter(it -> !it.equals(word)).map(Word::agreement).forEach(agreements::end);
+    agreements.grant(word.agreement());
   }
 
   void refuse(String name) {
@@ -280,7 +279,10 @@ final class Guests {
     if (those.isEmpty()) {
       throw new ServiceException(Code.NOT_FOUND, Message.of("relay-name-not-asked", name));
     }
-    those.forEach(it -> decide(it, Agreement.State.REFUSED));
+    for (Word one : those) {
+      agreements.putIfAbsent(one.agreement());
+      agreements.end(one.agreement());
+    }
   }
 
   /** Adds what has passed for each name. */

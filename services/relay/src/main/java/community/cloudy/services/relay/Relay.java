@@ -5,6 +5,7 @@ import community.cloudy.gossip.discovery.Announcement;
 import community.cloudy.gossip.discovery.Health;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.gossip.discovery.ServiceSpec;
+import community.cloudy.services.relay.compat.OlderRelay;
 import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.ProcessSpec;
 import community.cloudy.services.spi.Relays;
@@ -16,6 +17,7 @@ import community.cloudy.services.spi.Status;
 import community.cloudy.services.spi.Workload;
 import community.cloudy.services.spi.peer.Agreement;
 import community.cloudy.services.spi.peer.AgreementHandler;
+import community.cloudy.services.spi.peer.Agreements;
 import community.cloudy.services.spi.render.ManagedFolder;
 import community.cloudy.services.spi.render.Steps;
 import java.io.IOException;
@@ -171,7 +173,7 @@ final class Relay implements ServiceInstance<RelaySettings>, AgreementHandler, S
 
   /** Has HAProxy lead what is agreed, and nothing else; also one that has begun anew. */
   private synchronized void follow() {
-    guests.listRequests();
+    new OlderRelay(Agreements.of(context)).takeRequests(guests.wishes());
     try {
       Map<String, Integer> places = haproxy.places();
       count(places);
@@ -246,6 +248,11 @@ final class Relay implements ServiceInstance<RelaySettings>, AgreementHandler, S
   }
 
   @Override
+  public Optional<Agreement> admit(Agreement request) {
+    return Optional.of(request).filter(guests::knows);
+  }
+
+  @Override
   public void grant(Agreement agreement) {
     guests.allow(agreement.subject(), agreement.node());
     follow();
@@ -253,7 +260,7 @@ final class Relay implements ServiceInstance<RelaySettings>, AgreementHandler, S
 
   @Override
   public void end(Agreement agreement) {
-    guests.decide(Guests.Word.of(agreement), Agreement.State.REFUSED);
+    Agreements.of(context).end(agreement);
     follow();
   }
 

@@ -138,7 +138,10 @@ record Deeds(ModuleContext context, Seats seats, Consumer<Seat> stir) {
     }
     seats.checkSize(terms.bytes());
     String stack = seat.stack().isEmpty() ? free(terms) : seat.stack();
-    seat.ledger().change(it -> it.with(new Pact.Place(Consent.YES, stack, it.place().owns())));
+    seat.ledger()
+        .change(it -> it.with(new Pact.Place(it.place().consent(), stack, it.place().owns())));
+    seats.agreements().store().grant(seats.agreements().of(pact));
+    seat.ledger().change(seats.agreements()::applyTo);
     seat.attempts().forget();
     stir.accept(seat);
     return seat;
@@ -171,6 +174,7 @@ record Deeds(ModuleContext context, Seats seats, Consumer<Seat> stir) {
                   throw new ServiceException(
                       Code.CONFLICT, Message.of("standin-active-here", seat.stack()));
                 }
+                seats.agreements().end(it);
                 return it.with(Consent.NO);
               });
     }

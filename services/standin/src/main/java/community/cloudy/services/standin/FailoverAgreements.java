@@ -4,83 +4,74 @@ import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.carry.Delegation;
 import community.cloudy.services.spi.peer.Agreement;
 import community.cloudy.services.spi.peer.Agreements;
-import java.util.List;
+import community.cloudy.services.spi.peer.OwnRequests;
+import community.cloudy.services.standin.compat.OlderFailover;
 import java.util.Optional;
 
 /**
- * The owner's consent to failover, which the node's agreements decide. A pact repeats it, because
- * released nodes read it in the status message and, after a downgrade, in the file.
+ * The agreements behind pacts. A pact's consent follows its agreement, as soon as that is safe for
+ * the app's data.
  */
 record FailoverAgreements(Agreements store, ModuleContext context) {
-  /** Imports a decision that only the pact's file has. */
-  void adopt(Pact pact) {
-    incoming(pact).ifPresent(it -> store.importAll(List.of(it)));
+  OwnRequests own() {
+    return new OwnRequests(store, Delegation.MODULE);
   }
 
-  /** Stores a new request or a decision. */
-  void decide(Pact pact) {
-    incoming(pact).ifPresent(store::put);
+  OlderFailover older() {
+    return new OlderFailover(own());
   }
 
-  void forget(Pact pact) {
-    incoming(pact).flatMap(store::find).ifPresent(store::remove);
+  private boolean isHome(Pact pact) {
+    return pact.terms().home().node().equals(context.node());
+  }
+
+  /** Returns the request for a pact. Its detail tells it from earlier pacts for the same app. */
+  Agreement of(Pact pact) {
+    Terms terms = pact.terms();
+    Terms.Party other = isHome(pact) ? terms.neighbour() : terms.home();
+    String key = Delegation.key(other.key()).fingerprint();
+    return (isHome(pact)
+            ? Agreement.outgoing(Delegation.MODULE, other.node(), key, terms.app())
+            : Agreement.incoming(Delegation.MODULE, other.node(), key, terms.app()))
+        .withNote(Agreement.DETAIL, terms.file());
+  }
+
+  /** A new pact inherits no consent. */
+  void begin(Pact pact) {
+    store.put(of(pact));
+    resume(pact);
+  }
+
+  /** A pact without an agreement is a request. */
+  void resume(Pact pact) {
+    if (isHome(pact)) {
+      own().adopt(of(pact));
+    } else {
+      store.putIfAbsent(of(pact));
+    }
+  }
+
+  void end(Pact pact) {
+    store.end(of(pact));
   }
 
   /**
-   * Returns the pact without consent if the store has none. That deletes the replica, so not while
-   * the app takes changes here, nor for a revoked node, of whose data it may be the last.
+   * Returns the pact with the consent of its agreement. A no deletes the replica, so not while the
+   * app takes changes here, nor for a revoked node, of whose data it may be the last.
    */
   Pact applyTo(Pact pact) {
-    boolean isEnded =
-        incoming(pact)
-            .filter(Agreement::open)
-            .flatMap(store::find)
-            .filter(it -> !it.open())
-            .isPresent();
-    return isEnded
-            && pact.turn().phase().follows()
-            && !pact.terms().isRevokedIn(context.catalogue())
-        ? pact.with(Pact.Consent.NO)
-        : pact;
-  }
-
-  /** Lists this node's own requests, with what the neighbours have answered. */
-  void listOutgoing(List<Seat> seats) {
-    store.setAll(
-        Delegation.MODULE,
-        Agreement.Direction.OUTGOING,
-        seats.stream().filter(Seat::isHome).map(this::of).toList());
-  }
-
-  Agreement of(Seat seat) {
-    Agreement asked =
-        Agreement.outgoing(
-            Delegation.MODULE, seat.other(), key(seat.party()), seat.pact().terms().app());
-    return incoming(seat.pact())
-        .or(() -> seat.theirs().map(word -> asked.with(state(word.pact()))))
-        .or(() -> store.find(asked))
-        .orElse(asked);
-  }
-
-  private Optional<Agreement> incoming(Pact pact) {
-    return Optional.of(pact.terms().home())
-        .filter(home -> !home.node().equals(context.node()))
-        .map(
-            home ->
-                Agreement.incoming(Delegation.MODULE, home.node(), key(home), pact.terms().app())
-                    .with(state(pact)));
-  }
-
-  private static String key(Terms.Party party) {
-    return Delegation.key(party.key()).fingerprint();
-  }
-
-  private static Agreement.State state(Pact pact) {
-    return switch (pact.place().consent()) {
-      case ASKED -> Agreement.State.ASKED;
-      case YES -> Agreement.State.GRANTED;
-      case NO -> Agreement.State.REFUSED;
-      case KEPT -> Agreement.State.ENDED;
+    Optional<Agreement> stored = store.find(of(pact));
+    if (stored.isEmpty() || isHome(pact) || pact.place().consent() == Pact.Consent.KEPT) {
+      return pact;
+    }
+    Pact.Phase phase = pact.turn().phase();
+    return switch (stored.get().state()) {
+      case GRANTED -> pact.place().stack().isEmpty() ? pact : pact.with(Pact.Consent.YES);
+      case ASKED -> phase == Pact.Phase.FOLLOWS ? pact.with(Pact.Consent.ASKED) : pact;
+      case REFUSED, ENDED ->
+          phase.follows() && !pact.terms().isRevokedIn(context.catalogue())
+              ? pact.with(Pact.Consent.NO)
+              : pact;
     };
   }
 }

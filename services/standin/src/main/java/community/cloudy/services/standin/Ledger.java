@@ -6,17 +6,11 @@ import java.util.function.UnaryOperator;
 /** A pact as it is now. Each change is on the disk before anybody acts on it. Thread-safe. */
 final class Ledger {
   private final Consumer<Pact> keep;
-  private final Consumer<Pact> decided;
   private Pact pact;
 
   /** Begins with one that is kept already; {@code keep} throws if it cannot keep another. */
   Ledger(Pact pact, Consumer<Pact> keep) {
-    this(pact, keep, any -> {});
-  }
 
-  /** {@code decided} stores a changed consent. */
-  Ledger(Pact pact, Consumer<Pact> keep, Consumer<Pact> decided) {
-    this.decided = decided;
     this.pact = pact;
     this.keep = keep;
   }
@@ -29,9 +23,7 @@ final class Ledger {
     Pact next = change.apply(pact);
     if (!next.equals(pact)) {
       keep.accept(next);
-      if (next.place().consent() != pact.place().consent()) {
-        decided.accept(next);
-      }
+
       pact = next;
     }
   }

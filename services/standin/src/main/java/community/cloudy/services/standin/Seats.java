@@ -21,10 +21,13 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** All apps that this node shares with another, each in a file of its own. Thread-safe. */
 final class Seats {
   static final int MOST = 100;
+  private static final Logger log = LoggerFactory.getLogger(Seats.class);
   private static final int MOST_FILE = Wire.MOST_WORD;
 
   private final ModuleContext context;
@@ -36,8 +39,11 @@ final class Seats {
   private final Map<String, Seat> seats = new ConcurrentSkipListMap<>();
   private volatile Optional<Size> maxSize = Optional.empty();
 
-  /** The last pacts that were ended here, by {@link Terms#file}. */
-  record Ended(List<String> pacts) {}
+  /**
+   * The last pacts that were ended here, by {@link Terms#file}, and whether older releases' consent
+   * was imported.
+   */
+  record Ended(List<String> pacts, boolean imported) {}
 
   /**
    * Reads those that are kept.
@@ -51,7 +57,8 @@ final class Seats {
     agreements = new FailoverAgreements(Agreements.of(context), context);
     folder = context.folder().resolve("pacts");
     ended =
-        new StateFile<>(context.folder().resolve("ended.json"), Ended.class, new Ended(List.of()));
+        new StateFile<>(
+            context.folder().resolve("ended.json"), Ended.class, new Ended(List.of(), false));
     Path reading = folder;
     try {
       SafeFile.createFolder(folder);
@@ -60,13 +67,31 @@ final class Seats {
           reading = file;
           String json = new String(SafeFile.read(file, MOST_FILE), StandardCharsets.UTF_8);
           Pact pact = Wire.read(json, Pact.class);
-          agreements.adopt(pact);
-          seat(pact).ledger().change(agreements::applyTo);
+          seat(pact);
         }
       }
     } catch (IOException e) {
       throw failed(Message.of("action-read"), reading, e);
     }
+    // Fails if the agreements are unreadable.
+    List<Agreement> unused = seats.isEmpty() ? List.of() : agreements.store().all();
+    try {
+      resume();
+    } catch (ServiceException e) {
+      log.warn("Agreements could not be stored reason={}", e.getMessage());
+    }
+  }
+
+  private void resume() {
+    for (Seat seat : all()) {
+      Pact pact = seat.pact();
+      if (!ended.get().imported() && !seat.isHome()) {
+        agreements.older().importDecision(agreements.of(pact), pact.place().consent().name());
+      }
+      agreements.resume(pact);
+      seat.ledger().change(agreements::applyTo);
+    }
+    ended.change(it -> new Ended(it.pacts(), true));
   }
 
   private Seat seat(Pact pact) {
@@ -76,7 +101,7 @@ final class Seats {
     Seat seat =
         new Seat(
             isHome,
-            new Ledger(pact, this::keep, agreements::decide),
+            new Ledger(pact, this::keep),
             context.apps(),
             context.apps().parcel(terms.file(), terms.password()),
             (copy, into, arrived) ->
@@ -128,7 +153,7 @@ final class Seats {
       throw new ServiceException(Code.CONFLICT, Message.of("standin-full", MOST));
     }
     Pact pact = Pact.of(terms, terms.home().node().equals(context.node()));
-    agreements.decide(pact);
+    agreements.begin(pact);
     keep(pact);
     return seat(pact);
   }
@@ -136,14 +161,16 @@ final class Seats {
   synchronized void remove(Seat seat) {
     Path file = file(seat.pact().terms());
     Stream<String> one = Stream.of(seat.pact().terms().file());
-    ended.change(it -> new Ended(Stream.concat(one, it.pacts().stream()).limit(MOST).toList()));
+    ended.change(
+        it ->
+            new Ended(Stream.concat(one, it.pacts().stream()).limit(MOST).toList(), it.imported()));
     try {
       Files.deleteIfExists(file);
     } catch (IOException e) {
       throw failed(Message.of("action-remove"), file, e);
     }
     seats.remove(seat.pact().terms().id(), seat);
-    agreements.forget(seat.pact());
+    agreements.end(seat.pact());
   }
 
   FailoverAgreements agreements() {
@@ -156,7 +183,7 @@ final class Seats {
     synchronized (this) {
       all = all();
     }
-    return all.stream().filter(it -> agreements.of(it).sameAs(agreement)).findFirst();
+    return all.stream().filter(it -> agreements.of(it.pact()).sameAs(agreement)).findFirst();
   }
 
   boolean hasEnded(String pact) {

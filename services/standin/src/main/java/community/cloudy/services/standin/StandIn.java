@@ -131,6 +131,7 @@ final class StandIn implements ServiceInstance<StandInSettings>, Mover, Agreemen
     do {
       seat.ledger().change(seats.agreements()::applyTo);
       talk.hear();
+      followStatus(seat);
       if (!seat.isHome() && seat.phase() == Pact.Phase.STARTS) {
         // Who may open it must hold before it is there.
         lodge(true);
@@ -142,6 +143,18 @@ final class StandIn implements ServiceInstance<StandInSettings>, Mover, Agreemen
       }
       publishing.soon();
     } while (talk.tell() && !seat.isOver() && !isClosed);
+  }
+
+  private void followStatus(Seat seat) {
+    FailoverAgreements agreements = seats.agreements();
+    if (seat.isHome()) {
+      seat.theirs()
+          .ifPresent(
+              word ->
+                  agreements.older().takeAnswer(agreements.of(seat.pact()), word.consent().name()));
+    } else if (seat.pact().place().consent() == Pact.Consent.KEPT) {
+      agreements.end(seat.pact());
+    }
   }
 
   private void hasNews(String node, String id) {
@@ -201,7 +214,6 @@ final class StandIn implements ServiceInstance<StandInSettings>, Mover, Agreemen
       }
     } finally {
       tell();
-      seats.agreements().listOutgoing(seats.all());
     }
   }
 
@@ -223,6 +235,15 @@ final class StandIn implements ServiceInstance<StandInSettings>, Mover, Agreemen
       standings = now;
       context.changed();
     }
+  }
+
+  /** The owner can answer once the app's size and sites have arrived in a status message. */
+  @Override
+  public Optional<Agreement> admit(Agreement request) {
+    return seats
+        .of(request)
+        .filter(it -> it.pact().terms().file().equals(request.note(Agreement.DETAIL)))
+        .map(any -> request);
   }
 
   @Override

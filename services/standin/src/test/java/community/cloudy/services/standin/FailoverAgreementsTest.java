@@ -9,6 +9,8 @@ import community.cloudy.services.spi.Seal;
 import community.cloudy.services.spi.TestCatalogue;
 import community.cloudy.services.spi.TestContext;
 import community.cloudy.services.spi.peer.Agreement;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
@@ -44,7 +46,8 @@ final class FailoverAgreementsTest {
                 like.promise(),
                 like.names()))
         .ledger()
-        .change(it -> it.with(Pact.Consent.YES));
+        .change(it -> it.with(new Pact.Place(Pact.Consent.YES, "pad-attic", false)));
+    seats.agreements().store().grant(stored());
   }
 
   @AfterEach
@@ -75,10 +78,16 @@ final class FailoverAgreementsTest {
   }
 
   @Test
-  void importsTheConsentOfAnOlderRelease() {
+  void importsTheConsentOfAnOlderReleaseOnce() throws IOException {
+    Files.writeString(context.folder().resolve("ended.json"), "{\"pacts\": []}");
     seats.agreements().store().remove(stored());
     restart();
     assertThat(stored().granted()).isTrue();
+
+    seats.agreements().store().remove(stored());
+    restart();
+    assertThat(stored().state()).isEqualTo(Agreement.State.ASKED);
+    assertThat(seat().pact().place().consent()).isEqualTo(Pact.Consent.ASKED);
   }
 
   @Test

@@ -6,6 +6,7 @@ import community.cloudy.gossip.discovery.Service;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.gossip.discovery.ServiceSpec;
 import community.cloudy.gossip.discovery.store.Sha256;
+import community.cloudy.services.spi.peer.Agreement;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Comparator;
@@ -47,7 +48,11 @@ final class Announced {
    * @param watchers all whom it asks, in the order in which they are to send
    * @param sealed its addresses, a line each
    */
-  record Request(String node, String key, List<String> watchers, String sealed) {}
+  record Request(String node, String key, List<String> watchers, String sealed) {
+    Agreement agreement() {
+      return Agreement.incoming(WATCH, node, key, "");
+    }
+  }
 
   /** What a node says as a watcher. */
   record Watcher(String key, List<String> wards, List<String> told, String tests) {

@@ -1,17 +1,18 @@
 package community.cloudy.services.watch;
 
+import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.json.StateFile;
-import community.cloudy.services.spi.peer.Agreement;
-import community.cloudy.services.spi.peer.Agreements;
 import community.cloudy.services.watch.Announced.Request;
+import community.cloudy.services.watch.compat.OlderWatch;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Whom this node watches. What they asked is kept on the disk, for it is needed when they are no
@@ -19,16 +20,9 @@ import java.util.stream.Stream;
  */
 final class Wards {
 
-  private final StateFile<Kept> kept;
-  private final Agreements agreements;
+  private static final Logger log = LoggerFactory.getLogger(Wards.class);
 
-  /** The owner's word is for a node's key: who takes its name over is asked about anew. */
-  record Word(String node, String key, boolean yes) {
-    Agreement agreement() {
-      return Agreement.incoming(Announced.WATCH, node, key, "")
-          .with(yes ? Agreement.State.GRANTED : Agreement.State.REFUSED);
-    }
-  }
+  private final StateFile<Kept> kept;
 
   /**
    * A node that is watched.
@@ -52,62 +46,21 @@ final class Wards {
     }
   }
 
-  /** The words repeat the agreements, for a return to an older release. */
-  record Kept(List<Word> words, Map<String, Ward> wards) {}
+  /** Only files of older releases have words. */
+  record Kept(List<OlderWatch.Decision> words, Map<String, Ward> wards) {}
 
-  Wards(Path folder, Agreements agreements) {
-    this.agreements = agreements;
+  Wards(Path folder, OlderWatch older) {
     kept = new StateFile<>(folder.resolve("wards.json"), Kept.class, new Kept(List.of(), Map.of()));
-    agreements.importAll(kept.get().words().stream().map(Word::agreement).toList());
+    older.importAll(kept.get().words());
+    try {
+      kept.change(now -> new Kept(List.of(), now.wards()));
+    } catch (ServiceException e) {
+      log.warn("Imported decisions stay in their old file reason={}", e.getMessage());
+    }
   }
 
   List<Ward> all() {
     return List.copyOf(kept.get().wards().values());
-  }
-
-  /** Returns what the owner has said to it, if anything. */
-  Optional<Boolean> word(Request request) {
-    return words().stream()
-        .filter(it -> it.node().equals(request.node()) && it.key().equals(request.key()))
-        .map(Word::yes)
-        .findFirst();
-  }
-
-  private List<Word> words() {
-    return agreements.list(Announced.WATCH, Agreement.Direction.INCOMING).stream()
-        .filter(
-            it ->
-                it.state() == Agreement.State.ENDED
-                    || (it.state() != Agreement.State.ASKED
-                        && !it.notes().containsKey(Agreement.AUTOMATIC)))
-        .map(it -> new Word(it.node(), it.key(), it.granted()))
-        .toList();
-  }
-
-  /** Keeps the owner's word; after a no the node is watched no more. */
-  void say(Word word) {
-    agreements.put(word.agreement());
-    kept.change(now -> new Kept(words(), now.wards()));
-    if (!word.yes()) {
-      forget(word.node());
-    }
-  }
-
-  /** Lists in the node's agreements who asks, and who is watched without the owner's word. */
-  void list(List<Request> requests) {
-    Map<String, Agreement> byKey = new TreeMap<>();
-    requests.forEach(
-        it -> byKey.put(it.key(), Agreement.incoming(Announced.WATCH, it.node(), it.key(), "")));
-    all().stream()
-        .map(Ward::request)
-        .forEach(
-            it ->
-                byKey.put(
-                    it.key(),
-                    new Word(it.node(), it.key(), true)
-                        .agreement()
-                        .withNote(Agreement.AUTOMATIC, "yes")));
-    agreements.setRequests(Announced.WATCH, List.copyOf(byKey.values()));
   }
 
   /** Watches by this request from now on; false if there is no room for one more. */

@@ -18,8 +18,10 @@ import community.cloudy.services.spi.json.Json;
 import community.cloudy.services.spi.peer.Agreement;
 import community.cloudy.services.spi.peer.AgreementHandler;
 import community.cloudy.services.spi.peer.Agreements;
+import community.cloudy.services.spi.peer.OwnRequests;
 import community.cloudy.services.watch.Announced.Request;
 import community.cloudy.services.watch.Wards.Ward;
+import community.cloudy.services.watch.compat.OlderWatch;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -44,6 +46,8 @@ final class Watch implements ServiceInstance<WatchSettings>, AgreementHandler {
   private final ModuleContext context;
   private final Seal seal;
   private final Agreements agreements;
+  private final OwnRequests own;
+  private final OlderWatch older;
   private final Wards wards;
   private final Vigil vigil;
   private final Map<String, Integer> unasked = new HashMap<>();
@@ -78,7 +82,9 @@ final class Watch implements ServiceInstance<WatchSettings>, AgreementHandler {
     requests = new Requests(settings, context);
     seal = Seal.in(context.folder());
     agreements = Agreements.of(context);
-    wards = new Wards(context.folder(), agreements);
+    own = new OwnRequests(agreements, Announced.WATCH);
+    older = new OlderWatch(own);
+    wards = new Wards(context.folder(), older);
     vigil = new Vigil(context, wards, seal, new Routes(tracer));
     refresh();
   }
@@ -116,12 +122,12 @@ final class Watch implements ServiceInstance<WatchSettings>, AgreementHandler {
   void look() {
     List<Service> services = announced();
     List<Request> asked = Announced.requests(services, context.node());
-    asked.stream().filter(it -> wards.word(it).orElse(settings.everybody())).forEach(wards::take);
+    asked.stream().filter(this::mayWatch).forEach(wards::take);
     for (Ward ward : wards.all()) {
       boolean stillAsks =
           asked.contains(ward.request()) || context.catalogue().address(ward.node()).isEmpty();
       int looks = unasked.merge(ward.node(), 1, Integer::sum);
-      boolean isOver = !wards.word(ward.request()).orElse(settings.everybody());
+      boolean isOver = !mayWatch(ward.request());
       if (isOver || (!stillAsks && looks > UNASKED)) {
         wards.forget(ward.node());
       }
@@ -132,6 +138,31 @@ final class Watch implements ServiceInstance<WatchSettings>, AgreementHandler {
     unasked.keySet().retainAll(wards.all().stream().map(Ward::node).toList());
     vigil.look(services);
     refresh();
+    followEverybody();
+  }
+
+  private boolean mayWatch(Request request) {
+    Agreement one = agreements.find(request.agreement()).orElse(request.agreement());
+    return settings.everybody()
+        ? one.open()
+        : one.granted() && !one.notes().containsKey(Agreement.AUTOMATIC);
+  }
+
+  /** Grants what the setting {@code everybody} has let in, and takes that back with it. */
+  private synchronized void followEverybody() {
+    for (Agreement one : agreements.list(Announced.WATCH, Agreement.Direction.INCOMING)) {
+      boolean isLetIn =
+          settings.everybody()
+              && wards.all().stream().anyMatch(it -> it.request().agreement().sameAs(one));
+      if (isLetIn && one.state() == Agreement.State.ASKED) {
+        agreements.grant(one.withNote(Agreement.AUTOMATIC, "yes"));
+      } else if (!isLetIn && one.granted() && one.notes().containsKey(Agreement.AUTOMATIC)) {
+        agreements.put(
+            one.with(Agreement.State.ASKED)
+                .withNote(Agreement.AUTOMATIC, "")
+                .withNote(Agreement.UNSENT, "yes"));
+      }
+    }
   }
 
   /** Keeps the old addresses if the new ones are of no use: they are better than none. */
@@ -160,7 +191,12 @@ final class Watch implements ServiceInstance<WatchSettings>, AgreementHandler {
             all.stream().filter(vigil::isTold).map(Ward::node).toList(),
             vigil.tests()::of));
     Watching now = watching(services);
-    listAgreements(services);
+    own.followSettings(
+        settings.watchers().stream().map(it -> own.to(it, "")).toList(), any -> false);
+    older.takeRequests(addressed().map(Request::agreement).toList());
+    now.watchers().stream()
+        .filter(it -> it.answer() != Requests.Answer.ABSENT)
+        .forEach(it -> older.takeAnswer(it.node(), it.answer() == Requests.Answer.WATCHES));
     long watchers =
         now.watchers().stream().filter(it -> it.answer() == Requests.Answer.WATCHES).count();
     Status next =
@@ -194,26 +230,24 @@ final class Watch implements ServiceInstance<WatchSettings>, AgreementHandler {
         watchers == 0 ? Message.of("watch-nobody") : Message.of("watch-untested"));
   }
 
-  private void listAgreements(List<Service> services) {
-    wards.list(Announced.requests(services, context.node()));
-    agreements.setAll(
-        Announced.WATCH,
-        Agreement.Direction.OUTGOING,
-        requests.answers(services).stream().map(this::agreement).toList());
+  /** Returns the nodes whose alert addresses are here. */
+  private Stream<Request> addressed() {
+    return Stream.concat(
+        Announced.requests(announced(), context.node()).stream(),
+        wards.all().stream().map(Ward::request));
   }
 
-  private Agreement agreement(Requests.AskedWatcher watcher) {
-    Agreement asked = agreements.outgoing(Announced.WATCH, watcher.node(), "");
-    return switch (watcher.answer()) {
-      case WATCHES -> asked.with(Agreement.State.GRANTED);
-      case ASKED -> asked;
-      case ABSENT -> agreements.find(asked).orElse(asked);
-    };
+  /** A yes would do nothing before the addresses have arrived. */
+  @Override
+  public Optional<Agreement> admit(Agreement request) {
+    return Optional.of(request)
+        .filter(it -> addressed().map(Request::agreement).anyMatch(it::sameAs));
   }
 
   @Override
   public void request(String node, Map<String, String> terms) {
     setWatchers(Stream.concat(settings.watchers().stream(), Stream.of(node)));
+    own.ask(own.to(node, ""));
   }
 
   @Override
@@ -226,9 +260,17 @@ final class Watch implements ServiceInstance<WatchSettings>, AgreementHandler {
     if (agreement.direction() == Agreement.Direction.OUTGOING) {
       setWatchers(settings.watchers().stream().filter(it -> !it.equals(agreement.node())));
     } else {
-      wards.say(new Wards.Word(agreement.node(), agreement.key(), false));
-      refresh();
+      refuse(agreement);
     }
+  }
+
+  private synchronized void refuse(Agreement request) {
+    agreements.putIfAbsent(request);
+    agreements.end(request);
+    wards.all().stream()
+        .filter(it -> it.request().agreement().sameAs(request))
+        .forEach(it -> wards.forget(it.node()));
+    refresh();
   }
 
   private void setWatchers(Stream<String> nodes) {
@@ -251,7 +293,11 @@ final class Watch implements ServiceInstance<WatchSettings>, AgreementHandler {
     all.forEach(it -> states.put(it.node(), vigil.isSilent(it) ? State.SILENT : State.WATCHED));
     for (Request request : Announced.requests(services, context.node())) {
       if (all.stream().noneMatch(it -> it.request().key().equals(request.key()))) {
-        states.put(request.node(), wards.word(request).orElse(true) ? State.ASKS : State.REFUSED);
+        states.put(
+            request.node(),
+            agreements.find(request.agreement()).map(Agreement::open).orElse(true)
+                ? State.ASKS
+                : State.REFUSED);
       }
     }
     return new Watching(
@@ -260,11 +306,9 @@ final class Watch implements ServiceInstance<WatchSettings>, AgreementHandler {
   }
 
   /** Keeps the owner's yes or no to a node that asks. */
-  Watching answer(String node, boolean yes) {
+  synchronized Watching answer(String node, boolean yes) {
     Request request =
-        Stream.concat(
-                Announced.requests(announced(), context.node()).stream(),
-                wards.all().stream().map(Ward::request))
+        addressed()
             .filter(it -> it.node().equals(node))
             .findFirst()
             .orElseThrow(
@@ -272,8 +316,12 @@ final class Watch implements ServiceInstance<WatchSettings>, AgreementHandler {
     if (yes && !wards.take(request)) {
       throw new ServiceException(Code.CONFLICT, Message.of("watch-full", Announced.MOST_WARDS));
     }
-    wards.say(new Wards.Word(node, request.key(), yes));
-    refresh();
+    if (yes) {
+      agreements.grant(request.agreement());
+      refresh();
+    } else {
+      refuse(request.agreement());
+    }
     return watching();
   }
 

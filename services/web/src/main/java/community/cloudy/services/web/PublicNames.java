@@ -6,6 +6,9 @@ import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.Relays;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.json.Doc;
+import community.cloudy.services.spi.peer.Agreement;
+import community.cloudy.services.spi.peer.Agreements;
+import community.cloudy.services.spi.peer.OwnRequests;
 import community.cloudy.services.web.caddy.Outside;
 import community.cloudy.services.web.caddy.Site;
 import community.cloudy.services.web.certificates.Pem;
@@ -41,6 +44,29 @@ record PublicNames(ModuleContext context, WebFolders folders, OutsideSettings se
         .filter(
             it -> it.offer().type().equals(Relays.TYPE) && it.key().isPresent() && !it.elsewhere())
         .toList();
+  }
+
+  /**
+   * Asks each relay for each name. A grant outlasts its setting, so a site can be off for a while.
+   */
+  void askRelays() {
+    OwnRequests own = new OwnRequests(Agreements.of(context), Relays.TYPE);
+    List<Agreement> wanted =
+        settings.relays().stream()
+            .filter(it -> !it.equals(context.node()))
+            .flatMap(relay -> settings.all().stream().map(name -> own.to(relay, name)))
+            .toList();
+    own.followSettings(wanted, Agreement::granted);
+    for (Agreement one : wanted) {
+      relays().stream()
+          .filter(it -> it.node().equals(one.node()))
+          .map(
+              it ->
+                  Relays.leads(it, context.node(), one.subject())
+                      ? one.with(Agreement.State.GRANTED)
+                      : one)
+          .forEach(own::takeOlderAnswer);
+    }
   }
 
   OutsideState state() {

@@ -52,6 +52,7 @@ import org.slf4j.LoggerFactory;
 public final class WebInstance
     implements ServiceInstance<WebSettings>, FrontDoor, Doorway, SiteDirectory, SharedHttps.Proxy {
   private static final Logger log = LoggerFactory.getLogger(WebInstance.class);
+  private static final Duration RELAYS = Duration.ofSeconds(10);
   private static final Duration UPKEEP = Duration.ofSeconds(2);
 
   /** Among more nodes than this, other nodes' changes are followed once a minute. */
@@ -266,6 +267,9 @@ public final class WebInstance
   }
 
   private void keepUp() {
+    if (ticks % RELAYS.dividedBy(UPKEEP) == 0) {
+      outside().askRelays();
+    }
     if (ticks % PublicCertificate.PERIOD.dividedBy(UPKEEP) == 0) {
       acme.check(settings.publicCertificate());
     }

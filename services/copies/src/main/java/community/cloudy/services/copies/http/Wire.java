@@ -48,4 +48,9 @@ public final class Wire {
   public static boolean isContent(String target) {
     return target.startsWith(COPIES + "/data/") && !target.endsWith("/");
   }
+
+  /** Returns the subject of the agreement for an access key, which also names its folder. */
+  public static String subject(String access) {
+    return access.substring(0, 8);
+  }
 }

@@ -7,7 +7,7 @@ import community.cloudy.gossip.discovery.Health;
 import community.cloudy.gossip.discovery.Service;
 import community.cloudy.gossip.discovery.Service.Trust;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
-import community.cloudy.services.copies.http.Wire;
+import community.cloudy.services.copies.compat.SignedRequest;
 import community.cloudy.services.copies.keys.Sheet;
 import community.cloudy.services.copies.keys.Sheet.Place;
 import community.cloudy.services.copies.neighbours.Ledger.Neighbour;
@@ -23,6 +23,7 @@ import community.cloudy.services.spi.Tally;
 import community.cloudy.services.spi.json.StateFile;
 import community.cloudy.services.spi.peer.Agreement;
 import community.cloudy.services.spi.peer.Agreements;
+import community.cloudy.services.spi.peer.OwnRequests;
 import community.cloudy.services.spi.peer.Peers;
 import community.cloudy.services.spi.restore.OffSite;
 import community.cloudy.services.spi.settings.Times;
@@ -36,9 +37,7 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
-import java.util.Base64;
 import java.util.Comparator;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,6 +64,7 @@ public final class OwnCopies implements AutoCloseable {
   private final StateFile<Ledger> ledger;
   private final Works works;
   private final OwnKey key;
+  private final RoomRequests requests;
   private final KnownDisks disks;
   private final Retries retries = new Retries();
   private volatile Optional<Session> open = Optional.empty();
@@ -79,6 +79,7 @@ public final class OwnCopies implements AutoCloseable {
     ledger = new StateFile<>(context.folder().resolve("copies.json"), Ledger.class, Ledger.NONE);
     works = new Works(context.clock(), context::changed);
     key = new OwnKey(context);
+    requests = new RoomRequests(new OwnRequests(Agreements.of(context), TYPE), key);
     disks = new KnownDisks(context.folder(), context.random());
   }
 
@@ -239,32 +240,22 @@ public final class OwnCopies implements AutoCloseable {
                         Code.NOT_FOUND, Message.of("node-offers-no-space", called)));
     String node = spelling(called);
     Neighbour neighbour = Neighbour.of(node, at.host(), at.port(), context.clock().instant());
-    try (Session session = open(neighbour)) {
-      session.remote().ask(context.node(), room, this::signed);
-    } catch (IOException e) {
-      throw new ServiceException(Code.UNAVAILABLE, Message.of("not-asked", node, e), e);
-    }
+    requests.ask(node, room, () -> askOlder(neighbour, room));
     Ledger unused = ledger.change(all -> all.find(node).isPresent() ? all : all.with(neighbour));
-    listAgreements();
     context.changed();
   }
 
-  /** Shows in the node's agreements whom this node has asked, and their last answers. */
-  public void listAgreements() {
-    Agreements store = Agreements.of(context);
-    store.setAll(
-        TYPE,
-        Agreement.Direction.OUTGOING,
-        ledger.get().neighbours().stream()
-            .filter(it -> !it.place().isOwn())
-            .map(it -> it.terms().of(store.outgoing(TYPE, it.node(), "")))
-            .toList());
+  private void askOlder(Neighbour neighbour, long room) {
+    try (Session session = open(neighbour)) {
+      session.remote().ask(context.node(), room, request -> SignedRequest.sign(request, context));
+    } catch (IOException e) {
+      throw new ServiceException(Code.UNAVAILABLE, Message.of("not-asked", neighbour.node(), e), e);
+    }
   }
 
-  private Map<String, String> signed(byte[] request) {
-    return Map.of(
-        Wire.NODE_KEY, HexFormat.of().formatHex(context.key().raw().array()),
-        Wire.SIGNATURE, Base64.getEncoder().encodeToString(context.sign(request)));
+  /** Makes agreements of what an older release has asked for. */
+  public void importAgreements() {
+    requests.importAll(ledger.get().neighbours());
   }
 
   private Neighbour known(String node) {
@@ -279,10 +270,18 @@ public final class OwnCopies implements AutoCloseable {
 
   /** Brings a neighbour no more copies; those that are there stay until its owner deletes them. */
   public void leave(String node) {
-    String name = known(node).node();
+    Neighbour place = known(node);
+    if (!place.place().isOwn()) {
+      requests.end(place.node());
+    }
+    forget(place.node());
+  }
+
+  /** Forgets a place and what it has, if it is known. */
+  public void forget(String name) {
     Ledger unused = ledger.change(all -> all.without(name));
     disks.forget(name);
-    listAgreements();
+
     context.changed();
   }
 
@@ -394,7 +393,7 @@ public final class OwnCopies implements AutoCloseable {
   private Visited visit(String node, Session session) throws IOException {
     Terms terms = session.remote().terms();
     note(node, it -> it.with(terms));
-    listAgreements();
+    requests.takeOlderAnswer(node, terms);
     if (terms.said() != Terms.Said.YES) {
       return new Visited(
           terms.said() == Terms.Said.WAITS

@@ -10,7 +10,7 @@ import java.util.Map;
  * @param node the name of the node
  * @param access the key that shows that copies are its own
  * @param folder where they lie, below the store's
- * @param room how many bytes it may have
+ * @param room the bytes of its last grant; only its agreement gives it a quota
  * @param since when it was given room
  * @param last when it last brought something; {@link Instant#EPOCH} if never
  * @param key the fingerprint of the node key that asked; empty if an older release noted the guest

@@ -1,11 +1,11 @@
 package community.cloudy.services.copies.store;
 
 import community.cloudy.base.Message;
+import community.cloudy.services.copies.http.Wire;
 import community.cloudy.services.spi.Labels;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
 import community.cloudy.services.spi.json.StateFile;
-import community.cloudy.services.spi.settings.Size;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -16,10 +16,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** Who has room here, and who asks for it. Thread-safe. */
+/** Whose backups are here, and requests that anybody may have sent. Thread-safe. */
 final class Guests {
   private static final int MOST_REQUESTS = 50;
   // Whoever reaches the port can ask; they must not keep the community's nodes from doing so.
@@ -30,8 +31,8 @@ final class Guests {
   private final InstantSource clock;
   private final Map<String, Blobs> open = new ConcurrentHashMap<>();
 
-  /** What is kept of both. */
-  record Book(List<Guest> guests, List<Request> requests) {
+  /** What is kept of both, and whether older releases' guests have got their agreements. */
+  record Book(List<Guest> guests, List<Request> requests, boolean imported) {
     Book {
       guests = List.copyOf(guests);
       requests = List.copyOf(requests);
@@ -42,14 +43,21 @@ final class Guests {
   Guests(Path file, Path folder, InstantSource clock) {
     this.folder = folder;
     this.clock = clock;
-    book = new StateFile<>(file, Book.class, new Book(List.of(), List.of()));
+    book = new StateFile<>(file, Book.class, new Book(List.of(), List.of(), false));
   }
 
   List<Guest> guests() {
     return book.get().guests();
   }
 
-  List<Request> requests() {
+  void importOnce(Consumer<Guest> into) {
+    if (!book.get().imported()) {
+      guests().forEach(into);
+      book.change(before -> new Book(before.guests(), before.requests(), true));
+    }
+  }
+
+  List<Request> unverified() {
     return book.get().requests();
   }
 
@@ -70,27 +78,14 @@ final class Guests {
               if (alike < (request.known() ? MOST_REQUESTS : MOST_STRANGERS)) {
                 others.add(request);
               }
-              return new Book(before.guests(), others);
+              return new Book(before.guests(), others, before.imported());
             });
     return now.requests().stream().anyMatch(same);
   }
 
-  /**
-   * Gives a node room, or more or less of it.
-   *
-   * @param node its name, or the beginning of its key's fingerprint where two have that name
-   * @param offered how many bytes all guests together may have
-   */
-  Guest allow(String node, long room, long offered) {
-    Guest guest = candidate(node).room(room);
+  /** Adds or replaces a guest. */
+  void put(Guest guest) {
     Predicate<Guest> same = it -> it.access().equals(guest.access());
-    long others = roomOfOthers(guest);
-    if (room + others > offered) {
-      throw new ServiceException(
-          Code.CONFLICT,
-          Message.of(
-              "copies-room-not-given", Size.text(room), Size.text(offered), Size.text(others)));
-    }
     book.change(
         before -> {
           List<Guest> guests = new ArrayList<>(before.guests());
@@ -98,32 +93,28 @@ final class Guests {
           guests.add(guest);
           List<Request> requests = new ArrayList<>(before.requests());
           requests.removeIf(it -> it.access().equals(guest.access()));
-          return new Book(guests, requests);
+          return new Book(guests, requests, before.imported());
         });
-    return guest;
   }
 
-  /** Returns whom {@link #allow} would give room. */
-  Guest candidate(String node) {
-    return one(requests(), node, Request::node, Request::key)
-        .map(asks -> byAccess(asks.access()).orElseGet(() -> guest(asks)))
+  static Optional<Request> request(String node, List<Request> requests) {
+    return one(requests, node, Request::node, Request::key);
+  }
+
+  /** Returns a guest or one who asks, by name or by the beginning of a key. */
+  Guest candidate(String node, List<Request> requests) {
+    return request(node, requests)
+        .map(this::guest)
         .or(() -> one(guests(), node, Guest::node, Guest::access))
         .orElseThrow(() -> notAsked(node));
   }
 
-  long roomOfOthers(Guest guest) {
-    return guests().stream()
-        .filter(it -> !it.access().equals(guest.access()))
-        .mapToLong(Guest::room)
-        .sum();
-  }
-
-  private static ServiceException notAsked(String node) {
+  static ServiceException notAsked(String node) {
     return new ServiceException(Code.NOT_FOUND, Message.of("guest-has-not-asked", node));
   }
 
-  private Guest guest(Request asks) {
-    String folder = Labels.of(asks.node()).orElse("node") + "-" + asks.access().substring(0, 8);
+  private Guest newGuest(Request asks) {
+    String folder = Labels.of(asks.node()).orElse("node") + "-" + Wire.subject(asks.access());
     return new Guest(
         asks.node(), asks.access(), folder, 0, clock.instant(), Instant.EPOCH, asks.key());
   }
@@ -150,26 +141,20 @@ final class Guests {
     return found.stream().findFirst();
   }
 
-  /** Says no to a request, or takes the room back from a guest and deletes its copies for good. */
-  void refuse(String node) {
-    Optional<Request> request = one(requests(), node, Request::node, Request::key);
-    Optional<Guest> guest = request.isPresent() ? Optional.empty() : Optional.of(guest(node));
-    guest.ifPresent(
-        it -> {
-          try {
-            blobs(it).delete();
-            open.remove(it.access());
-          } catch (IOException e) {
-            throw failed(Message.of("action-delete-copies", node), e);
-          }
-        });
+  /** Deletes a guest's copies for good. */
+  void delete(Guest guest) {
+    try {
+      blobs(guest).delete();
+      open.remove(guest.access());
+    } catch (IOException e) {
+      throw failed(Message.of("action-delete-copies", guest.node()), e);
+    }
     book.change(
         before ->
             new Book(
-                before.guests().stream().filter(it -> !guest.equals(Optional.of(it))).toList(),
-                before.requests().stream()
-                    .filter(it -> !request.equals(Optional.of(it)))
-                    .toList()));
+                before.guests().stream().filter(it -> !it.access().equals(guest.access())).toList(),
+                before.requests(),
+                before.imported()));
   }
 
   void drop(Request request) {
@@ -177,7 +162,12 @@ final class Guests {
         before ->
             new Book(
                 before.guests(),
-                before.requests().stream().filter(it -> !it.equals(request)).toList()));
+                before.requests().stream().filter(it -> !it.equals(request)).toList(),
+                before.imported()));
+  }
+
+  Guest guest(Request asks) {
+    return byAccess(asks.access()).orElseGet(() -> newGuest(asks));
   }
 
   /** Returns a guest by its name, or the beginning of its key. */
@@ -185,17 +175,6 @@ final class Guests {
     return one(guests(), node, Guest::node, Guest::access)
         .orElseThrow(
             () -> new ServiceException(Code.NOT_FOUND, Message.of("guest-has-no-space", node)));
-  }
-
-  /** Takes from some guests the room that they do not use; their copies stay. */
-  void shrink(Predicate<Guest> which) {
-    book.change(
-        before ->
-            new Book(
-                before.guests().stream()
-                    .map(it -> which.test(it) ? it.room(blobs(it).used()) : it)
-                    .toList(),
-                before.requests()));
   }
 
   /** Notes that a guest was here. */
@@ -206,7 +185,8 @@ final class Guests {
                 before.guests().stream()
                     .map(it -> it.access().equals(guest.access()) ? it.seen(clock.instant()) : it)
                     .toList(),
-                before.requests()));
+                before.requests(),
+                before.imported()));
   }
 
   /** Returns the copies of a guest. */

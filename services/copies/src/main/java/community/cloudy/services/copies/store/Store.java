@@ -3,11 +3,10 @@ package community.cloudy.services.copies.store;
 import community.cloudy.base.Message;
 import community.cloudy.containers.backup.DiskFloor;
 import community.cloudy.gossip.discovery.NodeKey;
-import community.cloudy.gossip.serf.wire.Bytes;
+import community.cloudy.services.copies.compat.SignedRequest;
 import community.cloudy.services.copies.http.Wire;
 import community.cloudy.services.copies.settings.OfferSettings;
 import community.cloudy.services.spi.ModuleContext;
-import community.cloudy.services.spi.ModuleSignature;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
 import community.cloudy.services.spi.Tally;
@@ -27,8 +26,6 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
-import java.util.Base64;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,8 +43,6 @@ public final class Store implements AutoCloseable {
 
   /** The room of an agreement that names none. */
   public static final String USUAL_ROOM = "10g";
-
-  private static final int MOST_REQUEST = 4096;
 
   private final ModuleContext context;
   private final OfferSettings settings;
@@ -89,6 +84,7 @@ public final class Store implements AutoCloseable {
     Path folder = settings.folder().orElse(context.folder().resolve("store"));
     guests = new Guests(context.folder().resolve("guests.json"), folder, context.clock());
     agreements = new GuestAgreements(context, guests);
+    agreements.importOlder();
     nonce = Nonce.next(context.node(), context.random());
     slowed =
         settings
@@ -125,7 +121,7 @@ public final class Store implements AutoCloseable {
         if (guest.isEmpty()) {
           boolean waits =
               target.equals(Wire.STATE)
-                  && guests.requests().stream().anyMatch(asks -> asks.access().equals(access));
+                  && agreements.requests().stream().anyMatch(asks -> asks.access().equals(access));
           exchange.answer(waits ? 202 : 404, waits ? "waits for an answer" : "has no room here");
         } else {
           answer(exchange, guest.get());
@@ -136,6 +132,7 @@ public final class Store implements AutoCloseable {
 
   private void answer(Exchange exchange, Guest guest) throws IOException {
     Blobs blobs = guests.blobs(guest);
+    Optional<Long> quota = agreements.quota(guest);
     String target = exchange.target();
     if (target.equals(Wire.STATE)) {
       byte[] state = RecordJson.of(state(guest, blobs)).toString().getBytes(StandardCharsets.UTF_8);
@@ -143,14 +140,14 @@ public final class Store implements AutoCloseable {
     } else if (isRevoked(guest) && !List.of("GET", "HEAD").contains(exchange.method())) {
       // The owner's sheet has the same key as the stolen box, and must still read.
       exchange.answer(403, "this node is revoked: its copies can only be read");
-    } else if (!List.of("GET", "HEAD").contains(exchange.method()) && !agreements.mayWrite(guest)) {
+    } else if (!List.of("GET", "HEAD").contains(exchange.method()) && quota.isEmpty()) {
       exchange.answer(403, "the agreement has ended: the copies can only be read");
     } else if (target.startsWith(Wire.COPIES + "/")) {
       if (exchange.method().equals("POST") && target.contains("/snapshots/")) {
         guests.seen(guest);
         context.changed();
       }
-      new Repository(blobs, guest.room(), today(), closed(exchange), slowed)
+      new Repository(blobs, quota.orElse(0L), today(), closed(exchange), slowed)
           .answer(exchange, target.substring(Wire.COPIES.length()));
       if (Wire.isContent(target)) {
         context.tally().gave(Tally.Kind.BYTES, guest.node(), exchange.answered());
@@ -164,14 +161,22 @@ public final class Store implements AutoCloseable {
     return guest.isAmong(context.catalogue().revoked());
   }
 
-  private boolean isOver(Guest guest) {
-    return isRevoked(guest) || !agreements.mayWrite(guest);
+  /** A guest whose agreement has ended takes only what it has stored. */
+  private long reserved(Guest guest) {
+    return agreements.quota(guest).orElseGet(() -> guests.blobs(guest).used());
+  }
+
+  private long roomOfOthers(Guest guest) {
+    return guests.guests().stream()
+        .filter(it -> !it.access().equals(guest.access()))
+        .mapToLong(this::reserved)
+        .sum();
   }
 
   private State state(Guest guest, Blobs blobs) throws IOException {
     return new State(
         context.node(),
-        guest.room(),
+        agreements.quota(guest).orElse(guest.room()),
         blobs.used(),
         blobs.removed(),
         isOpen(),
@@ -204,41 +209,30 @@ public final class Store implements AutoCloseable {
   }
 
   private void ask(Exchange exchange) throws IOException {
-    byte[] content = exchange.content().readNBytes(MOST_REQUEST);
-    String[] words = new String(content, StandardCharsets.UTF_8).split("\n", -1);
-    try {
-      byte[] raw = HexFormat.of().parseHex(exchange.field(Wire.NODE_KEY).orElse(""));
-      byte[] signature = Base64.getDecoder().decode(exchange.field(Wire.SIGNATURE).orElse(""));
-      NodeKey key = new NodeKey(Bytes.wrap(raw));
-      boolean sound =
-          words.length == 5
-              && words[0].equals(context.node())
-              && words[2].matches("[^\\p{Cntrl}]{1,128}")
-              && words[3].matches("[0-9a-f]{64}")
-              && !context.catalogue().revoked().containsKey(key)
-              && ModuleSignature.isGenuine(key, MODULE, content, signature);
-      if (!sound || offered() == 0) {
-        exchange.answer(400, sound ? "offers no room" : "could not read the request");
-      } else if (!words[1].equals(nonce.word())) {
-        exchange.answer(401, nonce.word());
-      } else {
-        long room = Math.max(0, Long.parseLong(words[4]));
-        boolean noted =
-            guests.ask(
-                new Request(
-                    words[2],
-                    key.fingerprint(),
-                    isKnown(words[2], key),
-                    words[3],
-                    room,
-                    context.clock().instant()));
-        agreements.publish();
-        context.changed();
-        exchange.answer(noted ? 200 : 503, noted ? "" : "too many ask there");
-      }
-    } catch (IllegalArgumentException e) {
-      exchange.answer(400, "could not read the request");
+    Optional<SignedRequest> signed = SignedRequest.read(exchange, MODULE, context);
+    if (signed.isEmpty() || offered() == 0) {
+      exchange.answer(400, signed.isPresent() ? "offers no room" : "could not read the request");
+    } else if (!signed.get().nonce().equals(nonce.word())) {
+      exchange.answer(401, nonce.word());
+    } else {
+      SignedRequest it = signed.get();
+      Request request =
+          new Request(
+              it.node(),
+              it.key().fingerprint(),
+              isKnown(it.node(), it.key()),
+              it.access(),
+              it.room(),
+              context.clock().instant());
+      boolean noted = agreements.takeOlder(request) || guests.ask(request);
+      context.changed();
+      exchange.answer(noted ? 200 : 503, noted ? "" : "too many ask there");
     }
+  }
+
+  /** Returns a member's request as it is to be stored; empty if it cannot be taken. */
+  public Optional<Agreement> admit(Agreement request) {
+    return agreements.admit(request).filter(any -> offered() > 0);
   }
 
   /** Tells whether the community knows a node by that key. */
@@ -256,7 +250,7 @@ public final class Store implements AutoCloseable {
               return new Lodger(
                   guest.node(),
                   guest.access(),
-                  guest.room(),
+                  reserved(guest),
                   blobs.used(),
                   blobs.removed(),
                   guest.since(),
@@ -267,41 +261,65 @@ public final class Store implements AutoCloseable {
 
   /** Returns who asks for room. */
   public List<Wish> wishes() {
-    return guests.requests().stream()
+    return agreements.requests().stream()
         .map(it -> new Wish(it.node(), it.key(), it.known(), it.room(), it.at()))
         .toList();
   }
 
   /** Gives a node so much room; throws {@link ServiceException} if it has not asked. */
   public void allow(String node, long room) {
-    guests.shrink(this::isOver);
-    agreements.grant(guests.allow(node, room, offered()));
+    grant(guests.candidate(node, agreements.requests()).room(room));
   }
 
-  /** Returns the name by which {@link #allow} finds the request behind an agreement. */
-  public String requester(Agreement agreement) {
-    return agreements.request(agreement).map(Request::key).orElse(agreement.subject());
+  /** Grants a request with so much room. */
+  public void allow(Agreement request, long room) {
+    grant(candidate(request).room(room));
+  }
+
+  private Guest candidate(Agreement request) {
+    return agreements.candidate(request).orElseThrow(() -> Guests.notAsked(request.node()));
+  }
+
+  private synchronized void grant(Guest guest) {
+    long others = roomOfOthers(guest);
+    if (guest.room() > offered() - others) {
+      throw new ServiceException(
+          Code.CONFLICT,
+          Message.of(
+              "copies-room-not-given",
+              Size.text(guest.room()),
+              Size.text(offered()),
+              Size.text(others)));
+    }
+    guests.put(guest);
+    agreements.grant(guest);
   }
 
   /** Returns the bytes to offer if the node is a backup neighbour whose new quota does not fit. */
   public Optional<Long> offerNeeded(String node, long room) {
-    guests.shrink(this::isOver);
-    Guest guest = guests.candidate(node);
-    return agreements
-        .backup(guest)
-        .map(any -> guests.roomOfOthers(guest) + room)
-        .filter(it -> it > offered());
+    return offerNeeded(guests.candidate(node, agreements.requests()), room);
   }
 
-  /** Refuses a request, or takes no more from a guest. Its copies stay, and can be read. */
-  public void end(Agreement agreement) {
-    agreements.end(agreement);
+  /** Does the same for a request. */
+  public Optional<Long> offerNeeded(Agreement request, long room) {
+    return offerNeeded(candidate(request), room);
+  }
+
+  private Optional<Long> offerNeeded(Guest guest, long room) {
+    return agreements
+        .backup(guest)
+        .map(any -> roomOfOthers(guest) + room)
+        .filter(it -> it > offered());
   }
 
   /** Says no to a node that asks, or deletes the copies of one that has room. */
   public void refuse(String node) {
-    guests.refuse(node);
-    agreements.publish();
+    Optional<Request> request = Guests.request(node, agreements.requests());
+    if (request.isPresent()) {
+      agreements.refuse(request.get());
+    } else {
+      agreements.delete(guests.guest(node));
+    }
   }
 
   /** Brings back what was removed of a node's copies, and returns how many files. */
@@ -315,8 +333,7 @@ public final class Store implements AutoCloseable {
 
   /** Deletes for good what was removed long ago; to be called now and then. */
   public void tidy() {
-    guests.shrink(this::isOver);
-    agreements.publish();
+    agreements.importOlder();
     guests.forgetOld(today());
   }
 

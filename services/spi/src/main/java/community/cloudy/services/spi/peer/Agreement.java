@@ -12,7 +12,7 @@ import java.util.TreeMap;
  * @param key the fingerprint of its key; empty if only its name is known
  * @param subject tells apart several of one kind, such as an app's name; may be empty
  * @param terms what was asked for or granted, such as {@code room}
- * @param notes what this node keeps for itself; never sent or shown
+ * @param notes what this node keeps for itself; never shown, and only {@link #DETAIL} is sent
  */
 public record Agreement(
     String kind,
@@ -38,10 +38,22 @@ public record Agreement(
   /** The note that a setting granted it rather than the owner: it lasts as long as the request. */
   public static final String AUTOMATIC = "automatic";
 
-  /**
-   * The note that a request asks for new terms of a granted agreement, into which a yes merges it.
-   */
-  public static final String NEW_TERMS = "new_terms";
+  /** The note that goes with a request for the other node's module, such as a public key. */
+  public static final String DETAIL = "detail";
+
+  /** The note that the other node answered the last exchange, so older protocols are ignored. */
+  public static final String EXCHANGED = "exchanged";
+
+  /** The note that the other node closed it, and so may open it again. */
+  public static final String CLOSED_THERE = "closed_there";
+
+  /** The note with the id of the last request for new terms that was granted. */
+  public static final String AMENDED_BY = "amended_by";
+
+  /** The id of a request that follows from a setting or an old file. It reopens no refusal. */
+  public static final String STANDING_ID = "0";
+
+  private static final String AMENDMENT = "+new";
 
   /** The note that the other node has yet to be told. */
   public static final String UNSENT = "unsent";
@@ -98,6 +110,33 @@ public record Agreement(
     all.put(name, value);
     all.remove(name, "");
     return new Agreement(kind, direction, node, key, subject, state, terms, all);
+  }
+
+  /** Returns a note; empty if there is none. */
+  public String note(String name) {
+    return notes.getOrDefault(name, "");
+  }
+
+  /** Returns a request for new terms, which is listed beside this one until it is granted. */
+  public Agreement amendment() {
+    return new Agreement(
+        kind, direction, node, key, subject + AMENDMENT, State.ASKED, terms, notes);
+  }
+
+  /** Tells whether it asks for new terms of another. */
+  public boolean amends() {
+    return subject.endsWith(AMENDMENT);
+  }
+
+  /** Returns a copy about the agreement that it amends, or itself if it amends none. */
+  public Agreement amended() {
+    String base = amends() ? subject.substring(0, subject.length() - AMENDMENT.length()) : subject;
+    return new Agreement(kind, direction, node, key, base, state, terms, notes);
+  }
+
+  /** Tells whether it is open, or is a request of this node that the other may grant after all. */
+  public boolean pursued() {
+    return open() || (direction == Direction.OUTGOING && notes.containsKey(CLOSED_THERE));
   }
 
   /** Tells whether it is in force. */

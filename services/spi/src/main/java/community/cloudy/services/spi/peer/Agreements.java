@@ -37,6 +37,7 @@ public final class Agreements {
   private final Path path;
   private final Catalogue catalogue;
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+  private volatile Predicate<Agreement> delivery = any -> false;
   private @Nullable StateFile<Stored> file;
 
   record Stored(List<Agreement> agreements) {}
@@ -141,6 +142,66 @@ public final class Agreements {
                         && Printable.isPlain(it.getValue()));
   }
 
+  /** Stores the owner's yes on these terms, of which the node tells the other. */
+  public void grant(Agreement request) {
+    Agreement base = request.amended();
+    change(
+        all -> {
+          if (request.amends()) {
+            all.removeIf(request::sameAs);
+          } else {
+            addIfAbsent(all, base);
+          }
+          all.replaceAll(
+              it ->
+                  it.sameAs(base)
+                      ? decided(it, State.GRANTED)
+                          .withTerms(request.terms())
+                          .withNote(Agreement.END_OWED, "")
+                          .withNote(Agreement.AUTOMATIC, request.note(Agreement.AUTOMATIC))
+                          .withNote(
+                              Agreement.AMENDED_BY,
+                              request.amends()
+                                  ? request.note(Agreement.REQUEST_ID)
+                                  : it.note(Agreement.AMENDED_BY))
+                      : it);
+        });
+  }
+
+  /** Refuses, withdraws or ends one, of which the node tells the other. */
+  public void end(Agreement like) {
+    change(
+        all -> {
+          all.removeIf(like.amendment()::sameAs);
+          all.replaceAll(it -> it.sameAs(like) && it.pursued() ? closed(it) : it);
+        });
+  }
+
+  private static Agreement closed(Agreement one) {
+    boolean isRefusal = one.direction() == Direction.INCOMING && !one.granted();
+    return decided(one, isRefusal ? State.REFUSED : State.ENDED).withNote(Agreement.AUTOMATIC, "");
+  }
+
+  private static Agreement decided(Agreement one, State state) {
+    return one.with(state)
+        .withNote(Agreement.CLOSED_THERE, "")
+        .withNote(Agreement.UNSENT, one.note(Agreement.REQUEST_ID).isEmpty() ? "" : "yes");
+  }
+
+  /** For the node: sets what sends one at once, and tells whether the other node answered. */
+  public void deliverBy(Predicate<Agreement> exchange) {
+    delivery = exchange;
+  }
+
+  boolean deliver(Agreement request) {
+    return delivery.test(request);
+  }
+
+  /** Stores one, unless there is one about the same thing. */
+  public void putIfAbsent(Agreement agreement) {
+    change(all -> addIfAbsent(all, agreement));
+  }
+
   /** Stores one in place of that about the same thing. */
   public void put(Agreement agreement) {
     change(
@@ -183,6 +244,7 @@ public final class Agreements {
         it ->
             it.kind().equals(kind)
                 && it.direction() == Direction.INCOMING
+                && !it.notes().containsKey(Agreement.REQUEST_ID)
                 && (it.state() == State.ASKED || it.notes().containsKey(Agreement.AUTOMATIC)),
         requests);
   }

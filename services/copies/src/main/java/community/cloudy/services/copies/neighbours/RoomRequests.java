@@ -1,0 +1,71 @@
+package community.cloudy.services.copies.neighbours;
+
+import community.cloudy.services.copies.http.Wire;
+import community.cloudy.services.spi.ServiceException;
+import community.cloudy.services.spi.peer.Agreement;
+import community.cloudy.services.spi.peer.Agreements;
+import community.cloudy.services.spi.peer.OwnRequests;
+import community.cloudy.settings.Values;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** This node's agreements for room at its neighbours. */
+record RoomRequests(OwnRequests own, OwnKey key) {
+  private static final Logger log = LoggerFactory.getLogger(RoomRequests.class);
+
+  private Agreement to(String node) {
+    String access = key.read().access().id();
+    return own.to(node, Wire.subject(access)).withNote(Agreement.DETAIL, access);
+  }
+
+  /** Asks, by {@code older} if the exchange is not answered. If that throws, no request stays. */
+  void ask(String node, long room, Runnable older) {
+    Agreement request = to(node).withTerms(room > 0 ? Map.of("room", Values.size(room)) : Map.of());
+    Agreements store = own.store();
+    Optional<Agreement> before = store.find(request);
+    if (own.askNow(request)) {
+      if (before.filter(Agreement::open).isEmpty()
+          && store.find(request).filter(Agreement::granted).isPresent()) {
+        // The neighbour still had a grant, perhaps of another size.
+        own.askNow(request);
+      }
+      return;
+    }
+    // The older protocol does not tell what becomes of new terms.
+    store.find(request.amendment()).ifPresent(store::remove);
+    try {
+      older.run();
+    } catch (ServiceException e) {
+      before.ifPresentOrElse(store::put, () -> store.find(request).ifPresent(store::remove));
+      throw e;
+    }
+  }
+
+  void end(String node) {
+    own.all().stream().filter(it -> it.node().equals(node)).forEach(own.store()::end);
+  }
+
+  /** Takes what a store says at a visit, which is the only answer of an older release. */
+  void takeOlderAnswer(String node, Terms terms) {
+    own.takeOlderAnswer(terms.of(to(node)));
+  }
+
+  /** Makes agreements for neighbours that have none, and forgets those for another recovery key. */
+  void importAll(List<Ledger.Neighbour> places) {
+    try {
+      own.all().stream()
+          .filter(it -> !it.notes().containsKey(Agreement.END_OWED))
+          .filter(it -> it.key().isEmpty() || !it.subject().equals(to(it.node()).subject()))
+          .forEach(own.store()::remove);
+      places.stream()
+          .filter(it -> !it.place().isOwn())
+          .filter(it -> own.all().stream().noneMatch(one -> one.node().equals(it.node())))
+          .forEach(it -> own.adopt(it.terms().of(to(it.node()))));
+    } catch (ServiceException e) {
+      log.warn("Neighbours are not imported yet reason={}", e.getMessage());
+    }
+  }
+}

@@ -1,0 +1,2 @@
+/** Consent as older releases store and send it, translated into agreements. */
+package community.cloudy.services.relay.compat;
