@@ -24,8 +24,12 @@ public final class HostPeers implements Peers {
   /** The attribute with the ports that its tunnel carries, as {@code 443:7803,22000:7804}. */
   public static final String TUNNEL_ATTRIBUTE = "tunnel";
 
+  /** In a larger community, reading all records would fetch those of distant nodes. */
+  private static final int MOST_CHECKED = 100;
+
   private final Community community;
   private final KeyPair keys;
+  private volatile boolean isReached;
   private @Nullable PeerTls tls;
 
   private volatile Optional<InetSocketAddress> ownPort = Optional.empty();
@@ -49,6 +53,29 @@ public final class HostPeers implements Peers {
    */
   public void listensAt(Optional<InetSocketAddress> place) {
     ownPort = place;
+  }
+
+  /** Notes whether neighbours are known to reach this node's peer port. */
+  public void reached(boolean now) {
+    isReached = now;
+  }
+
+  @Override
+  public boolean needOlderPorts() {
+    return !isReached
+        || community.members().size() > MOST_CHECKED
+        || community.members().stream()
+            .filter(
+                it ->
+                    it.tags().containsKey("cloudy")
+                        && !it.name().equals(community.localMember().name()))
+            .anyMatch(
+                it ->
+                    community
+                        .services()
+                        .node(it.name())
+                        .filter(known -> known.attributes().containsKey(PORT_ATTRIBUTE))
+                        .isEmpty());
   }
 
   /** Tells whether a caller is this very node. */

@@ -19,6 +19,7 @@ import community.cloudy.services.spi.carry.Doorway;
 import community.cloudy.services.spi.carry.Mover;
 import community.cloudy.services.spi.peer.Agreement;
 import community.cloudy.services.spi.peer.AgreementHandler;
+import community.cloudy.services.spi.peer.Peers;
 import community.cloudy.services.spi.web.Listener;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -38,6 +39,8 @@ import org.slf4j.LoggerFactory;
  * The module at work: it gives each seat its turns, and tells door and community what came of it.
  */
 final class StandIn implements ServiceInstance<StandInSettings>, Mover, AgreementHandler {
+  static final int PORT = 7048;
+
   private static final Logger log = LoggerFactory.getLogger(StandIn.class);
   private static final int ANSWERED_AT_ONCE = 8;
 
@@ -89,8 +92,16 @@ final class StandIn implements ServiceInstance<StandInSettings>, Mover, Agreemen
     return this;
   }
 
+  /** The reverse proxy always needs the port, on loopback. */
+  private void open(int port) {
+    boolean isForOthers = port != PORT || Peers.of(context).needOlderPorts();
+    listener.open(
+        List.of(
+            isForOthers ? new InetSocketAddress(port) : new InetSocketAddress("127.0.0.1", port)));
+  }
+
   private void listen(int port) {
-    listener.open(List.of(new InetSocketAddress(port)));
+    open(port);
     if (!listener.problem().isEmpty()) {
       throw new ServiceException(
           Code.CONFLICT, Message.of("standin-set-port", Message.uncoded(listener.problem())));
@@ -106,6 +117,9 @@ final class StandIn implements ServiceInstance<StandInSettings>, Mover, Agreemen
     // Also while a seat is busy for an hour: silence is counted meanwhile.
     if (!turns.isEmpty()) {
       publishing.soon();
+    }
+    synchronized (listener) {
+      open(lodging.port());
     }
   }
 
@@ -287,13 +301,15 @@ final class StandIn implements ServiceInstance<StandInSettings>, Mover, Agreemen
 
   @Override
   public void reload(StandInSettings wanted) {
-    try {
-      listen(wanted.port());
-    } catch (ServiceException e) {
-      listen(lodging.port());
-      throw e;
+    synchronized (listener) {
+      try {
+        listen(wanted.port());
+      } catch (ServiceException e) {
+        listen(lodging.port());
+        throw e;
+      }
+      lodging = new Lodging(context, wanted.port());
     }
-    lodging = new Lodging(context, wanted.port());
     seats.limit(wanted.maxSize());
     seats.all().forEach(it -> it.attempts().forget(Attempts.Kind.COPY));
     publishing.soon();

@@ -10,7 +10,7 @@ public record StandInSettings(
             value = "TCP port for failover status and replication",
             ca = "Port on l’altre node recull notícies i còpies",
             es = "Puerto en el que el otro nodo recoge noticias y copias",
-            fallback = "7048",
+            fallback = "" + StandIn.PORT,
             min = 1,
             max = 65535)
         int port,

@@ -2,6 +2,7 @@ package community.cloudy.services.copies.cli;
 
 import community.cloudy.containers.policy.Source;
 import community.cloudy.services.copies.http.RecoveryPeers;
+import community.cloudy.services.copies.http.Wire;
 import community.cloudy.services.copies.keys.RecoveryKey;
 import community.cloudy.services.copies.keys.Sheet;
 import community.cloudy.services.copies.neighbours.Session;
@@ -23,7 +24,7 @@ import java.util.Optional;
 
 /** Finds a node's copies by its recovery sheet: a file of it, or what its owner types from it. */
 public final class SheetRecovery implements Recovery {
-  private static final int USUAL_PORT = 7047;
+
   private static final int MOST_SHEET = 64 * 1024;
   private static final OwnSettings PLAIN =
       new OwnSettings(
@@ -137,7 +138,7 @@ public final class SheetRecovery implements Recovery {
       return Sheet.Place.own(neighbour, text);
     }
     try {
-      HostPort at = HostPort.parse(text, USUAL_PORT);
+      HostPort at = HostPort.parse(text, Wire.PORT);
       return new Sheet.Place(neighbour, at.host(), at.port());
     } catch (IllegalArgumentException e) {
       throw new CliException(Terminal.WRONG_USE, "An address " + e.getMessage() + ".");

@@ -2,6 +2,9 @@ package community.cloudy.services.copies.http;
 
 /** The words that an owner's node and a neighbour's store say to each other. */
 public final class Wire {
+  /** The default of a store's own port. */
+  public static final int PORT = 7047;
+
   /** The field with the public half of the owner's access key, in hexadecimal. */
   public static final String ACCESS = "cloudy-access";
 

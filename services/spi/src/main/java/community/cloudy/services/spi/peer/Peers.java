@@ -33,4 +33,11 @@ public interface Peers {
   default OptionalInt announcedPort(String node, int port) {
     return OptionalInt.of(port);
   }
+
+  /**
+   * Tells whether a member may have to call a module's own port instead of this node's peer port.
+   */
+  default boolean needOlderPorts() {
+    return true;
+  }
 }

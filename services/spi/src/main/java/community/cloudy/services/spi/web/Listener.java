@@ -101,6 +101,7 @@ public final class Listener implements AutoCloseable {
       throws IOException {
     Listener listener = new Listener(handler, atOnce, Optional.empty());
     listener.add(place);
+    listener.places = List.of(place);
     return listener;
   }
 
