@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import community.cloudy.services.spi.Ports;
+import community.cloudy.services.spi.web.Listener;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -25,6 +28,8 @@ final class AgreementsIT {
   @TempDir private Path folder;
   private RunningAgent attic;
   private RunningAgent cellar;
+  private final List<String> alerts = new CopyOnWriteArrayList<>();
+  private Listener webhook;
   private int peerPort;
   private int port;
   private int cellarPort;
@@ -33,6 +38,14 @@ final class AgreementsIT {
   void start() throws Exception {
     Path plugins = Files.createDirectory(folder.resolve("plugins"));
     Files.copy(PluginIT.examples().get(0), plugins.resolve("share.jar"));
+    webhook =
+        Listener.at(
+            new InetSocketAddress("127.0.0.1", 0),
+            1,
+            exchange -> {
+              alerts.add(exchange.text());
+              exchange.answer(200);
+            });
     port = Ports.free();
     peerPort = Ports.free();
     attic = start("attic", port, port, "");
@@ -47,13 +60,19 @@ final class AgreementsIT {
     String sections =
         """
         plugins: %s/plugins
-        alerts: {to: ["http://127.0.0.1:%d/"]}
+        alerts: {to: ["http://127.0.0.1:%d/"], language: %s}
         services:
           share: {enabled: true, folder: %s, port: %d}
           copies: {offer: {port: %d}}
           bind: {program: /nonexistent/named}
         """
-            .formatted(folder, Ports.free(), shared, Ports.free(), Ports.free());
+            .formatted(
+                folder,
+                webhook.port(),
+                name.equals("attic") ? "ca" : "en",
+                shared,
+                Ports.free(),
+                Ports.free());
     return RunningAgent.hasty(
         5,
         name,
@@ -65,6 +84,7 @@ final class AgreementsIT {
 
   @AfterEach
   void stop() throws IOException {
+    webhook.close();
     for (RunningAgent agent : List.of(attic, cellar)) {
       agent.close();
       RunningAgent.endServices(agent.folder());
@@ -137,6 +157,10 @@ final class AgreementsIT {
         "agreements",
         "(?s)copies +you +granted .* room 6g.*copies +you +refused .* room 9g");
 
+    await()
+        .atMost(Duration.ofMinutes(3))
+        .untilAsserted(
+            () -> assertThat(alerts).anyMatch(it -> it.contains("prova: cellar vigila attic")));
     says(cellar, "watch refuse attic", "attic");
     says(attic, "agreements", "watch +you +ended");
     says(cellar, "watch allow attic", "attic +is watched");

@@ -7,6 +7,7 @@ import community.cloudy.base.Message;
 import community.cloudy.containers.apps.Language;
 import community.cloudy.services.spi.json.Json;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
  * @param over what works again
  * @param removed what failed and is no longer checked
  * @param link to the page that shows the node's issues
+ * @param titles of subjects that are not the node's own checks
  */
 public record Alert(
     String node,
@@ -28,7 +30,8 @@ public record Alert(
     SortedSet<String> over,
     SortedSet<String> removed,
     Language language,
-    Optional<String> link) {
+    Optional<String> link,
+    Map<String, Message> titles) {
   private static final int IN_TITLE = 3;
 
   /** Makes one in English, without a link. */
@@ -37,12 +40,13 @@ public record Alert(
       SortedMap<String, Message> begun,
       SortedSet<String> over,
       SortedSet<String> removed) {
-    this(node, begun, over, removed, Language.EN, Optional.empty());
+    this(node, begun, over, removed, Language.EN, Optional.empty(), Map.of());
   }
 
   /** Returns it as the node's owner gets it. */
   public Alert forOwner(Language wanted, Optional<String> dashboard) {
-    return new Alert(node, begun, over, removed, wanted, dashboard.map(url -> url + "#/doctor"));
+    return new Alert(
+        node, begun, over, removed, wanted, dashboard.map(url -> url + "#/doctor"), titles);
   }
 
   boolean isEmpty() {
@@ -85,7 +89,9 @@ public record Alert(
 
   /** English has the subject itself, which mail filters may match. */
   private Message name(String subject) {
-    return language == Language.EN ? Message.uncoded(subject) : Subjects.title(subject);
+    return language == Language.EN
+        ? Message.uncoded(subject)
+        : titles.getOrDefault(subject, Subjects.title(subject));
   }
 
   /** Returns what webhooks get; chat programs show {@code text}. */

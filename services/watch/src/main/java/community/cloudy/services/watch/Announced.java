@@ -47,8 +47,9 @@ final class Announced {
    * @param key the fingerprint of its own
    * @param watchers all whom it asks, in the order in which they are to send
    * @param sealed its addresses, a line each
+   * @param language of its alerts; empty from older releases
    */
-  record Request(String node, String key, List<String> watchers, String sealed) {
+  record Request(String node, String key, List<String> watchers, String sealed, String language) {
     Agreement agreement() {
       return Agreement.incoming(WATCH, node, key, "");
     }
@@ -90,13 +91,21 @@ final class Announced {
                     value(it, "key"), list(it, "wards"), list(it, "told"), value(it, "tests")));
   }
 
-  static ServiceSpec request(int rank, String watcher, String sealed) {
+  static ServiceSpec request(int rank, String watcher, String sealed, String language) {
     int cut = Math.min(PART, sealed.length());
     return spec(
         "watch-" + (rank + 1),
         REQUEST,
         "Asks a neighbour to keep watch",
-        Map.of("watcher", watcher, "to", sealed.substring(0, cut), "to2", sealed.substring(cut)));
+        Map.of(
+            "watcher",
+            watcher,
+            "to",
+            sealed.substring(0, cut),
+            "to2",
+            sealed.substring(cut),
+            "language",
+            language));
   }
 
   /** Returns what others ask of {@code watcher}, one for each node. */
@@ -120,7 +129,8 @@ final class Announced {
                     it.node(),
                     it.key().orElseThrow().fingerprint(),
                     watchers,
-                    value(it, "to") + value(it, "to2")));
+                    value(it, "to") + value(it, "to2"),
+                    value(it, "language")));
   }
 
   private static ServiceSpec spec(String id, String type, String name, Map<String, String> said) {

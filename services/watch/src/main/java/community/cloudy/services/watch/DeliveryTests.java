@@ -11,9 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -30,7 +28,8 @@ final class DeliveryTests {
   private volatile Map<String, List<URI>> addresses = Map.of();
 
   interface Sender {
-    void send(URI to, SortedMap<String, String> begun, SortedSet<String> over) throws IOException;
+    void send(URI to, String node, Map<Message, Message> begun, SortedSet<String> over)
+        throws IOException;
   }
 
   /** The digests of a node's name with an address. */
@@ -71,10 +70,10 @@ final class DeliveryTests {
   }
 
   private Optional<Message> test(String node) {
-    String text = "%s watches %s, and will tell you here if it goes down.".formatted(watcher, node);
+    Message text = Message.of("part-watch-test", watcher, node);
     try {
       for (URI to : untested(node)) {
-        sender.send(to, new TreeMap<>(Map.of("test", text)), new TreeSet<>());
+        sender.send(to, node, Map.of(Message.of("part-watch-test-title"), text), new TreeSet<>());
         accepted.change(
             now ->
                 new Accepted(

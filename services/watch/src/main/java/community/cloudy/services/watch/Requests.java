@@ -72,13 +72,14 @@ final class Requests {
   }
 
   /** Returns what to announce, given what is announced now. */
-  List<ServiceSpec> specs(List<Service> services) {
+  List<ServiceSpec> specs(List<Service> services, String language) {
     List<ServiceSpec> specs = new ArrayList<>();
     for (String watcher : watchers) {
       Announced.watcher(services, watcher)
           .map(Announced.Watcher::key)
           .map(key -> sealed.computeIfAbsent(key, it -> Seal.to(it, node, addresses).orElse("")))
-          .ifPresent(to -> specs.add(Announced.request(watchers.indexOf(watcher), watcher, to)));
+          .ifPresent(
+              to -> specs.add(Announced.request(watchers.indexOf(watcher), watcher, to, language)));
     }
     return specs;
   }

@@ -1,5 +1,6 @@
 package community.cloudy.services.watch;
 
+import community.cloudy.base.Message;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.util.Collection;
@@ -29,10 +30,10 @@ final class Routes {
    * Why a node is silent.
    *
    * @param router the first on the way that no longer answers; empty if there is none
-   * @param sentence for people, with a blank before it; empty if nothing is known
+   * @param sentence for people; empty if nothing is known
    */
-  record Cause(String router, String sentence) {
-    static final Cause UNKNOWN = new Cause("", "");
+  record Cause(String router, Message sentence) {
+    static final Cause UNKNOWN = new Cause("", Message.EMPTY);
   }
 
   Routes(Tracer tracer) {
@@ -81,13 +82,12 @@ final class Routes {
     }
     int first = answering.stream().mapToInt(route::indexOf).max().orElse(-1) + 1;
     if (first > own) {
-      return new Cause(
-          "", " Its address still answers: the box may be on, but Cloudy is not heard.");
+      return new Cause("", Message.of("part-watch-address-answers"));
     } else if (first < own) {
       String router = route.get(first);
-      return new Cause(router, " Nothing answers from " + named(router) + " on.");
+      return new Cause(router, Message.of("part-watch-router-down", named(router)));
     }
-    return own == 0 ? Cause.UNKNOWN : new Cause("", " The routers on the way to it answer.");
+    return own == 0 ? Cause.UNKNOWN : new Cause("", Message.of("part-watch-routers-answer"));
   }
 
   private String named(String router) {

@@ -1,5 +1,6 @@
 package community.cloudy.services.watch;
 
+import community.cloudy.base.Message;
 import community.cloudy.gossip.discovery.Service;
 import community.cloudy.gossip.discovery.store.Sha256;
 import community.cloudy.services.spi.ModuleContext;
@@ -20,7 +21,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -174,7 +174,7 @@ final class Vigil {
         byCause.computeIfAbsent(causes.get(ward.node()), any -> new ArrayList<>()).add(ward);
       }
     }
-    SortedMap<String, String> begun = new TreeMap<>();
+    Map<Message, Message> begun = new HashMap<>();
     byCause.forEach((cause, group) -> begun.put(subject(cause, group), text(cause, group)));
     send(to, byCause.values().stream().flatMap(List::stream).toList(), begun, new TreeSet<>());
   }
@@ -184,35 +184,33 @@ final class Vigil {
         >= SILENT + TURN * ward.request().watchers().indexOf(context.node());
   }
 
-  private static String subject(Cause cause, List<Ward> group) {
+  private static Message subject(Cause cause, List<Ward> group) {
     if (group.size() == 1) {
-      return group.get(0).node() + " is silent";
+      return Message.of("part-watch-silent", group.get(0).node());
     }
     return cause.router().isEmpty()
-        ? group.get(0).node() + " and " + (group.size() - 1) + " more are silent"
-        : group.size() + " nodes behind " + cause.router() + " are silent";
+        ? Message.of("part-watch-silent-more", group.get(0).node(), group.size() - 1)
+        : Message.of("part-watch-silent-behind", group.size(), cause.router());
   }
 
-  private String text(Cause cause, List<Ward> group) {
+  private Message text(Cause cause, List<Ward> group) {
     boolean isAlone =
         context.catalogue().tags("cloudy").keySet().stream().allMatch(context.node()::equals);
-    return "%s has not heard %s for %s%d minutes.%s%s%s"
-        .formatted(
-            context.node(),
-            group.stream().map(Ward::node).sorted().collect(Collectors.joining(", ")),
-            group.size() > 1 ? "up to " : "",
-            LOOK.multipliedBy(seen(group.get(0)).silent.get()).toMinutes(),
+    String names = group.stream().map(Ward::node).sorted().collect(Collectors.joining(", "));
+    long minutes = LOOK.multipliedBy(seen(group.get(0)).silent.get()).toMinutes();
+    Stream<Message> sentences =
+        Stream.of(
+            group.size() > 1
+                ? Message.of("part-watch-unheard-up-to", context.node(), names, minutes)
+                : Message.of("part-watch-unheard", context.node(), names, minutes),
             cause.sentence(),
-            isAlone
-                ? " "
-                    + context.node()
-                    + " hears no other node either: its own link may be the cause."
-                : "",
-            failoverLinks(group));
+            isAlone ? Message.of("part-watch-alone", context.node()) : Message.EMPTY);
+    return Message.join(
+        " ", Stream.concat(sentences, failoverLinks(group)).filter(it -> !it.isEmpty()).toList());
   }
 
   /** Only standby nodes that the silent node has permitted get their link into the message. */
-  private String failoverLinks(List<Ward> group) {
+  private Stream<Message> failoverLinks(List<Ward> group) {
     return Delegation.among(context.catalogue().ofTypes(Delegation.ANSWERS), context.catalogue())
         .entrySet()
         .stream()
@@ -224,10 +222,12 @@ final class Vigil {
                     .filter(link -> link.matches("https://[a-z0-9.:-]+/"))
                     .map(
                         link ->
-                            " To take %s over at %s, open %s"
-                                .formatted(it.getKey().labels().get(0), it.getKey().to(), link)))
-        .sorted()
-        .collect(Collectors.joining());
+                            Message.of(
+                                "part-watch-take-over",
+                                it.getKey().labels().get(0),
+                                it.getKey().to(),
+                                link)))
+        .sorted(Comparator.comparing(Message::toString));
   }
 
   /** Waits until no more come back, so that a mast's return is one message, too. */
@@ -236,15 +236,14 @@ final class Vigil {
     if (!resting.containsKey(to)
         && !back.isEmpty()
         && back.stream().allMatch(it -> seen(it).heard > TURN)) {
-      send(to, back, new TreeMap<>(), new TreeSet<>(back.stream().map(Ward::node).toList()));
+      send(to, back, Map.of(), new TreeSet<>(back.stream().map(Ward::node).toList()));
     }
   }
 
-  private void send(
-      URI to, List<Ward> of, SortedMap<String, String> begun, SortedSet<String> over) {
+  private void send(URI to, List<Ward> of, Map<Message, Message> begun, SortedSet<String> over) {
     String names = of.stream().map(Ward::node).collect(Collectors.joining(", "));
     try {
-      deliver(to, begun, over);
+      deliver(to, of.get(0).node(), begun, over);
       of.forEach(ward -> wards.change(ward.node(), it -> it.withTold(mark(to), over.isEmpty())));
       sent.incrementAndGet();
       trouble = "";
@@ -259,10 +258,16 @@ final class Vigil {
     }
   }
 
-  private void deliver(URI to, SortedMap<String, String> begun, SortedSet<String> over)
+  private void deliver(URI to, String node, Map<Message, Message> begun, SortedSet<String> over)
       throws IOException {
     refuseOwn(to);
-    context.messenger().send(to, begun, over);
+    String language =
+        wards.all().stream()
+            .filter(it -> it.node().equals(node))
+            .map(it -> it.request().language())
+            .findFirst()
+            .orElse("");
+    context.messenger().send(to, language, begun, over);
   }
 
   /** A neighbour must not make this box call what listens for this box alone. */

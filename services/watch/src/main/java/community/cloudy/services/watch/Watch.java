@@ -183,7 +183,8 @@ final class Watch implements ServiceInstance<WatchSettings>, AgreementHandler {
     followAlertAddresses();
     List<Service> services = announced();
     List<Ward> all = wards.all();
-    List<ServiceSpec> specs = new ArrayList<>(requests.specs(services));
+    List<ServiceSpec> specs =
+        new ArrayList<>(requests.specs(services, context.messenger().language()));
     specs.add(
         Announced.watcher(
             seal.open(),
