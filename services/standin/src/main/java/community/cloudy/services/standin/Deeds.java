@@ -92,6 +92,7 @@ record Deeds(ModuleContext context, Seats seats, Consumer<Seat> stir) {
             true);
     Seat seat = seat(wish.app(), wish.neighbour());
     seat.ledger().change(it -> it.with(it.terms().with(promise)));
+    seats.agreements().askAgainIfClosed(seat.pact());
     stir.accept(seat);
     return new Asked(Objects.requireNonNull(passwords.remove("")), passwords, notes);
   }

@@ -51,6 +51,12 @@ record FailoverAgreements(Agreements store, ModuleContext context) {
     }
   }
 
+  void askAgainIfClosed(Pact pact) {
+    if (store.find(of(pact)).filter(Agreement::open).isEmpty()) {
+      own().ask(of(pact));
+    }
+  }
+
   void end(Pact pact) {
     store.end(of(pact));
   }

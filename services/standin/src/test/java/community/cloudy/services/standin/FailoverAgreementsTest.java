@@ -128,4 +128,13 @@ final class FailoverAgreementsTest {
 
     assertThat(found.get()).isPresent();
   }
+
+  @Test
+  void aRefusedRequestThatIsRepeatedWaitsForTheOwner() {
+    seats.agreements().end(seat().pact());
+    restart();
+    seats.agreements().store().put(stored().with(Agreement.State.ASKED));
+    assertThat(seats.agreements().applyTo(seat().pact()).place().consent())
+        .isEqualTo(Pact.Consent.ASKED);
+  }
 }

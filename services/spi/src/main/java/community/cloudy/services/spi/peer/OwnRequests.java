@@ -47,7 +47,9 @@ public record OwnRequests(Agreements store, String kind) {
     }
     Agreement asked =
         (granted.isPresent() ? request.amendment() : request)
-            .withNote(Agreement.REQUEST_ID, UUID.randomUUID().toString());
+            .withNote(Agreement.REQUEST_ID, UUID.randomUUID().toString())
+            .withNote(
+                Agreement.EXCHANGED, store.find(request).orElse(request).note(Agreement.EXCHANGED));
     store.put(asked);
     return asked;
   }
