@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import community.cloudy.services.spi.Ports;
 import community.cloudy.services.spi.web.Listener;
+import community.cloudy.settings.Hosts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -40,7 +41,7 @@ final class AgreementsIT {
     Files.copy(PluginIT.examples().get(0), plugins.resolve("share.jar"));
     webhook =
         Listener.at(
-            new InetSocketAddress("127.0.0.1", 0),
+            new InetSocketAddress(Hosts.address("127.0.0.1"), 0),
             1,
             exchange -> {
               alerts.add(exchange.text());

@@ -21,6 +21,7 @@ import community.cloudy.services.spi.peer.Agreement;
 import community.cloudy.services.spi.peer.AgreementHandler;
 import community.cloudy.services.spi.peer.Peers;
 import community.cloudy.services.spi.web.Listener;
+import community.cloudy.settings.Hosts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Instant;
@@ -97,7 +98,9 @@ final class StandIn implements ServiceInstance<StandInSettings>, Mover, Agreemen
     boolean isForOthers = port != PORT || Peers.of(context).needOlderPorts();
     listener.open(
         List.of(
-            isForOthers ? new InetSocketAddress(port) : new InetSocketAddress("127.0.0.1", port)));
+            isForOthers
+                ? new InetSocketAddress(port)
+                : new InetSocketAddress(Hosts.address("127.0.0.1"), port)));
   }
 
   private void listen(int port) {
