@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import community.cloudy.services.copies.http.Wire;
 import community.cloudy.services.spi.settings.Size;
 import java.io.IOException;
 import java.io.InputStream;
@@ -89,7 +90,7 @@ final class PiecesIT extends AtticAndCellar {
     FutureTask<String> copying = new FutureTask<>(() -> done(copies.now()));
     Thread caller = new Thread(copying);
     caller.start();
-    await().atMost(Duration.ofMinutes(2)).until(() -> store.lodgers().get(0).used() > 50 * MIB);
+    await().atMost(Duration.ofMinutes(2)).until(() -> storedBytes() > 50 * MIB);
     copies.close();
     caller.join();
 
@@ -145,5 +146,17 @@ final class PiecesIT extends AtticAndCellar {
 
     assertThat(held("wiki").bytes()).isEqualTo(21 * MIB);
     assertThat(albums()).isZero();
+  }
+
+  /** The store's own count includes uploads that are under way, which a cut loses. */
+  private long storedBytes() throws IOException {
+    String guest = "attic-" + Wire.subject(store.lodgers().get(0).key());
+    Path data = folder.resolve("cellar/store").resolve(guest).resolve("data");
+    if (!Files.exists(data)) {
+      return 0;
+    }
+    try (Stream<Path> files = Files.walk(data)) {
+      return files.filter(Files::isRegularFile).mapToLong(it -> it.toFile().length()).sum();
+    }
   }
 }
