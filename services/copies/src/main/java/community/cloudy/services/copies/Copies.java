@@ -52,7 +52,6 @@ final class Copies implements ServiceInstance<CopiesSettings>, AgreementHandler 
             Agreements.of(context).onChange(context::changed),
             context.every(OFTEN, () -> own.look()),
             context.every(Duration.ofSeconds(15), () -> own.lookIfExpected()),
-            context.every(Duration.ofSeconds(15), () -> store.ifPresent(Store::keepOwnPort)),
             context.every(OFTEN, this::tally),
             context.every(SELDOM, () -> store.ifPresent(Store::tidy)));
   }

@@ -12,7 +12,6 @@ import community.cloudy.services.spi.ServiceException.Code;
 import community.cloudy.services.spi.Tally;
 import community.cloudy.services.spi.json.RecordJson;
 import community.cloudy.services.spi.peer.Agreement;
-import community.cloudy.services.spi.peer.Peers;
 import community.cloudy.services.spi.settings.Size;
 import community.cloudy.services.spi.settings.Times;
 import community.cloudy.services.spi.web.Exchange;
@@ -52,7 +51,7 @@ public final class Store implements AutoCloseable {
   private final Nonce nonce;
   private final Pace pace = new Pace();
   private final UnaryOperator<InputStream> slowed;
-  private final InetSocketAddress place;
+
   private final Listener listener;
 
   /** How much room a guest has, as its own node is told. */
@@ -93,24 +92,13 @@ public final class Store implements AutoCloseable {
             .rate()
             .<UnaryOperator<InputStream>>map(rate -> in -> pace.slowed(in, (double) rate.bytes()))
             .orElse(UnaryOperator.identity());
-    place = new InetSocketAddress(context.listenAddress(), settings.port());
+    InetSocketAddress place = new InetSocketAddress(context.listenAddress(), settings.port());
     try {
       listener = Listener.at(place, Wire.AT_ONCE, this::answer);
     } catch (IOException e) {
       throw new ServiceException(
           Code.CONFLICT, Message.of("copies-port-unusable", settings.port(), e), e);
     }
-  }
-
-  /**
-   * Listens while a member, the settings or a guest's recovery sheet needs it; call it regularly.
-   */
-  public void keepOwnPort() {
-    boolean isNeeded =
-        settings.port() != Wire.PORT
-            || !guests.guests().isEmpty()
-            || Peers.of(context).needOlderPorts();
-    listener.open(isNeeded ? List.of(place) : List.of());
   }
 
   private long offered() {
