@@ -295,6 +295,10 @@ final class AgreementExchange {
         store.update(sent, it -> it.withNote(Agreement.EXCHANGED, ""));
       }
     }
+    if (sent.granted() && answer.filter(it -> !it.granted()).isPresent()) {
+      // Its news may have been missed, and may concern its other agreements too.
+      hasNews(sent.node());
+    }
     if (isPlain(sent) && sent.granted() && answer.filter(it -> !it.open()).isPresent()) {
       owner.end(sent);
     }

@@ -157,4 +157,20 @@ final class AgreementExchangeTest implements AgreementExchange.Owner, AgreementH
     attic.takeOlderAnswer(request.with(State.REFUSED));
     assertThat(attic.all()).allMatch(Agreement::granted);
   }
+
+  @Test
+  void oneEndingHasAllAgreementsWithThatNodeCheckedAgain() {
+    attic.askNow(request);
+    attic.askNow(attic.to("cellar", "maps"));
+    cellar.all().forEach(cellar::grant);
+    exchange.hasNews("cellar");
+    exchange.send();
+    exchange.send();
+
+    cellar.all().forEach(cellar::end);
+    assertThat(exchange.deliver(request)).isTrue();
+    exchange.send();
+
+    assertThat(attic.all()).map(Agreement::state).containsExactly(State.ENDED, State.ENDED);
+  }
 }
