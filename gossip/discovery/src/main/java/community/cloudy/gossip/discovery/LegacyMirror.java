@@ -109,20 +109,21 @@ final class LegacyMirror {
             });
     List<String> unseen = new ArrayList<>();
     choice.leftOut().forEach(service -> unseen.add(ids.getOrDefault(service, service.type())));
+    boolean isNews = !unseen.equals(leftOut);
     leftOut = List.copyOf(unseen);
     String now = choice.tag().orElse("");
-    if (now.equals(before)) {
-      return;
+    if (!now.equals(before)) {
+      Map<String, String> set =
+          choice.tag().map(tag -> Map.of(LegacyTag.KEY, tag)).orElse(Map.of());
+      var unused =
+          serf.updateTags(set, now.isEmpty() ? Set.of(LegacyTag.KEY) : Set.of())
+              .exceptionally(
+                  failure -> {
+                    log.warn("Could not tell legacy nodes: {}", failure.getMessage());
+                    return null;
+                  });
     }
-    Map<String, String> set = choice.tag().map(tag -> Map.of(LegacyTag.KEY, tag)).orElse(Map.of());
-    var unused =
-        serf.updateTags(set, now.isEmpty() ? Set.of(LegacyTag.KEY) : Set.of())
-            .exceptionally(
-                failure -> {
-                  log.warn("Could not tell legacy nodes: {}", failure.getMessage());
-                  return null;
-                });
-    if (!unseen.isEmpty()) {
+    if (isNews && !unseen.isEmpty()) {
       log.info(
           "The tag for legacy nodes has no room for services={}",
           unseen.stream().collect(Collectors.joining(",")));
