@@ -155,7 +155,7 @@ final class Bed implements AutoCloseable {
 
   /** Returns what curl gets, with the names of the zone leading here. */
   String curl(String... arguments) throws Exception {
-    List<String> command = new ArrayList<>(List.of("curl", "-sS", "--max-time", "20"));
+    List<String> command = new ArrayList<>(List.of("curl", "-sS", "--max-time", "90"));
     command.addAll(List.of("--connect-to", ":80:127.0.0.1:" + plain));
     command.addAll(List.of("--connect-to", ":" + secure + ":127.0.0.1:" + secure));
     command.addAll(List.of(arguments));

@@ -294,20 +294,13 @@ final class LoginIT {
   void passesGoOnWhenTheAgentIsStartedAgain() throws Exception {
     marias();
     web.close();
-    assertThat(maria.once(maria.url("wiki", "/"), "--max-time", "120"))
-        .contains(" 503 ")
-        .doesNotContain("Path:");
+    assertThat(maria.once(maria.url("wiki", "/"))).contains(" 503 ").doesNotContain("Path:");
     assertThat(maria.once(maria.url("open", "/"))).contains("Path: /");
     Path trace = folder.resolve("trace");
     FutureTask<String> meanwhile =
         new FutureTask<>(
-            () ->
-                maria.once(
-                    maria.url("wiki", "/"),
-                    "--max-time",
-                    "120",
-                    "--trace-ascii",
-                    trace.toString()));
+            () -> maria.once(maria.url("wiki", "/"), "--trace-ascii", trace.toString()));
+
     new Thread(meanwhile).start();
     await().atMost(Duration.ofMinutes(1)).until(() -> Files.exists(trace));
     String family = "'allow': {'photos': {'groups': ['" + FAMILY + "']}}";
