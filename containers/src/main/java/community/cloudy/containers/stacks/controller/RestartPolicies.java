@@ -51,7 +51,7 @@ record RestartPolicies(String name, StackStore store, AppliedStacks applied, Eng
 
   /** Many apps exit once or twice until their database is up, and count on Docker meanwhile. */
   void starting() {
-    set(!hasStandby());
+    set(declared(), !hasStandby());
   }
 
   void healthy() {
@@ -62,13 +62,14 @@ record RestartPolicies(String name, StackStore store, AppliedStacks applied, Eng
 
   void running() {
     boolean supervised = isSupervised();
-    noteForUninstall(supervised && !needsAgent() ? declared() : Map.of());
-    set(!supervised);
+    Map<String, String> policies = declared();
+    noteForUninstall(supervised && !needsAgent() ? policies : Map.of());
+    set(policies, !supervised);
   }
 
   void stopping() {
     noteForUninstall(Map.of());
-    set(false);
+    set(declared(), false);
   }
 
   /** The package's {@code restore-restart-policies} reads this. A full disk must fail no start. */
@@ -84,11 +85,9 @@ record RestartPolicies(String name, StackStore store, AppliedStacks applied, Eng
     }
   }
 
-  private void set(boolean on) {
-    declared()
-        .forEach(
-            (id, policy) ->
-                engine.containers().restartWhen(id, on ? policy : RestartPolicy.NO.text()));
+  private void set(Map<String, String> policies, boolean on) {
+    policies.forEach(
+        (id, policy) -> engine.containers().restartWhen(id, on ? policy : RestartPolicy.NO.text()));
   }
 
   /** Returns the policies of the Compose file, by container id. */
