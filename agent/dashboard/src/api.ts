@@ -27,11 +27,17 @@ export function passes(error: unknown): boolean {
 }
 
 let csrf = '';
+let asTenant = false;
 let signedOut = () => Promise.resolve(false);
 
 /** Says what proves that a change comes from this page; the login tells it. */
 export function useCsrf(token: string) {
   csrf = token;
+}
+
+/** Says whether calls are made with a tenant's rights in place of the role's. */
+export function callAsTenant(wanted: boolean) {
+  asTenant = wanted;
 }
 
 /** Names whom to tell once the node no longer knows this person; says whether they came back. */
@@ -99,6 +105,7 @@ async function send(
   signal?: AbortSignal,
 ): Promise<Response> {
   const headers = { ...more };
+  if (asTenant) headers['X-Cloudy-As'] = 'tenant';
   if (method !== 'GET') {
     headers['X-Cloudy-Csrf'] = csrf;
     if (body !== undefined) headers['Content-Type'] = 'application/json';

@@ -1,13 +1,13 @@
 /** Who is signed in; without anybody, the door. */
 
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { call, get, onSignedOut, Problem, useCsrf } from './api';
+import { call, callAsTenant, get, onSignedOut, Problem, useCsrf } from './api';
 import type { Frame } from './frame';
 import { choose, type Language, language } from './i18n';
 import { Login, LoginAgain } from './login';
 import { learn } from './said';
 import { askedBy } from './second';
-import { type Person, PersonContext } from './session';
+import { actsAsTenant, type Person, PersonContext } from './session';
 import { Dialogs, Failure } from './ui';
 import { dismiss } from './ui/notices';
 
@@ -68,10 +68,11 @@ export function App() {
   const enter = (person: Person) => {
     localStorage.setItem(KEY, 'yes');
     useCsrf(person.csrf ?? '');
+    callAsTenant(actsAsTenant(person));
     now.current.lapse?.end(person.login === now.current.login);
     now.current = { login: person.login };
     const frame =
-      person.role === 'guest' || person.role === 'tenant'
+      person.role === 'guest' || actsAsTenant(person)
         ? import('./guest').then((code) => code.GuestFrame)
         : import('./frame').then((code) => code.Frame);
     frame.then(

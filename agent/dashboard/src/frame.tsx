@@ -11,7 +11,7 @@ import { follow, unfollow, useConnected, useLive } from './live';
 import { type Entry, entryOf, MENU, pageAt } from './pages';
 import { plain } from './plain';
 import { usePlace } from './router';
-import { usePerson } from './session';
+import { AS_TENANT, usePerson } from './session';
 import { SignOut } from './signout';
 import type { Agent } from './types';
 import { Icon } from './ui';
@@ -106,6 +106,13 @@ export function Frame({
               </a>
             ))}
           </nav>
+        )}
+        {person.tenant && ['', 'apps', 'hosting'].includes(here) && (
+          <p class="row end">
+            <a class="button" href={AS_TENANT}>
+              {app().hostedApps}
+            </a>
+          </p>
         )}
         <TroubleHere />
         <Guard key={place.parts[0] ?? ''}>

@@ -20,7 +20,7 @@ export const GuestFrame: typeof Frame = ({ changeLanguage, leave }) => {
   const t = people();
   const { parts } = usePlace();
   const isAccount = parts[0] === 'people';
-  const isTenant = usePerson().role === 'tenant';
+  const { tenant: isTenant, role } = usePerson();
   return (
     <>
       <header class="top">
@@ -36,6 +36,12 @@ export const GuestFrame: typeof Frame = ({ changeLanguage, leave }) => {
             <Icon name="person" />
             {t.me}
           </a>
+          {role !== 'guest' && role !== 'tenant' && (
+            <a href={location.pathname}>
+              <Icon name="menu" />
+              {t.wholeBox}
+            </a>
+          )}
         </nav>
         {isTenant && <Jobs />}
         <SignOut leave={leave} />

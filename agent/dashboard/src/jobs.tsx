@@ -9,7 +9,7 @@ import { readNewest, useEvents, useNewest } from './live';
 import { evidence } from './plain';
 import { link } from './router';
 import { said } from './said';
-import { useMay, usePerson } from './session';
+import { AS_TENANT, useMay, usePerson } from './session';
 import type { Job, Said } from './types';
 import { Ago, Button, Icon, toast } from './ui';
 import { dismiss, trouble, useNotices } from './ui/notices';
@@ -62,7 +62,10 @@ function useGoing(): Job[] {
     watchers.add(watcher);
     return () => void watchers.delete(watcher);
   }, []);
-  return [...going.values()];
+  // The stream of events also has the jobs that the role may see.
+  const { tenant, login } = usePerson();
+  const ownOnly = tenant && location.search === AS_TENANT;
+  return [...going.values()].filter((job) => !ownOnly || job.by === login);
 }
 
 export function Jobs() {
@@ -160,8 +163,8 @@ export function Running({ job, ready }: { job: Job; ready?: () => void }) {
   useEffect(() => {
     if (newest.ready) ready?.();
   }, [newest.ready]);
-  const { role, login } = usePerson();
-  const mayStop = useMay('operator') || (role === 'tenant' && job.by === login);
+  const { tenant, login } = usePerson();
+  const mayStop = useMay('operator') || (tenant && job.by === login);
   const name = taskName(newest.action, newest.object);
   return (
     <div class="job">

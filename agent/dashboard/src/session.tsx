@@ -10,9 +10,19 @@ export interface Person {
   role: Role;
   means: string;
   csrf?: string;
+  /** Whether they may have hosted apps, whatever their role. */
+  tenant: boolean;
 }
 
 export const ROLES: Role[] = ['guest', 'tenant', 'viewer', 'operator', 'admin'];
+
+/** Where somebody who also sees the node has their own hosted apps. */
+export const AS_TENANT = '?as=tenant';
+
+/** Tells whether this page shows somebody's own hosted apps, and nothing of the node. */
+export function actsAsTenant({ tenant, role }: Person): boolean {
+  return tenant && (role === 'guest' || role === 'tenant' || location.search === AS_TENANT);
+}
 
 export const PersonContext = createContext<Person | undefined>(undefined);
 
@@ -22,5 +32,6 @@ export function usePerson(): Person {
 
 /** Tells whether whoever is signed in has that role, or a higher one. */
 export function useMay(role: Role): boolean {
-  return ROLES.indexOf(usePerson().role) >= ROLES.indexOf(role);
+  const person = usePerson();
+  return ROLES.indexOf(actsAsTenant(person) ? 'tenant' : person.role) >= ROLES.indexOf(role);
 }

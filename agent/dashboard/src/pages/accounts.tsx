@@ -45,7 +45,12 @@ export function Users() {
               id={(user) => user.name}
               columns={[
                 { title: common().name, cell: (user) => <Name user={user} /> },
-                { title: t.role, cell: (user) => t.roles[user.role] },
+                {
+                  title: t.role,
+                  cell: (user) =>
+                    t.roles[user.role] +
+                    (user.tenant && user.role !== 'tenant' ? ` · ${t.tenant}` : ''),
+                },
                 {
                   title: common().state,
                   cell: (user) => (
@@ -106,8 +111,11 @@ function Name({ user }: { user: Account }) {
 function RoleForm({ user, close }: { user: Account; close: () => Promise<void> }) {
   const t = people();
   const [role, setRole] = useState<string>(user.role);
+  const [tenant, setTenant] = useState(user.tenant);
   const save = async () => {
     await call('PUT', path`/v1/users/${user.name}/role`, { role });
+    if (role !== 'tenant' && tenant !== user.tenant)
+      await call('PUT', path`/v1/users/${user.name}/tenant`, { tenant });
     await close();
   };
   return (
@@ -121,6 +129,15 @@ function RoleForm({ user, close }: { user: Account; close: () => Promise<void> }
           <option value={one}>{t.roles[one]}</option>
         ))}
       </select>
+      <label class="tick">
+        <input
+          type="checkbox"
+          checked={tenant || role === 'tenant'}
+          disabled={role === 'tenant'}
+          onChange={(event) => setTenant(event.currentTarget.checked)}
+        />
+        {t.tenant}
+      </label>
       <Button kind="primary" onClick={save}>
         {common().save}
       </Button>

@@ -38,6 +38,8 @@ export const people = texts(
     users: 'Accounts',
     usersLead:
       'Accounts of this node, and the members of the community directory that it knows. Locking one shuts that person out of this node and withdraws their invitations.',
+    tenant: 'May have hosted apps',
+    wholeBox: 'Dashboard',
     changeRole: 'Change role',
     find: (most: number) => `Find an account (at most ${most} are shown)`,
     signsInAs: (name: string) => `signs in as ${name}`,
@@ -114,6 +116,8 @@ export const people = texts(
     users: 'Comptes',
     usersLead:
       'Comptes d’aquest node i membres del directori de la comunitat que coneix. Si en bloqueu un, aquella persona perd l’accés al node i se’n retiren les invitacions.',
+    tenant: 'Pot tenir aplicacions allotjades',
+    wholeBox: 'Tauler',
     changeRole: 'Canvia el rol',
     find: (most) => `Cerca un compte (se’n mostren ${most} com a màxim)`,
     signsInAs: (name: string) => `inicia la sessió com a ${name}`,
@@ -190,6 +194,8 @@ export const people = texts(
     users: 'Cuentas',
     usersLead:
       'Cuentas de este nodo y miembros del directorio de la comunidad que conoce. Si bloquea una, esa persona pierde el acceso al nodo y se retiran sus invitaciones.',
+    tenant: 'Puede tener aplicaciones alojadas',
+    wholeBox: 'Panel',
     changeRole: 'Cambiar el rol',
     find: (most) => `Buscar una cuenta (se muestran ${most} como máximo)`,
     signsInAs: (name: string) => `inicia sesión como ${name}`,

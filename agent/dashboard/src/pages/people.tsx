@@ -71,7 +71,7 @@ export function Me() {
       <Password />
       <Factors />
       <Devices />
-      {person.role !== 'guest' && <Tokens />}
+      {(person.role !== 'guest' || person.tenant) && <Tokens />}
     </div>
   );
 }
@@ -149,10 +149,8 @@ function Tokens() {
       await live.reload();
     }
   };
-  const lower =
-    person.role === 'tenant'
-      ? [person.role]
-      : ROLES.slice(ROLES.indexOf('viewer'), ROLES.indexOf(person.role) + 1);
+  const lower = ROLES.slice(ROLES.indexOf('viewer'), ROLES.indexOf(person.role) + 1);
+  if (person.tenant) lower.push('tenant');
   return (
     <Card title={t.tokens}>
       <p class="dim">{t.tokensLead}</p>

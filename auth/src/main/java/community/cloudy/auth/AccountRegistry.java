@@ -24,7 +24,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Every account that this node has ever had, in a private file of one line each. Removed accounts
  * stay, so that their names are never given out again. {@link LocalUsers} decides the state and the
- * role of local accounts. The line without a login holds the node's salt and the directory's id.
+ * role of local accounts. The line without a login holds the node's salt, the directory's id and
+ * the {@link AccountMarks}.
  *
  * <p>Thread-safe. Reads take no lock; hold this object's lock from choosing a name to storing it.
  */
@@ -39,6 +40,8 @@ final class AccountRegistry {
   private final LocalUsers users;
   private final SecureRandom random = new SecureRandom();
   private final Map<String, Account> byName = new ConcurrentHashMap<>();
+  private final AccountMarks marks = new AccountMarks();
+  private List<String> savedMarks;
   private volatile String salt = newId();
   private String directoryAddress = "";
   private String directoryId = "";
@@ -49,7 +52,12 @@ final class AccountRegistry {
     file = new LineFile(path, Message.of("part-accounts"), HEADER, 10, 0, MAX_BYTES);
     file.read().forEach(this::read);
     unsaved = !file.exists();
+    savedMarks = marks.fields();
     addLocalUsers();
+  }
+
+  AccountMarks marks() {
+    return marks;
   }
 
   boolean isStored() {
@@ -61,6 +69,7 @@ final class AccountRegistry {
       salt = fields.get(1);
       directoryAddress = fields.get(2);
       directoryId = fields.get(3);
+      marks.read(fields.subList(4, 10));
       return;
     }
     try {
@@ -204,14 +213,18 @@ final class AccountRegistry {
 
   /** Writes what has changed, or throws {@link AuthException}. */
   synchronized void save() {
-    if (unsaved) {
-      List<String> head = List.of("", salt, directoryAddress, directoryId, "", "", "", "", "", "");
+    List<String> marked = marks.fields();
+    if (unsaved || !marked.equals(savedMarks)) {
+      List<String> head =
+          Stream.concat(Stream.of("", salt, directoryAddress, directoryId), marked.stream())
+              .toList();
       file.write(
           Stream.concat(
                   Stream.of(head),
                   all().sorted(Comparator.comparing(Account::login)).map(AccountRegistry::fields))
               .toList());
       unsaved = false;
+      savedMarks = marked;
     }
   }
 

@@ -1,5 +1,6 @@
 package community.cloudy.auth;
 
+import community.cloudy.auth.AccountMarks.Mark;
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException.Code;
 import java.nio.file.Path;
@@ -130,7 +131,8 @@ public final class AccountService implements AutoCloseable {
   /** Returns who the directory has just accepted, under their account's login; empty if locked. */
   Optional<Person> admit(Verdict.Accepted accepted) {
     Person person = accepted.person();
-    Account account = ldap.orElseThrow().link(accepted.entry(), Optional.of(person.role()));
+    Account account =
+        ldap.orElseThrow().link(accepted.entry(), Optional.of(person.role()), accepted.tenant());
     registry.saveIfPossible();
     return current(new Person(account.login(), person.display(), person.role(), person.means()));
   }
@@ -227,11 +229,30 @@ public final class AccountService implements AutoCloseable {
     credentials.logOut(login);
   }
 
+  /** Tells whether an account has the right to be hosted: by its role, or beside it. */
+  public boolean isTenant(Account account) {
+    return account.role() == Role.TENANT || registry.marks().has(account.login(), Mark.TENANT);
+  }
+
+  /** Gives a local user that right, which no change of role ends, or takes it away. */
+  public Account setTenant(String typed, boolean tenant) {
+    Account account = local(typed);
+    if (!tenant && account.role() == Role.TENANT) {
+      throw new AuthException(Code.CONFLICT, Message.of("tenant-by-role", account.login()));
+    }
+    registry.marks().set(account.login(), Mark.TENANT, tenant);
+    registry.save();
+    return account;
+  }
+
   /** Gives a local user another role and logs them out. Their tokens are lowered, never raised. */
   public Account setRole(String typed, Role role) {
     Account account = local(typed);
     if (role != account.role()) {
       users.checkRole(account.login(), role);
+      if (account.role() == Role.TENANT) {
+        setTenant(account.login(), true);
+      }
       credentials.changeRole(account, role);
       users.setRole(account.login(), role);
       credentials.signIn().devices().setRole(account.login(), role);

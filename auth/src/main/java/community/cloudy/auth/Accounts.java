@@ -9,6 +9,7 @@ import com.unboundid.ldap.sdk.SearchResultEntry;
 import community.cloudy.auth.LdapStep.Kind;
 import community.cloudy.base.Message;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -106,7 +107,8 @@ final class Accounts {
     return new Verdict.Accepted(
         accepted.person(),
         accepted.units(),
-        lookup().identify(lease, entry, accepted.person().login(), name, visible));
+        lookup().identify(lease, entry, accepted.person().login(), name, visible),
+        accepted.tenant());
   }
 
   private Verdict judgeDirectly(
@@ -231,7 +233,9 @@ final class Accounts {
     steps.ok(role.get().word());
     return new Verdict.Accepted(
         new Person(person.login(), person.display(), role.get(), Person.Means.LDAP),
-        units(person, membership));
+        units(person, membership),
+        LdapEntry.named(person.login()),
+        roles.gives(Role.TENANT, membership.groups()));
   }
 
   /**
@@ -259,8 +263,13 @@ final class Accounts {
     return Stream.concat(parent, groups).limit(MAX_UNITS).collect(Collectors.toUnmodifiableSet());
   }
 
-  Optional<Role> role(Lease lease, Found person) throws LDAPException {
-    return roles.highest(roles.needGroups() ? groups.of(lease, person).groups() : Set.of());
+  EntryLookup.Present withRights(Lease lease, Found person, LdapEntry entry) throws LDAPException {
+    Collection<DN> in = roles.needGroups() ? groups.of(lease, person).groups() : Set.of();
+    return new EntryLookup.Present(entry, roles.highest(in), roles.gives(Role.TENANT, in));
+  }
+
+  Roles roles() {
+    return roles;
   }
 
   String[] attributes() {

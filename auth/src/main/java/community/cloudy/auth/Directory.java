@@ -106,6 +106,11 @@ public final class Directory implements AutoCloseable {
     return unreachable();
   }
 
+  /** Returns the role of somebody who is in no group. */
+  Optional<Role> everybodysRole() {
+    return accounts.roles().highest(List.of());
+  }
+
   EntryLookup lookup() {
     return accounts.lookup();
   }

@@ -25,7 +25,7 @@ final class EntryLookup {
   sealed interface Presence {}
 
   /** The entry is there; {@code role} is empty if its groups give it none or are not seen. */
-  record Present(LdapEntry entry, Optional<Role> role) implements Presence {}
+  record Present(LdapEntry entry, Optional<Role> role, boolean tenant) implements Presence {}
 
   /** Why there is no entry to return. */
   enum Missing implements Presence {
@@ -96,8 +96,10 @@ final class EntryLookup {
   private Present present(Lease lease, SearchResultEntry entry, LoginName name)
       throws LDAPException {
     Accounts.Found person = accounts.found(entry.getParsedDN(), entry, name);
-    Optional<Role> role = seesGroups() ? accounts.role(lease, person) : Optional.empty();
-    return new Present(identify(lease, entry, person.login(), name, true), role);
+    LdapEntry identified = identify(lease, entry, person.login(), name, true);
+    return seesGroups()
+        ? accounts.withRights(lease, person, identified)
+        : new Present(identified, Optional.empty(), false);
   }
 
   /**

@@ -1,6 +1,7 @@
 package community.cloudy.auth;
 
 import com.unboundid.ldap.sdk.LDAPException;
+import community.cloudy.auth.AccountMarks.Mark;
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException.Code;
 import java.time.Duration;
@@ -40,7 +41,13 @@ final class LdapAccounts {
   }
 
   /** Returns the entry's account, which is made or brought up to date. Does not save. */
-  synchronized Account link(LdapEntry entry, Optional<Role> role) {
+  synchronized Account link(LdapEntry entry, Optional<Role> role, boolean tenant) {
+    Account account = link(entry, role);
+    registry.marks().set(account.login(), Mark.TENANT, tenant);
+    return account;
+  }
+
+  private Account link(LdapEntry entry, Optional<Role> role) {
     // Earlier releases had an account for each login of an entry: the one used last goes on.
     List<Account> same =
         registry
@@ -77,7 +84,7 @@ final class LdapAccounts {
 
   private synchronized Account link(EntryLookup.Present found) {
     if (directory.lookup().seesGroups()) {
-      return link(found.entry(), found.role());
+      return link(found.entry(), found.role(), found.tenant());
     }
     Role known =
         registry
@@ -85,6 +92,7 @@ final class LdapAccounts {
             .filter(found.entry()::belongsTo)
             .map(Account::role)
             .max(Comparator.naturalOrder())
+            .or(() -> directory.everybodysRole().filter(Role.TENANT::equals))
             .orElse(Role.GUEST);
     return link(found.entry(), Optional.of(known));
   }

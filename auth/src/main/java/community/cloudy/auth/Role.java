@@ -9,8 +9,9 @@ public enum Role {
   /** Opens apps and manages their own account; sees nothing of the node. */
   GUEST,
   /**
-   * Also runs stacks of their own within a quota, which higher roles do not; sees nothing else of
-   * the node.
+   * Is hosted, and is not of the household: runs stacks of their own within a quota, and sees
+   * nothing else of the node. Other roles need {@link AccountService#isTenant that right} beside
+   * them.
    */
   TENANT,
   /** Sees. */
@@ -23,6 +24,11 @@ public enum Role {
   /** Tells whether this role may do what {@code other} may. */
   public boolean includes(Role other) {
     return compareTo(other) >= 0;
+  }
+
+  /** Lowers a token's role to its owner's. That of tenants stays: each use checks the right. */
+  Role ofTokenUnder(Role owner) {
+    return this == TENANT || owner.includes(this) ? this : owner;
   }
 
   /** Returns the name in configuration, API and files: {@code viewer}, {@code operator}, … */

@@ -6,11 +6,12 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Which groups of the directory have which role. The highest of somebody's roles counts; who has
- * none may not log in.
+ * none may not log in. The groups of {@link Role#TENANT} give the right to be hosted, and that role
+ * only to those who have no other.
  *
  * @param groups the DNs of each role's groups; {@code *} stands for everybody the directory lets in
  */
@@ -46,13 +47,13 @@ public record Roles(Map<Role, Set<String>> groups) {
 
   /** Returns the highest role of somebody in {@code membership}; empty if they have none. */
   Optional<Role> highest(Collection<DN> membership) {
-    return new TreeSet<>(groups.keySet())
-        .descendingSet().stream()
-            .filter(
-                role ->
-                    groups.getOrDefault(role, Set.of()).stream()
-                        .anyMatch(name -> isIn(name, membership)))
-            .findFirst();
+    return Stream.of(Role.ADMIN, Role.OPERATOR, Role.VIEWER, Role.GUEST, Role.TENANT)
+        .filter(role -> gives(role, membership))
+        .findFirst();
+  }
+
+  boolean gives(Role role, Collection<DN> membership) {
+    return groups.getOrDefault(role, Set.of()).stream().anyMatch(name -> isIn(name, membership));
   }
 
   private static boolean isIn(String group, Collection<DN> membership) {

@@ -248,7 +248,7 @@ public final class Tokens {
             new Token(
                 owner,
                 old.name(),
-                role.includes(old.role()) ? old.role() : role,
+                old.role().ofTokenUnder(role),
                 old.created(),
                 old.expires(),
                 old.used()));

@@ -11,10 +11,12 @@ sealed interface Verdict {
    * @param person who
    * @param units the DNs of the groups they are in and of what their entry lies in
    * @param entry what identifies them
+   * @param tenant whether their groups give the right to be hosted
    */
-  record Accepted(Person person, Set<String> units, LdapEntry entry) implements Verdict {
+  record Accepted(Person person, Set<String> units, LdapEntry entry, boolean tenant)
+      implements Verdict {
     Accepted(Person person, Set<String> units) {
-      this(person, units, LdapEntry.named(person.login()));
+      this(person, units, LdapEntry.named(person.login()), false);
     }
 
     /** Copies the set. */

@@ -110,6 +110,7 @@ final class ApiHandler extends Handler.Abstract {
     Routes.Found found = routes.find(request.getMethod(), path);
     Query query = new Query(parameters(request), found.route().parameters());
     try {
+      caller = callers.at(found.route(), caller, request);
       admission.check(found.route(), caller, request.getHeaders());
     } catch (ApiException e) {
       audit.refused(found, caller, e);

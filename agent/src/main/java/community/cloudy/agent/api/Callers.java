@@ -1,12 +1,19 @@
 package community.cloudy.agent.api;
 
+import community.cloudy.agent.api.call.ApiException;
 import community.cloudy.agent.api.call.Caller;
 import community.cloudy.agent.api.call.Node;
+import community.cloudy.agent.api.call.ProblemCode;
+import community.cloudy.agent.api.call.Route;
+import community.cloudy.agent.api.tenants.TenantRules;
+import community.cloudy.agent.api.tenants.TenantView;
 import community.cloudy.agent.people.People;
 import community.cloudy.auth.Person;
+import community.cloudy.auth.Role;
 import community.cloudy.auth.Secret;
 import community.cloudy.auth.Sessions;
 import community.cloudy.auth.Tokens;
+import community.cloudy.base.Message;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -26,16 +33,19 @@ import org.eclipse.jetty.unixdomain.server.UnixDomainServerConnector;
  * Finds out who calls: by the socket the kernel's word counts, over TCP a token or else a session.
  */
 final class Callers {
+  private static final String AS = "X-Cloudy-As";
   private static final String BEARER = "Bearer ";
   private static final String DOOR = community.cloudy.services.spi.People.COOKIE;
   private static final InetAddress UNKNOWN = InetAddress.getLoopbackAddress();
 
+  private final Node node;
   private final People people;
   private final Supplier<SocketUsers> socketUsers;
   private final Supplier<Proxies> proxies;
   private final String ownCookie;
 
   Callers(Node node, Supplier<SocketUsers> socketUsers) {
+    this.node = node;
     people = node.people();
     this.socketUsers = socketUsers;
     List<String> trusted = node.config().api().trustedProxies();
@@ -67,6 +77,43 @@ final class Callers {
     return new Caller(person, address, person.flatMap(known -> id), origin.veiled(), secure);
   }
 
+  /**
+   * Returns in which capacity somebody calls a route. A tenant with another role acts as a tenant
+   * where that role is not enough, or where they ask to; never with the rights of both.
+   */
+  Caller at(Route route, Caller caller, Request request) {
+    Role needed = route.role().orElse(Role.GUEST);
+    if (caller.person().isEmpty()
+        || caller.isTenant()
+        || (needed != Role.TENANT && !TenantRules.opens(route))) {
+      return caller;
+    }
+    boolean asks = request.getHeaders().contains(AS, "tenant");
+    // Below an operator, what somebody enrols for or changes can only be their own.
+    Role enough = needed == Role.TENANT && route.changes() ? Role.OPERATOR : needed;
+    if (!asks && caller.known().role().includes(enough)) {
+      return caller;
+    }
+    if (isLoggedIn(caller, request)
+        && new TenantView(node, caller.known().login()).hasTenantAccount()) {
+      return caller.asTenant();
+    }
+    if (asks) {
+      throw new ApiException(ProblemCode.FORBIDDEN, Message.of("tenant-role-needed"));
+    }
+    return caller;
+  }
+
+  /** A script's token has only its own role, and a unix user is not the account of that name. */
+  private boolean isLoggedIn(Caller caller, Request request) {
+    return caller.session().isPresent()
+        || (!caller.viaSocket()
+            && Optional.ofNullable(request.getHeaders().get(HttpHeader.AUTHORIZATION))
+                .flatMap(this::token)
+                .filter(Tokens.Token::isLogin)
+                .isPresent());
+  }
+
   /** Tells whether what proved who {@code caller} is still would; that is no use of a session. */
   boolean isStillKnown(Caller caller, Request request) {
     return caller
@@ -96,15 +143,15 @@ final class Callers {
   }
 
   private Optional<Person> byToken(String authorization) {
+    return token(authorization).map(Tokens.Token::person).flatMap(people.accounts()::current);
+  }
+
+  private Optional<Tokens.Token> token(String authorization) {
     if (!authorization.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
       return Optional.empty();
     }
     Secret secret = Secret.of(authorization.substring(BEARER.length()).strip());
-    return people
-        .tokens()
-        .verify(secret)
-        .map(Tokens.Token::person)
-        .flatMap(people.accounts()::current);
+    return people.tokens().verify(secret);
   }
 
   /**

@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
     name = "user",
     description = "Manages accounts: local users, and people from the LDAP directory.",
     synopsisSubcommandLabel =
-        "list|add|invite|link|passwd|role|lock|unlock|remove|relink|reset-factors|require-factors")
+        "list|add|invite|link|passwd|role|tenant|lock|unlock|remove|relink|reset-factors|require-factors")
 final class UserCommand implements Runnable {
   private static final String PATH = "/v1/users";
   private static final String ACCOUNTS = "/v1/accounts";
@@ -66,7 +66,8 @@ final class UserCommand implements Runnable {
 
   private void listAccounts() {
     JsonNode answer = cloudy.client().get(ACCOUNTS);
-    Table table = cloudy.table(answer, "NAME", "ROLE", "STATE", "ORIGIN", "LOGS IN AS", "ID");
+    Table table =
+        cloudy.table(answer, "NAME", "ROLE", "STATE", "ORIGIN", "LOGS IN AS", "ID", "TENANT");
     for (JsonNode account : answer.path("accounts")) {
       String state = account.path("locked").asBoolean() ? "locked" : "active";
       table.add(
@@ -75,7 +76,8 @@ final class UserCommand implements Runnable {
           account.path("removed").asBoolean() ? "removed" : state,
           account.path("ldap").asBoolean() ? "ldap" : "local",
           account.path("logs_in_as").asText(),
-          account.path("id").asText());
+          account.path("id").asText(),
+          account.path("tenant").asBoolean() ? "yes" : "no");
     }
     table.print();
   }
@@ -188,6 +190,19 @@ final class UserCommand implements Runnable {
           String role) {
     JsonNode user = cloudy.client().put(path(name) + "/role", Json.object().put("role", role));
     cloudy.print(user, login(user) + " is " + user.path("role").asText() + " now.");
+  }
+
+  @Command(name = "tenant", description = "Lets a local user have hosted apps; their role stays.")
+  void tenant(
+      @Parameters(paramLabel = "NAME", description = "The user's login.") String name,
+      @Option(names = "--off", description = "Takes that right away.") boolean off) {
+    JsonNode user = cloudy.client().put(path(name) + "/tenant", Json.object().put("tenant", !off));
+    cloudy.print(
+        user,
+        login(user)
+            + (off
+                ? " gets no new place. One that they have stays until cloudy hosting remove."
+                : " may have hosted apps."));
   }
 
   @Command(

@@ -165,14 +165,24 @@ public record HostPeople(community.cloudy.agent.people.People people, Optional<L
                             new Visitor(
                                 person.login(),
                                 person.display(),
-                                groups(roleAtSites(person, account), units),
+                                groupsAtSites(account, person.role(), units),
                                 since,
                                 id(account))));
   }
 
-  /** A tenant's older session, device or token may have the role guest, which opens more sites. */
-  private static Role roleAtSites(Person person, Account account) {
-    return account.role() == Role.TENANT ? Role.TENANT : person.role();
+  /**
+   * The account says who is of the household, because a session or device may be older than its
+   * role. A guest who is hosted has both words; higher roles include them.
+   */
+  private Set<String> groupsAtSites(Account account, Role shown, Set<String> units) {
+    if (account.role() == Role.TENANT) {
+      return groups(Role.TENANT, units);
+    }
+    if (shown.includes(Role.VIEWER)) {
+      return groups(shown, units);
+    }
+    return groups(
+        Role.GUEST, people.accounts().isTenant(account) ? groups(Role.TENANT, units) : units);
   }
 
   private AccountId id(Account account) {
@@ -255,7 +265,10 @@ public record HostPeople(community.cloudy.agent.people.People people, Optional<L
   private List<Visitor> active(Account.Origin origin) {
     return people.accounts().list().stream()
         .filter(it -> it.origin() == origin && it.state() == Account.State.ACTIVE)
-        .map(it -> new Visitor(it.login(), "", Set.of(it.role().word()), Instant.EPOCH, id(it)))
+        .map(
+            it ->
+                new Visitor(
+                    it.login(), "", groupsAtSites(it, it.role(), Set.of()), Instant.EPOCH, id(it)))
         .toList();
   }
 

@@ -32,7 +32,17 @@ public record Caller(
     this(person, address, session, false, false);
   }
 
-  /** Tells whether they have the role tenant, and so see only their own stacks. */
+  /** Returns them with a tenant's rights in place of their role's. */
+  public Caller asTenant() {
+    return new Caller(
+        person.map(it -> new Person(it.login(), it.display(), Role.TENANT, it.means())),
+        address,
+        session,
+        veiled,
+        secure);
+  }
+
+  /** Tells whether they make this request as a tenant, and so see only their own stacks. */
   public boolean isTenant() {
     return person.filter(it -> it.role() == Role.TENANT).isPresent();
   }

@@ -8,6 +8,7 @@ import community.cloudy.agent.api.call.Node;
 import community.cloudy.agent.api.call.Problem;
 import community.cloudy.agent.api.call.ProblemCode;
 import community.cloudy.agent.api.call.Reply;
+import community.cloudy.agent.api.tenants.TenantView;
 import community.cloudy.agent.people.FirstAdmin;
 import community.cloudy.agent.people.People;
 import community.cloudy.auth.Account;
@@ -33,6 +34,7 @@ final class LoginEndpoint {
   private static final String DOOR_COOKIE =
       community.cloudy.services.spi.People.COOKIE + "=%s; Path=/; HttpOnly; SameSite=Lax; Secure%s";
 
+  private final Node node;
   private final People people;
   private final Blocking blocking;
   private final String ownCookie;
@@ -71,15 +73,14 @@ final class LoginEndpoint {
       Role role,
       @Doc("How they proved who they are; ldap-offline while no directory server answered.")
           Person.Means means,
-      @Doc("For the header X-Cloudy-Csrf of this session's changes.") Optional<String> csrf) {
-    static PersonJson of(Person person, Optional<String> csrf) {
-      return new PersonJson(person.login(), person.display(), person.role(), person.means(), csrf);
-    }
-  }
+      @Doc("For the header X-Cloudy-Csrf of this session's changes.") Optional<String> csrf,
+      @Doc("Whether the account may have hosted apps of its own, whatever its role.")
+          boolean tenant) {}
 
   private record Unjudged(String reason, String remedy) {}
 
   LoginEndpoint(Node node, Blocking blocking) {
+    this.node = node;
     people = node.people();
     this.blocking = blocking;
     ownCookie = Caller.ownCookie(node);
@@ -198,7 +199,7 @@ final class LoginEndpoint {
           people
               .sessions()
               .openAfter(caller.session(), accepted.person(), accepted.units(), caller.from());
-      return Reply.json(PersonJson.of(accepted.person(), Optional.of(opened.csrf())))
+      return Reply.json(json(accepted.person(), Optional.of(opened.csrf())))
           .with("Set-Cookie", cookies(caller, opened.id().revealText(), ""));
     }
     return refusal(result, caller);
@@ -249,7 +250,14 @@ final class LoginEndpoint {
   }
 
   CompletableFuture<Reply> whoami(Call call) {
-    return Reply.now(
-        PersonJson.of(call.caller().known(), call.caller().session().map(Sessions::csrf)));
+    return Reply.now(json(call.caller().known(), call.caller().session().map(Sessions::csrf)));
+  }
+
+  private PersonJson json(Person person, Optional<String> csrf) {
+    boolean tenant =
+        person.means() != Person.Means.SOCKET
+            && new TenantView(node, person.login()).hasTenantAccount();
+    return new PersonJson(
+        person.login(), person.display(), person.role(), person.means(), csrf, tenant);
   }
 }

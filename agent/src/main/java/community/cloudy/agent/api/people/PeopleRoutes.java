@@ -18,7 +18,7 @@ public final class PeopleRoutes {
     People people = node.people();
     LoginEndpoint login = new LoginEndpoint(node, blocking);
     SessionsEndpoint sessions = new SessionsEndpoint(people.sessions(), people.accounts());
-    TokensEndpoint tokens = new TokensEndpoint(people.tokens(), node.clock());
+    TokensEndpoint tokens = new TokensEndpoint(node);
     UsersEndpoint users = new UsersEndpoint(people, blocking);
     InvitesEndpoint invites = new InvitesEndpoint(people.invites(), people.accounts());
     FactorsEndpoint factors =
@@ -97,6 +97,12 @@ public final class PeopleRoutes {
             users::lock),
         Route.put(
             "setRole", ADMIN, "/v1/users/{name}/role", new Deed("user.role", "role"), users::role),
+        Route.put(
+            "setTenant",
+            ADMIN,
+            "/v1/users/{name}/tenant",
+            new Deed("user.tenant", "tenant"),
+            users::tenant),
         Route.post(
             "relinkUser", ADMIN, "/v1/users/{name}/relink", Deed.of("user.relink"), users::relink),
         Route.post(

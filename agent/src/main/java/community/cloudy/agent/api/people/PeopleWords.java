@@ -107,6 +107,12 @@ public final class PeopleWords {
             "Tokens of `cloudy login` and reset codes end; other tokens and device passwords stay.");
     api.tells("setRole", "Gives a local user another role and logs them out.", LocalUser.class)
         .asks(UsersEndpoint.UserRole.class);
+    api.tells(
+            "setTenant",
+            "Gives a local user the right to be hosted, or takes it away.",
+            UsersEndpoint.AccountJson.class)
+        .asks(UsersEndpoint.UserTenant.class)
+        .more("Their role stays. So does a place that they already have, until removeTenant.");
     api.tells("lockUser", "Locks a local or LDAP user out, or lets them in again.", LocalUser.class)
         .asks(UsersEndpoint.Locked.class)
         .more(

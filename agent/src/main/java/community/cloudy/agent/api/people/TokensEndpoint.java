@@ -2,8 +2,10 @@ package community.cloudy.agent.api.people;
 
 import community.cloudy.agent.api.call.ApiException;
 import community.cloudy.agent.api.call.Call;
+import community.cloudy.agent.api.call.Node;
 import community.cloudy.agent.api.call.ProblemCode;
 import community.cloudy.agent.api.call.Reply;
+import community.cloudy.agent.api.tenants.TenantView;
 import community.cloudy.auth.Person;
 import community.cloudy.auth.Role;
 import community.cloudy.auth.Secret;
@@ -20,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** Makes, lists and ends tokens: everybody their own, admins all. */
 final class TokensEndpoint {
+  private final Node node;
   private final Tokens tokens;
   private final InstantSource clock;
 
@@ -44,9 +47,10 @@ final class TokensEndpoint {
 
   record TokenName(String owner, String name) {}
 
-  TokensEndpoint(Tokens tokens, InstantSource clock) {
-    this.tokens = tokens;
-    this.clock = clock;
+  TokensEndpoint(Node node) {
+    this.node = node;
+    tokens = node.people().tokens();
+    clock = node.clock();
   }
 
   CompletableFuture<Reply> list(Call call) {
@@ -77,9 +81,12 @@ final class TokensEndpoint {
   CompletableFuture<Reply> create(Call call) {
     Person owner = call.caller().known();
     TokenCreate asked = call.body().as(TokenCreate.class);
+    boolean asTenant =
+        asked.role().equals(Optional.of(Role.TENANT))
+            && new TenantView(node, owner.login()).hasTenantAccount();
     Secret secret =
         tokens.create(
-            owner,
+            asTenant ? call.caller().asTenant().known() : owner,
             asked.name(),
             asked.role().orElse(owner.role()),
             Optional.of(Duration.ofDays(asked.days())));

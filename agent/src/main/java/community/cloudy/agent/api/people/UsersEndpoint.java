@@ -33,6 +33,8 @@ final class UsersEndpoint {
 
   record UserRole(Role role) {}
 
+  record UserTenant(Boolean tenant) {}
+
   record AccountList(List<AccountJson> accounts) {}
 
   record AccountJson(
@@ -42,8 +44,9 @@ final class UsersEndpoint {
       @Doc("Whether it is an entry of the LDAP directory.") boolean ldap,
       @Doc("For an LDAP account, as last seen.") Role role,
       boolean locked,
-      boolean removed) {
-    static AccountJson of(Account account) {
+      boolean removed,
+      @Doc("Whether it has the right to be hosted.") boolean tenant) {
+    static AccountJson of(Account account, boolean tenant) {
       return new AccountJson(
           account.login(),
           account.sharedId(),
@@ -51,7 +54,8 @@ final class UsersEndpoint {
           account.origin() == Account.Origin.LDAP,
           account.role(),
           account.state() == Account.State.LOCKED,
-          account.state() == Account.State.REMOVED);
+          account.state() == Account.State.REMOVED,
+          tenant);
     }
   }
 
@@ -65,8 +69,7 @@ final class UsersEndpoint {
   }
 
   CompletableFuture<Reply> accounts(Call call) {
-    return Reply.now(
-        new AccountList(people.accounts().list().stream().map(AccountJson::of).toList()));
+    return Reply.now(new AccountList(people.accounts().list().stream().map(this::json).toList()));
   }
 
   CompletableFuture<Reply> add(Call call) {
@@ -111,7 +114,17 @@ final class UsersEndpoint {
 
   CompletableFuture<Reply> relink(Call call) {
     String name = call.at("name");
-    return blocking.run(() -> Reply.json(AccountJson.of(people.accounts().relink(name))));
+    return blocking.run(() -> Reply.json(json(people.accounts().relink(name))));
+  }
+
+  CompletableFuture<Reply> tenant(Call call) {
+    String name = call.at("name");
+    boolean tenant = call.body().as(UserTenant.class).tenant();
+    return blocking.run(() -> Reply.json(json(people.accounts().setTenant(name, tenant))));
+  }
+
+  private AccountJson json(Account account) {
+    return AccountJson.of(account, people.accounts().isTenant(account));
   }
 
   private static Reply user(Account account) {

@@ -7,7 +7,8 @@ import community.cloudy.agent.api.call.Caller;
 import community.cloudy.agent.api.call.Node;
 import community.cloudy.agent.api.call.Reply;
 import community.cloudy.agent.events.Event;
-import community.cloudy.auth.Role;
+import community.cloudy.auth.Account;
+import community.cloudy.auth.AccountService;
 import community.cloudy.containers.backup.SavedStack;
 import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.services.spi.json.Json;
@@ -24,14 +25,24 @@ public record TenantView(Node node, String login) {
         : any -> true;
   }
 
-  /** A viewer can make a token of the lower role tenant, and must not run stacks by it. */
+  /**
+   * Tells whether the account has the right to be hosted, or still has the place that it got by it.
+   * A token's role proves neither, because any viewer can make one of the role tenant.
+   */
   public boolean hasTenantAccount() {
-    return node.people()
-        .accounts()
+    AccountService accounts = node.people().accounts();
+    return accounts
         .names()
         .owner(login)
-        .filter(it -> it.role() == Role.TENANT)
+        .filter(it -> it.state() == Account.State.ACTIVE)
+        .filter(it -> accounts.isTenant(it) || hasPlace())
         .isPresent();
+  }
+
+  private boolean hasPlace() {
+    return node.containers().stream()
+        .flatMap(it -> it.stacks().tenancy().present().stream())
+        .anyMatch(it -> it.login().equals(login));
   }
 
   boolean ownsStack(String stack) {

@@ -50,13 +50,17 @@ public record Allowed(
   }
 
   /**
-   * Tells whether somebody may open a site. Tenants rank above guests, but are strangers to the
-   * household: only on their own sites do they count among it.
+   * Tells whether somebody may open a site. The proxy, OpenID, the lists of sites and what a
+   * standby is sent all go by this. Tenants without another role count among the household only on
+   * their own sites.
    *
    * @param tenant the login of the tenant whose site it is
    */
   public boolean admits(Visitor who, Optional<String> tenant) {
-    boolean isAtHome = !who.groups().contains("tenant") || tenant.equals(Optional.of(who.login()));
+    boolean isAtHome =
+        !who.groups().contains("tenant")
+            || who.groups().contains("guest")
+            || tenant.equals(Optional.of(who.login()));
     return (logins.isEmpty() && groups.isEmpty() && isAtHome)
         || logins.stream().anyMatch(login -> who.isNamedBy(login.text()))
         || groups.stream()
