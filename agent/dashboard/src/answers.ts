@@ -941,6 +941,8 @@ export interface NodeAgreement {
   /** Incoming if the other node asked. */
   direction: 'incoming' | 'outgoing';
   state: 'asked' | 'granted' | 'refused' | 'ended';
+  /** Whether the other node took its grant back. Ending it dismisses the issue. */
+  lost: boolean;
   terms: Record<string, string>;
 }
 

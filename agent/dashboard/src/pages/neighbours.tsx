@@ -96,7 +96,7 @@ function With({
               <div class="grow">
                 <span class="row">
                   <strong>{titleOf(kind)}</strong>
-                  <State state={STATES[one.state]} word={t[one.state]} />
+                  <State state={one.lost ? 'failing' : STATES[one.state]} word={t[one.state]} />
                 </span>
                 <p class="dim wrap">{plain(details.join(' · '))}</p>
                 {waits && (kind === 'backup' || kind === 'tunnel') && <p>{t.gives[kind]}</p>}
@@ -111,6 +111,9 @@ function With({
                   </Button>
                   <Button onClick={() => post('/end', { ...which, direction })}>{t.refuse}</Button>
                 </span>
+              )}
+              {admin && one.lost && !isOpen(one) && (
+                <Button onClick={() => post('/end', { ...which, direction })}>{t.dismiss}</Button>
               )}
               {admin && !waits && isOpen(one) && (
                 <Button onClick={() => end({ ...which, direction })}>{t.end}</Button>

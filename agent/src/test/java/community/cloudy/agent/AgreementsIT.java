@@ -164,6 +164,11 @@ final class AgreementsIT {
             () -> assertThat(alerts).anyMatch(it -> it.contains("prova: cellar vigila attic")));
     says(cellar, "watch refuse attic", "attic");
     says(attic, "agreements", "watch +you +ended");
+    says(attic, "doctor", "cellar has ended or lost .*: watch");
+    await()
+        .atMost(Duration.ofMinutes(3))
+        .untilAsserted(() -> assertThat(alerts).anyMatch(it -> it.contains("ha acabat o perdut")));
+    says(attic, "agreements ask cellar backup", "watch +you +asked");
     says(cellar, "watch allow attic", "attic +is watched");
     says(attic, "agreements", "watch +you +granted");
 
@@ -177,6 +182,10 @@ final class AgreementsIT {
     assertThat(cellar.folder().resolve("state/services/copies/store"))
         .isDirectoryRecursivelyContaining("glob:**/snapshots/*");
 
+    says(attic, "doctor", "cellar has ended or lost .*: backup\\.");
+    says(attic, "copies fetch cellar wiki", "has no .*wiki");
+    attic.run("agreements", "end", "cellar", "backup");
+    assertThat(attic.run("doctor").output()).doesNotContain("ended or lost");
     says(attic, "agreements ask cellar copies --room 1g", "copies +you");
     says(attic, "copies now", "agreement has ended");
     says(cellar, "copies allow attic 1g", "attic");

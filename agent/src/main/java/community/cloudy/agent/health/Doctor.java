@@ -67,6 +67,7 @@ public final class Doctor {
         Check.run("gossip", now, this::community).needing(Check.NETWORK),
         Check.run("peers", now, () -> Finding.ofAll(node.peers().issues()), this::unlistedOfPeers)
             .needing(Check.NETWORK),
+        new LostAgreements(node.modules().agreements()::all).check(now),
         Check.run(
                 "ldap",
                 now,

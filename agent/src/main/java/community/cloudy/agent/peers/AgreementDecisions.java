@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Carries out what the owner decides. Thread-safe; methods block while modules act. */
 public final class AgreementDecisions implements AgreementExchange.Owner {
@@ -104,10 +105,26 @@ public final class AgreementDecisions implements AgreementExchange.Owner {
     } else if (kind.equals(Agreement.BACKUP)) {
       checkTerms(store.outgoing(kind, node, "").withTerms(terms));
     }
+    new OwnRequests(store, kind).recheck(node);
     store
         .find(store.outgoing(kind, node, ""))
-        .filter(it -> it.granted() && !it.withTerms(terms).equals(it))
-        .ifPresentOrElse(it -> askNewTerms(it, terms), () -> store.ask(kind, node, terms));
+        .filter(Agreement::granted)
+        .ifPresentOrElse(it -> askAgain(it, terms), () -> store.ask(kind, node, terms));
+  }
+
+  private void askAgain(Agreement granted, Map<String, String> terms) {
+    if (!granted.withTerms(terms).equals(granted)) {
+      askNewTerms(granted, terms);
+    }
+    parts(granted)
+        .filter(Agreement::lost)
+        .forEach(
+            it -> requireHandler(it.kind()).request(it.node(), granted.withTerms(terms).terms()));
+  }
+
+  private Stream<Agreement> parts(Agreement backup) {
+    return store.all().stream()
+        .filter(it -> isPart(it, backup) && backup.notes().containsKey(DONE + it.kind()));
   }
 
   /** The terms of a backup agreement are those of its parts, and a tunnel's are fixed. */
@@ -118,8 +135,7 @@ public final class AgreementDecisions implements AgreementExchange.Owner {
       return;
     }
     List<Agreement> parts =
-        store.all().stream()
-            .filter(it -> isPart(it, granted) && granted.notes().containsKey(DONE + it.kind()))
+        parts(granted)
             .filter(
                 it -> !it.amends() && !Collections.disjoint(it.terms().keySet(), terms.keySet()))
             .toList();
@@ -180,14 +196,14 @@ public final class AgreementDecisions implements AgreementExchange.Owner {
    */
   public synchronized void end(Selection which) {
     List<Agreement> open =
-        store.all().stream().filter(it -> which.matches(it) && it.pursued()).toList();
+        store.all().stream().filter(it -> which.matches(it) && canEnd(it)).toList();
     if (open.isEmpty()) {
       throw new ServiceException(Code.NOT_FOUND, Message.of("agreement-none", which.node()));
     }
     List<RefusedException> failures = new ArrayList<>();
     for (Agreement one : open) {
       try {
-        store.find(one).filter(Agreement::pursued).ifPresent(this::end);
+        store.find(one).filter(AgreementDecisions::canEnd).ifPresent(this::end);
       } catch (RefusedException e) {
         failures.add(e);
       }
@@ -206,9 +222,14 @@ public final class AgreementDecisions implements AgreementExchange.Owner {
       store.update(one, it -> it.withNote(Agreement.END_OWED, "yes"));
     }
     store.end(one);
-    store.all().stream()
-        .filter(it -> it.pursued() && isPart(it, one) && one.notes().containsKey(DONE + it.kind()))
-        .forEach(this::end);
+    if (one.open()) {
+      parts(one).filter(Agreement::pursued).forEach(this::end);
+    }
+  }
+
+  /** Ending a lost one accepts the loss. */
+  private static boolean canEnd(Agreement one) {
+    return one.pursued() || one.lost();
   }
 
   private static boolean isPart(Agreement part, Agreement backup) {

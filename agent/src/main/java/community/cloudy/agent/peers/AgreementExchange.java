@@ -37,6 +37,10 @@ final class AgreementExchange {
 
   private static final Logger log = LoggerFactory.getLogger(AgreementExchange.class);
   private static final int MOST_UNANSWERED = 200;
+
+  /** A node behind NAT never gets news, and asks by itself. */
+  private static final int NEWS_TRIES = 3;
+
   private static final long PENDING_NANOS = TimeUnit.SECONDS.toNanos(10);
   private static final long RETRY_NANOS = TimeUnit.MINUTES.toNanos(1);
   private static final long GRANTED_NANOS = TimeUnit.MINUTES.toNanos(10);
@@ -44,8 +48,15 @@ final class AgreementExchange {
   private final Agreements store;
   private final Owner owner;
   private final Transport transport;
-  private final Map<Agreement, Long> sentAt = new ConcurrentHashMap<>();
+  private final Map<Agreement, Attempt> attempts = new ConcurrentHashMap<>();
   private final Map<String, Object> sending = new ConcurrentHashMap<>();
+
+  /** When one was last sent, and how many times in a row without an answer. */
+  private record Attempt(long nanos, int failures) {
+    boolean isOlderThan(long pause) {
+      return System.nanoTime() - nanos > pause;
+    }
+  }
 
   /** What acts on agreements at this node. */
   interface Owner {
@@ -243,18 +254,20 @@ final class AgreementExchange {
   }
 
   void hasNews(String node) {
-    sentAt.keySet().removeIf(it -> it.node().equals(node));
+    attempts
+        .keySet()
+        .removeIf(it -> it.direction() == Direction.OUTGOING && it.node().equals(node));
   }
 
   /** Sends what is due; blocks. */
   void send() {
     List<Agreement> all = store.all().stream().filter(it -> !id(it).isEmpty()).toList();
-    sentAt.keySet().retainAll(all);
+    attempts.keySet().retainAll(all);
     for (Agreement one : all) {
       boolean isUnsent = one.notes().containsKey(Agreement.UNSENT);
-      if (one.direction() == Direction.INCOMING && isUnsent) {
+      if (one.direction() == Direction.INCOMING && (isUnsent || owesNews(one))) {
         store.update(one, it -> it.withNote(Agreement.UNSENT, ""));
-        var unused = post(one, NEWS_PATH, Json.object(), any -> one);
+        var unused = post(one.withNote(Agreement.UNSENT, ""), NEWS_PATH, Json.object(), any -> one);
       } else if (one.direction() == Direction.OUTGOING
           && (isUnsent || one.pursued())
           && isDue(one)) {
@@ -263,15 +276,22 @@ final class AgreementExchange {
     }
   }
 
+  /** At a start, a grant may come from a restored backup, and be news to the other node. */
+  private boolean owesNews(Agreement one) {
+    Attempt last = attempts.get(one);
+    return last == null
+        ? one.granted()
+        : last.failures() > 0 && last.failures() < NEWS_TRIES && last.isOlderThan(PENDING_NANOS);
+  }
+
   private boolean isDue(Agreement one) {
-    long pause = RETRY_NANOS;
-    if (one.state() == State.ASKED || (isPlain(one) && !one.granted())) {
-      pause = PENDING_NANOS;
-    } else if (isPlain(one) || one.notes().containsKey(Agreement.EXCHANGED)) {
-      pause = GRANTED_NANOS;
+    Attempt last = attempts.get(one);
+    if (last == null) {
+      return true;
+    } else if (one.state() == State.ASKED || (isPlain(one) && !one.granted())) {
+      return last.isOlderThan(PENDING_NANOS);
     }
-    Long last = sentAt.get(one);
-    return last == null || System.nanoTime() - last > pause;
+    return last.isOlderThan(last.failures() == 0 ? GRANTED_NANOS : RETRY_NANOS);
   }
 
   /** Sends one of this node's as it is stored now, and tells whether it was answered; blocks. */
@@ -285,7 +305,7 @@ final class AgreementExchange {
         return like.amends();
       }
       sent = stored.get();
-      sentAt.put(sent, System.nanoTime());
+
       Agreement said = sent.pursued() && !sent.open() ? sent.with(State.REFUSED) : sent;
       answer =
           post(sent, isPlain(sent) ? PATH : SUBJECT_PATH, write(said), json -> read(json, sent));
@@ -301,20 +321,30 @@ final class AgreementExchange {
     }
     if (isPlain(sent) && sent.granted() && answer.filter(it -> !it.open()).isPresent()) {
       owner.end(sent);
+      store.update(sent, it -> it.open() ? it : it.withNote(Agreement.LOST, "yes"));
     }
     return answer.isPresent();
   }
 
   private Optional<Agreement> post(
       Agreement one, String path, JsonNode body, Function<JsonNode, Agreement> reader) {
+    // Noted first, so that news that arrives during the call has it sent again.
+    Attempt attempt =
+        attempts.merge(
+            one,
+            new Attempt(System.nanoTime(), 1),
+            (last, now) -> new Attempt(now.nanos(), last.failures() + 1));
     try {
       boolean hasThatKey =
           isPlain(one)
               || one.direction() == Direction.INCOMING
               || store.outgoing(one.kind(), one.node(), "").key().equals(one.key());
-      return hasThatKey
-          ? Optional.of(reader.apply(transport.post(one.node(), path, body)))
-          : Optional.empty();
+      if (!hasThatKey) {
+        return Optional.empty();
+      }
+      Agreement answer = reader.apply(transport.post(one.node(), path, body));
+      attempts.replace(one, attempt, new Attempt(attempt.nanos(), 0));
+      return Optional.of(answer);
     } catch (IOException | IllegalArgumentException e) {
       log.debug("Could not send an agreement node={} reason={}", one.node(), e.getMessage());
       return Optional.empty();
@@ -337,8 +367,8 @@ final class AgreementExchange {
     } else if (isPlain(sent) || sent.amends()) {
       return sent.granted() && !answer.granted() ? sent : answer;
     }
-    return answer
-        .withNote(Agreement.EXCHANGED, "yes")
-        .withNote(Agreement.CLOSED_THERE, answer.open() ? "" : "yes");
+    return sent.answered(answer.state())
+        .withTerms(answer.terms())
+        .withNote(Agreement.EXCHANGED, "yes");
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import community.cloudy.agent.alerts.Outcome;
 import community.cloudy.base.Message;
 import community.cloudy.services.spi.Issue;
+import community.cloudy.services.spi.peer.Agreement;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -71,5 +72,28 @@ final class HealthReportTest {
         .isEqualTo(Outcome.UNRESOLVED);
     assertThat(outcome("device mast", graphs.name(), check("network"))).isEqualTo(Outcome.REMOVED);
     assertThat(outcome("device mast", graphs.name(), graphs)).isEqualTo(Outcome.PASSES);
+  }
+
+  @Test
+  void lostAgreementsAreOneIssueThatOnlyANewGrantResolves() {
+    Agreement asked = Agreement.outgoing("watch", "cellar", "k", "");
+    Agreement granted = asked.with(Agreement.State.GRANTED);
+    Agreement copies =
+        Agreement.outgoing("copies", "cellar", "k", "").with(Agreement.State.GRANTED);
+    assertThat(
+            report(
+                    agreements(
+                        granted.answered(Agreement.State.ASKED),
+                        copies.answered(Agreement.State.ENDED)))
+                .issues())
+        .map(Finding::name)
+        .containsExactly("agreements cellar");
+    assertThat(List.of(asked, asked.with(Agreement.State.ENDED), granted))
+        .map(it -> outcome("agreements cellar", "agreements", agreements(it)))
+        .containsExactly(Outcome.UNRESOLVED, Outcome.REMOVED, Outcome.PASSES);
+  }
+
+  private static Check agreements(Agreement... all) {
+    return new LostAgreements(() -> List.of(all)).check(NOW);
   }
 }

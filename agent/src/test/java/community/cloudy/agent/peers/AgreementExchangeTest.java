@@ -13,6 +13,7 @@ import community.cloudy.services.spi.peer.OwnRequests;
 import community.cloudy.services.spi.peer.Peer;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -172,5 +173,51 @@ final class AgreementExchangeTest implements AgreementExchange.Owner, AgreementH
     exchange.send();
 
     assertThat(attic.all()).map(Agreement::state).containsExactly(State.ENDED, State.ENDED);
+  }
+
+  @Test
+  void aGrantThatIsEndedOrForgottenThereIsLostUntilAnOwnerActs() {
+    attic.askNow(request);
+    end(INCOMING);
+    bothHave("REFUSED 1g");
+    assertThat(attic.all()).noneMatch(Agreement::lost);
+    grant(INCOMING);
+    bothHave("GRANTED 1g");
+
+    cellar.all().forEach(cellar::remove);
+    bothHave("ASKED 1g");
+    assertThat(attic.all()).allMatch(Agreement::lost);
+    grant(INCOMING);
+    bothHave("GRANTED 1g");
+    assertThat(attic.all()).noneMatch(Agreement::lost);
+
+    end(INCOMING);
+    bothHave("ENDED 1g");
+    bothHave("ENDED 1g");
+    assertThat(attic.all()).allMatch(Agreement::lost);
+    attic.store().end(request);
+    assertThat(attic.all()).noneMatch(Agreement::lost);
+  }
+
+  @Test
+  void aNodeThatStartsTellsItsGuestsToCheckOnce() {
+    attic.askNow(request);
+    grant(INCOMING);
+    cellar.update(INCOMING, it -> it.withNote(Agreement.UNSENT, ""));
+    List<String> calls = new ArrayList<>();
+    AgreementExchange restored =
+        new AgreementExchange(
+            cellar,
+            this,
+            (node, path, body) -> {
+              calls.add(node + path);
+              return body;
+            });
+
+    restored.send();
+    restored.hasNews("attic");
+    restored.send();
+
+    assertThat(calls).containsExactly("attic" + AgreementExchange.NEWS_PATH);
   }
 }

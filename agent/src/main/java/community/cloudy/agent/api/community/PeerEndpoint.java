@@ -30,6 +30,8 @@ public record PeerEndpoint(Node node, Blocking blocking, Jobs jobs) {
       @Doc("Tells apart several of one kind.") String subject,
       @Doc("Incoming if the other node asked.") Agreement.Direction direction,
       Agreement.State state,
+      @Doc("Whether the other node took its grant back. Ending it dismisses the issue.")
+          boolean lost,
       Map<String, String> terms) {}
 
   record AgreementList(List<NodeAgreement> agreements) {}
@@ -137,6 +139,7 @@ public record PeerEndpoint(Node node, Blocking blocking, Jobs jobs) {
                                   it.subject(),
                                   it.direction(),
                                   it.state(),
+                                  it.lost(),
                                   it.terms()))
                       .toList()));
         });

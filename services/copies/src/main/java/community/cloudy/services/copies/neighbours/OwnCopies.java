@@ -383,6 +383,9 @@ public final class OwnCopies implements AutoCloseable {
       works.tell("the visit to " + node + " ended early: " + reason);
     }
     String problem = visited.problem();
+    if (!problem.isEmpty()) {
+      requests.recheck(node);
+    }
     note(node, it -> it.problem(problem, context.clock().instant()));
     return visited.said();
   }

@@ -44,6 +44,15 @@ record RoomRequests(OwnRequests own, OwnKey key) {
     }
   }
 
+  /** A visit may have failed because the agreement has ended. */
+  void recheck(String node) {
+    try {
+      own.recheck(node);
+    } catch (ServiceException e) {
+      log.debug("Could not check the agreement node={} reason={}", node, e.getMessage());
+    }
+  }
+
   void end(String node) {
     own.all().stream().filter(it -> it.node().equals(node)).forEach(own.store()::end);
   }

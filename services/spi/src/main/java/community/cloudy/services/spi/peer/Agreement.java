@@ -47,6 +47,9 @@ public record Agreement(
   /** The note that the other node closed it, and so may open it again. */
   public static final String CLOSED_THERE = "closed_there";
 
+  /** The note that the other node took its grant back, and this node's owner has not acted. */
+  public static final String LOST = "lost";
+
   /** The note with the id of the last request for new terms that was granted. */
   public static final String AMENDED_BY = "amended_by";
 
@@ -137,6 +140,18 @@ public record Agreement(
   /** Tells whether it is open, or is a request of this node that the other may grant after all. */
   public boolean pursued() {
     return open() || (direction == Direction.OUTGOING && notes.containsKey(CLOSED_THERE));
+  }
+
+  /** Tells whether this node relied on it, and the other node no longer grants it. */
+  public boolean lost() {
+    return notes.containsKey(LOST);
+  }
+
+  /** Returns a copy of this node's request in the state that the other node has answered. */
+  public Agreement answered(State answer) {
+    Agreement next = with(answer);
+    return next.withNote(CLOSED_THERE, next.open() ? "" : "yes")
+        .withNote(LOST, !next.granted() && (granted() || lost()) ? "yes" : "");
   }
 
   /** Tells whether it is in force. */

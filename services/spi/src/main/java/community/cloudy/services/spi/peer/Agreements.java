@@ -173,7 +173,7 @@ public final class Agreements {
     change(
         all -> {
           all.removeIf(like.amendment()::sameAs);
-          all.replaceAll(it -> it.sameAs(like) && it.pursued() ? closed(it) : it);
+          all.replaceAll(it -> it.sameAs(like) && (it.pursued() || it.lost()) ? closed(it) : it);
         });
   }
 
@@ -185,6 +185,7 @@ public final class Agreements {
   private static Agreement decided(Agreement one, State state) {
     return one.with(state)
         .withNote(Agreement.CLOSED_THERE, "")
+        .withNote(Agreement.LOST, "")
         .withNote(Agreement.UNSENT, one.note(Agreement.REQUEST_ID).isEmpty() ? "" : "yes");
   }
 

@@ -62,6 +62,17 @@ public record OwnRequests(Agreements store, String kind) {
     return answers && store.deliver(asked);
   }
 
+  /** Asks a node whether its grants still hold, for example after it has refused a call; blocks. */
+  public void recheck(String node) {
+    all().stream()
+        .filter(
+            it ->
+                it.node().equals(node)
+                    && it.granted()
+                    && it.notes().containsKey(Agreement.REQUEST_ID))
+        .forEach(store::deliver);
+  }
+
   /** Has one exchanged from now on. An answer that is stored stays. */
   public void adopt(Agreement request) {
     store.putIfAbsent(request);
@@ -116,9 +127,7 @@ public record OwnRequests(Agreements store, String kind) {
           answer,
           it ->
               it.pursued() && !it.notes().containsKey(Agreement.EXCHANGED)
-                  ? it.with(answer.state())
-                      .withTerms(answer.terms())
-                      .withNote(Agreement.CLOSED_THERE, answer.open() ? "" : "yes")
+                  ? it.answered(answer.state()).withTerms(answer.terms())
                   : it);
     } catch (ServiceException e) {
       log.debug("An answer is not stored kind={} reason={}", kind, e.getMessage());
