@@ -190,5 +190,13 @@ final class AgreementsIT {
     says(attic, "copies now", "agreement has ended");
     says(cellar, "copies allow attic 1g", "attic");
     says(attic, "copies now", "has copies of all");
+
+    says(attic, "agreements ask cellar backup --room 1g", "backup +you +asked");
+    says(cellar, "agreements allow attic backup", "backup +them +granted");
+    says(cellar, "watch", "attic +is watched");
+    says(cellar, "module config copies", "room\\W+6g");
+    cellar.run("copies", "refuse", "attic", "--delete-copies");
+    says(attic, "copies now", "no room");
+    assertThat(attic.run("copies", "ls").output()).doesNotContain("cellar");
   }
 }

@@ -111,7 +111,7 @@ public final class CopiesModule implements ServiceModule<CopiesSettings, Copies>
             "/", PeerRoute.Callers.ANYBODY, (copies, caller, exchange) -> copies.answer(exchange)));
   }
 
-  /** The offer grows by the room that the owner grants. */
+  /** Turns the offer on. The grant raises it further if the room does not fit. */
   @Override
   public Optional<ObjectNode> backupSettings(Agreement backup, JsonNode current) {
     long room = Copies.room(backup.terms());
@@ -120,7 +120,7 @@ public final class CopiesModule implements ServiceModule<CopiesSettings, Copies>
       ObjectNode offer =
           current.path("offer") instanceof ObjectNode set ? set.deepCopy() : Json.object();
       long before = offer.hasNonNull("room") ? Values.bytes(offer.path("room").asText()) : 0;
-      keys.set("offer", offer.put("room", Values.size(before + room)));
+      keys.set("offer", offer.put("room", Values.size(Math.max(before, room))));
     }
     return Optional.of(keys);
   }

@@ -25,6 +25,9 @@ public record AllCopies(@Doc("The newest of each thing come first.") List<One> c
   static AllCopies of(Ledger ledger) {
     List<One> all = new ArrayList<>();
     for (Neighbour neighbour : ledger.neighbours()) {
+      if (neighbour.terms().said() == Terms.Said.NO) {
+        continue;
+      }
       for (Listed copy : neighbour.listed()) {
         all.add(
             0,

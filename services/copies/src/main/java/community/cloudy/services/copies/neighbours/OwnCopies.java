@@ -232,17 +232,22 @@ public final class OwnCopies implements AutoCloseable {
     if (called.equalsIgnoreCase(context.node())) {
       throw new ServiceException(Code.INVALID, Message.of("copy-to-self", context.node()));
     }
-    ServiceEndpoint at =
-        place(called)
+    Neighbour neighbour =
+        offering(called)
+            .or(() -> ledger.get().find(called).filter(it -> !it.place().isOwn()))
             .orElseThrow(
                 () ->
                     new ServiceException(
                         Code.NOT_FOUND, Message.of("node-offers-no-space", called)));
-    String node = spelling(called);
-    Neighbour neighbour = Neighbour.of(node, at.host(), at.port(), context.clock().instant());
+    String node = neighbour.node();
     requests.ask(node, room, () -> askOlder(neighbour, room));
     Ledger unused = ledger.change(all -> all.find(node).isPresent() ? all : all.with(neighbour));
     context.changed();
+  }
+
+  private Optional<Neighbour> offering(String called) {
+    return place(called)
+        .map(at -> Neighbour.of(spelling(called), at.host(), at.port(), context.clock().instant()));
   }
 
   private void askOlder(Neighbour neighbour, long room) {
@@ -540,7 +545,8 @@ public final class OwnCopies implements AutoCloseable {
    * @param asOf a day or time, for the newest that is not after it; an ID; or empty for the newest
    */
   public Work fetch(String called, String stack, String asOf) {
-    Neighbour neighbour = known(called);
+    Neighbour neighbour =
+        ledger.get().find(called).or(() -> offering(called)).orElseGet(() -> known(called));
     AsOf wanted = AsOf.read(asOf, ZoneId.systemDefault());
     return work(
         () -> {

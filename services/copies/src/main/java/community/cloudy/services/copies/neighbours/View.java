@@ -54,6 +54,7 @@ public record View(
           it.terms().used(),
           it.terms().hours(),
           it.copies().entrySet().stream()
+              .filter(any -> it.terms().said() != Terms.Said.NO)
               .map(
                   copy ->
                       new Held(
