@@ -34,6 +34,9 @@ record Check(
   /** The subject that fails while the box has no network connection. */
   static final String NETWORK = "network";
 
+  /** The kind of subject that a damaged state file is. */
+  static final String STATE = "state";
+
   private static final Logger log = LoggerFactory.getLogger(Check.class);
 
   /** Runs a check whose subjects pass unless it lists them. */
@@ -77,12 +80,24 @@ record Check(
   }
 
   private static Finding explained(Finding finding, Map<String, Finding> failing) {
-    return finding.needs().stream()
-        .filter(need -> finding.fails() && !need.equals(finding.name()))
-        .flatMap(need -> Stream.ofNullable(failing.get(need)))
+    Stream<Finding> needed =
+        finding.needs().stream()
+            .filter(need -> finding.fails())
+            .flatMap(need -> Stream.ofNullable(failing.get(need)));
+    return Stream.concat(needed, failing.values().stream().filter(it -> isFileOf(it, finding)))
+        .filter(cause -> !cause.name().equals(finding.name()))
         .findFirst()
         .map(finding::blockedBy)
         .orElse(finding);
+  }
+
+  /** Any part may read a state file, and its failure then names the file. */
+  private static boolean isFileOf(Finding cause, Finding finding) {
+    return finding.isIssue()
+        && nameIn(finding.name(), STATE).isEmpty()
+        && nameIn(cause.name(), STATE)
+            .filter(file -> finding.evidence().toString().contains("/" + file))
+            .isPresent();
   }
 
   /** Returns the name in a subject of that kind, such as {@code wiki} of {@code stack wiki}. */

@@ -123,7 +123,7 @@ public final class Issues {
     checks.add(BackupFindings.check(node, verdicts, needs));
     node.containers().ifPresent(host -> checks.add(dataDisks(host, now)));
     checks.add(Check.run("config", now, doctor::setup));
-    checks.add(Check.run("state", now, () -> Finding.ofAll(state.apply(now))));
+    checks.add(Check.run(Check.STATE, now, () -> Finding.ofAll(state.apply(now))));
     Slow made = new Slow(begun, stacks, verdicts, checks);
     last.updateAndGet(other -> other != null && other.begun().isAfter(begun) ? other : made);
     return made;

@@ -96,4 +96,20 @@ final class HealthReportTest {
   private static Check agreements(Agreement... all) {
     return new LostAgreements(() -> List.of(all)).check(NOW);
   }
+
+  @Test
+  void aDamagedFileIsOneIssueForAllPartsThatReadIt() {
+    Message unread = Message.of("state-closed", "/var/lib/cloudy/services/agreements.json");
+    HealthReport report =
+        report(
+            check("peers", Finding.of(Issue.warning("peers", unread, NOW))),
+            check("module watch", Finding.of(Issue.failing("module watch", unread, NOW))),
+            check("module bind", failing("module bind")),
+            check(
+                "state", Finding.of(Issue.failing("state services/agreements.json", unread, NOW))));
+
+    assertThat(report.issues())
+        .map(Finding::name)
+        .containsExactly("module bind", "state services/agreements.json");
+  }
 }
