@@ -2,6 +2,7 @@ package community.cloudy.services.standin;
 
 import community.cloudy.base.Message;
 import community.cloudy.base.SafeFile;
+import community.cloudy.base.state.WatchedFolder;
 import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
@@ -61,6 +62,7 @@ final class Seats {
             context.folder().resolve("ended.json"), Ended.class, new Ended(List.of(), false));
     Path reading = folder;
     try {
+
       SafeFile.createFolder(folder);
       try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, "*.json")) {
         for (Path file : files) {
@@ -165,7 +167,7 @@ final class Seats {
         it ->
             new Ended(Stream.concat(one, it.pacts().stream()).limit(MOST).toList(), it.imported()));
     try {
-      Files.deleteIfExists(file);
+      WatchedFolder.delete(file, () -> Files.deleteIfExists(file));
     } catch (IOException e) {
       throw failed(Message.of("action-remove"), file, e);
     }

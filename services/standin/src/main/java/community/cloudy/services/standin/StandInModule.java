@@ -259,6 +259,8 @@ public final class StandInModule implements ServiceModule<StandInSettings, Stand
   @Override
   public List<StateEntry> state() {
     return List.of(
-        decision("seal.json", JSON), decision("ended.json", JSON), decision("pacts/*.json", JSON));
+        decision("seal.json", JSON),
+        decision("ended.json", JSON).asRequired(),
+        decision("pacts/*.json", JSON).asRequired());
   }
 }

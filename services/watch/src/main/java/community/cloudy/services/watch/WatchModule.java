@@ -101,6 +101,8 @@ public final class WatchModule implements ServiceModule<WatchSettings, Watch> {
   @Override
   public List<StateEntry> state() {
     return List.of(
-        decision("seal.json", JSON), decision("wards.json", JSON), cache("tested.json", JSON));
+        decision("seal.json", JSON),
+        decision("wards.json", JSON).asRequired(),
+        cache("tested.json", JSON));
   }
 }
