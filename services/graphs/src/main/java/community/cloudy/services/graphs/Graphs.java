@@ -187,6 +187,7 @@ final class Graphs implements ServiceInstance<GraphsSettings> {
 
   /** Looks for devices now; a document that takes long is waited for some seconds only. */
   void refresh() {
+    reading.execute(watch::expire);
     Future<?> read = reading.submit(this::read);
     try {
       read.get(REFRESH_SECONDS, TimeUnit.SECONDS);

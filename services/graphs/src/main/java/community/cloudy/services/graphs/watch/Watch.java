@@ -199,6 +199,13 @@ public final class Watch {
     }
   }
 
+  /** Has the next {@link #refresh} read all documents, also those that are not due. */
+  public void expire() {
+    synchronized (reading) {
+      readings.values().forEach(it -> it.next = clock.instant());
+    }
+  }
+
   /** Legacy servers ask 60 minutes and their number modulo 30 later, some seconds each apart. */
   private Duration spread() {
     int number = settings.cnml().server() > 0 ? settings.cnml().server() : node.hashCode() & 0xffff;

@@ -105,6 +105,9 @@ final class DocumentIT {
     now = now.plus(Duration.ofMinutes(20));
     watch.refresh();
     assertThat(asked).as("not due").isEmpty();
+    watch.expire();
+    watch.refresh();
+    assertThat(asked).as("the owner asked").containsExactly("/a.csv 304");
     pages.put("/a.csv", "2,#A,10.1.1.1,Working\n");
     assertThat(refresh(watch)).containsExactly("/a.csv 200");
     assertThat(ids(watch)).containsExactly("2");
