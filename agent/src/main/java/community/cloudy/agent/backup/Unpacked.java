@@ -1,6 +1,8 @@
 package community.cloudy.agent.backup;
 
+import community.cloudy.agent.state.GoodCopies;
 import community.cloudy.base.SafeFile;
+import community.cloudy.services.spi.LastGood;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -180,6 +182,11 @@ final class Unpacked {
         Files.createSymbolicLink(path, Path.of(entry.getLinkName()));
       } else {
         write(content, path);
+        // The age of a good copy is that of its file.
+        if (name.startsWith(Path.of(Saved.STATE, GoodCopies.FOLDER))
+            || !LastGood.originalOf(path).equals(path)) {
+          Files.setLastModifiedTime(path, entry.getLastModifiedTime());
+        }
       }
       if (setsOwners) {
         own(path, name, entry);

@@ -14,6 +14,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Clock;
 import java.time.Instant;
@@ -107,6 +108,20 @@ final class NodeBackupTest {
     restore();
 
     assertThat(files.load().node().data()).isEqualTo(state);
+  }
+
+  @Test
+  void aRestoredGoodCopyKeepsItsDate() throws IOException {
+    put(state.resolve("identity/backups.key"), "\0\0");
+    Path copy = state.resolve("last-good/identity/backups.key");
+    put(copy, "key\n");
+    Files.setLastModifiedTime(copy, FileTime.from(Instant.parse("2026-01-02T03:04:05Z")));
+    save();
+    moveAway();
+
+    restore();
+
+    assertThat(notes).singleElement().asString().contains("good copy of 2026-01-02");
   }
 
   @Test
