@@ -49,9 +49,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -63,6 +65,7 @@ public final class AppsHost implements AutoCloseable {
   private final Engine engine;
   private final Catalogues catalogues;
   private final KeptStores stores;
+  private final Map<String, Issue> staleStores = new ConcurrentSkipListMap<>();
   private final StickApps sticks;
   private final AppShelf shelf;
   private final AppInstaller installer;
@@ -187,7 +190,7 @@ public final class AppsHost implements AutoCloseable {
 
   /** Returns what is wrong with apps, besides their stacks' health. */
   public List<Issue> issues() {
-    return issues.get();
+    return Stream.concat(issues.get().stream(), staleStores.values().stream()).toList();
   }
 
   /** Returns why the version of a stack's app should no longer be relied on. */
@@ -313,7 +316,30 @@ public final class AppsHost implements AutoCloseable {
           RefusedException.Code.INVALID,
           isTaken ? Message.of("store-name-taken", called) : Message.of("store-name-form", called));
     }
-    return stores.install(from, origin, called, progress);
+    try {
+      KeptStore store = stores.install(from, origin, called, progress);
+      staleStores.remove(called);
+      return store;
+    } catch (AppException e) {
+      stores
+          .get(called)
+          .ifPresent(
+              kept ->
+                  staleStores.put(
+                      called,
+                      Issue.warning(
+                              "catalogue " + called,
+                              Message.of("store-stale", called, kept.fetched(), e),
+                              clock.instant())
+                          .withFix(Message.of("store-stale-fix", called))));
+      throw e;
+    }
+  }
+
+  /** Removes a store of others, and tells whether there was one. */
+  public boolean removeStore(String name) {
+    staleStores.remove(name);
+    return stores.remove(name);
   }
 
   /** Returns what is done about the data of a stack that is changed: they are saved, if wanted. */

@@ -10,6 +10,7 @@ import community.cloudy.containers.apps.App;
 import community.cloudy.containers.apps.AppId;
 import community.cloudy.containers.apps.Field;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
@@ -171,6 +172,24 @@ final class AppsApiTest {
     JsonNode job = job("/v1/apps/mosquitto/install", "{}");
 
     assertThat(job.path("problem").path("type").asText()).endsWith("unavailable");
+  }
+
+  @Test
+  void aStoreThatComesBackEmptyIsAnIssueUntilItIsReadAgain(@TempDir Path store) throws IOException {
+    Path file = Files.createDirectories(store.resolve("wiki")).resolve("compose.yaml");
+    String compose = "services: {a: {image: 'x:1'}}";
+    RawHttp admin = rig.tcp(Role.ADMIN);
+    Files.writeString(file, compose);
+    job("/v1/catalogues", "{\"source\": \"%s\", \"name\": \"shop\"}".formatted(store));
+
+    Files.writeString(file, "");
+    job("/v1/catalogues/shop/refresh", "{}");
+    assertThat(admin.get("/v1/doctor").body()).contains("store-stale");
+
+    Files.writeString(file, compose);
+    job("/v1/catalogues/shop/refresh", "{}");
+    assertThat(admin.get("/v1/doctor").body()).doesNotContain("store-stale");
+    assertThat(admin.send("DELETE", "/v1/catalogues/shop", "{}", JSON).status()).isEqualTo(200);
   }
 
   @Test

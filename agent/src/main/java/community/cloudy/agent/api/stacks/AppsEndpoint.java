@@ -389,7 +389,7 @@ final class AppsEndpoint {
     String name = call.at("name");
     return calls.answer(
         host -> {
-          if (!host.apps().stores().remove(name)) {
+          if (!host.apps().removeStore(name)) {
             host.apps().catalogues().remove(name);
           }
           return new CatalogueName(Printable.of(name));
