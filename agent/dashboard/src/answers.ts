@@ -13,6 +13,8 @@ export interface Account {
   role: 'guest' | 'tenant' | 'viewer' | 'operator' | 'admin';
   locked: boolean;
   removed: boolean;
+  /** Whether changed LDAP settings do not admit it. */
+  excluded: boolean;
   /** Whether it has the right to be hosted. */
   tenant: boolean;
 }

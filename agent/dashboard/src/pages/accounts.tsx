@@ -55,8 +55,8 @@ export function Users() {
                   title: common().state,
                   cell: (user) => (
                     <State
-                      state={user.locked ? 'failed' : 'ok'}
-                      word={user.locked ? t.locked : t.active}
+                      state={user.locked || user.excluded ? 'failed' : 'ok'}
+                      word={user.locked ? t.locked : user.excluded ? t.excluded : t.active}
                     />
                   ),
                 },

@@ -4,7 +4,9 @@ import rooms from 'rooms:index.ts';
 import { call } from '../api';
 import { useLive } from '../live';
 import { link } from '../router';
+import { said } from '../said';
 import { useMay } from '../session';
+import type { Said } from '../types';
 import { Await, Button, Card, Empty, Page, State, Table, toast } from '../ui';
 import { AlertsCard } from './alerts';
 import { settings } from './settings.lang';
@@ -28,7 +30,10 @@ const MANUAL: Record<string, string> = {
 export function Settings() {
   const t = settings();
   const admin = useMay('admin');
-  const live = useLive<{ values: Value[] }>(admin ? '/v1/config' : undefined, ['module']);
+  const live = useLive<{ values: Value[]; lockout?: string; lockout_said?: Said }>(
+    admin ? '/v1/config' : undefined,
+    ['module'],
+  );
   const [all, showAll] = useState(false);
   if (!admin) {
     return (
@@ -45,6 +50,11 @@ export function Settings() {
   };
   return (
     <Page title={t.title} lead={t.lead} actions={<Button onClick={reload}>{t.reload}</Button>}>
+      {live.value?.lockout && (
+        <p class="banner" role="alert">
+          {said(live.value.lockout, live.value.lockout_said)}
+        </p>
+      )}
       <AlertsCard />
       <Card>
         <p>{t.where}</p>

@@ -50,7 +50,9 @@ public record Account(
     /** An admin has locked it. */
     LOCKED,
     /** The local user was removed, or the directory no longer has the entry or a role for it. */
-    REMOVED
+    REMOVED,
+    /** Changed LDAP settings do not admit it. Its credentials are kept, and refused. */
+    EXCLUDED
   }
 
   /** Copies the sets. */
@@ -78,6 +80,11 @@ public record Account(
 
   boolean exists() {
     return state != State.REMOVED;
+  }
+
+  /** Returns it as its line has it: an exclusion is a mark, so that it outlasts a lock. */
+  Account stored() {
+    return state == State.EXCLUDED ? with(State.ACTIVE, role) : this;
   }
 
   Account with(State newState, Role newRole) {

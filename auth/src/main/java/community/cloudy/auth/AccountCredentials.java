@@ -1,5 +1,6 @@
 package community.cloudy.auth;
 
+import community.cloudy.auth.AccountMarks.Mark;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -47,9 +48,8 @@ record AccountCredentials(
 
   /** Ends what a locked account must not get back; its tokens and devices are only refused. */
   void suspend(Account account) {
-    endSessions(account.login());
-    account.names().forEach(signIn.login().offline()::forgetAccount);
-    withdrawIssued(account);
+    endShortLived(account);
+    signIn.devices().revokeIssuedBy(account.login());
     invites.withdrawResets(account.login());
   }
 
@@ -63,18 +63,32 @@ record AccountCredentials(
   /** Applies another role to what the account holds. */
   void changeRole(Account before, Role role) {
     if (!role.includes(before.role())) {
-      endSessions(before.login());
-      before.names().forEach(signIn.login().offline()::forgetAccount);
-      withdrawIssued(before);
+      endShortLived(before);
+      signIn.devices().revokeIssuedBy(before.login());
       tokens.limit(before.login(), role);
     }
   }
 
-  private void withdrawIssued(Account account) {
+  /** Shuts out an account that changed settings do not admit. */
+  void exclude(Account account, AccountMarks marks, String why) {
+    if (!marks.has(account.login(), Mark.EXCLUDED)) {
+      marks.set(account.login(), Mark.EXCLUDED, true);
+      signIn
+          .login()
+          .audit()
+          .recordUnknown(
+              "LDAP", "ldap", "user.exclude", account.login(), AuditEntry.Outcome.DONE, why);
+    }
+    endShortLived(account);
+  }
+
+  /** Ends sessions, the remembered offline login and unused invitations. */
+  void endShortLived(Account account) {
+    endSessions(account.login());
+    account.names().forEach(signIn.login().offline()::forgetAccount);
     Optional.ofNullable(issued.remove(account.login()))
         .ifPresent(all -> all.forEach(Runnable::run));
     invites.withdrawIssuedBy(account.login());
-    signIn.devices().revokeIssuedBy(account.login());
     if (account.role() == Role.ADMIN) {
       // Earlier releases did not record the issuer, so it may be this admin.
       invites.withdrawIssuedBy("");

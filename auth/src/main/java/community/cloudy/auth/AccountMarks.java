@@ -1,6 +1,7 @@
 package community.cloudy.auth;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -13,10 +14,42 @@ import java.util.concurrent.ConcurrentHashMap;
 final class AccountMarks {
   enum Mark {
     /** Has the right to be hosted, whatever its role. */
-    TENANT
+    TENANT,
+    /** See {@link Account.State#EXCLUDED}. */
+    EXCLUDED,
+    /** A setting has lowered its role, so what it holds is limited at each use and not for good. */
+    LOWERED,
+    /** The settings have changed, and only a login can show its new role. */
+    ROLE_UNCHECKED
   }
 
   private final Set<String> marks = ConcurrentHashMap.newKeySet();
+  private final Map<String, String> admittedUnder = new ConcurrentHashMap<>();
+  private volatile String settings = "";
+
+  /** Returns the {@link Directory#settings} that the agent last started with; empty for none. */
+  String settings() {
+    return settings;
+  }
+
+  void setSettings(String digest) {
+    settings = digest;
+  }
+
+  /** Notes that the directory admits an account under the present settings. */
+  void admit(String login) {
+    admittedUnder.put(login, settings);
+    set(login, Mark.EXCLUDED, false);
+  }
+
+  /** Earlier releases did not note it. */
+  boolean wasAdmitted(String login) {
+    return admittedUnder.containsKey(login);
+  }
+
+  boolean wasAdmittedUnderTheseSettings(String login) {
+    return settings.equals(admittedUnder.get(login));
+  }
 
   boolean has(String login, Mark mark) {
     return marks.contains(mark + " " + login);
@@ -33,9 +66,22 @@ final class AccountMarks {
   /** Reads what {@link #fields} returned. */
   void read(List<String> fields) {
     fields.get(0).lines().forEach(marks::add);
+    settings = fields.get(1);
+    fields
+        .get(2)
+        .lines()
+        .map(line -> line.split(" ", 2))
+        .filter(parts -> parts.length == 2)
+        .forEach(parts -> admittedUnder.put(parts[1], parts[0]));
   }
 
   List<String> fields() {
-    return List.of(String.join("\n", new TreeSet<>(marks)), "", "", "", "", "");
+    List<String> admitted =
+        admittedUnder.entrySet().stream()
+            .map(it -> it.getValue() + " " + it.getKey())
+            .sorted()
+            .toList();
+    return List.of(
+        String.join("\n", new TreeSet<>(marks)), settings, String.join("\n", admitted), "", "", "");
   }
 }

@@ -72,7 +72,9 @@ public final class AccountNames {
   }
 
   private Optional<Account> listed(String name) {
-    return owner(name).filter(account -> account.exists() && account.login().equals(name));
+    return owner(name)
+        .filter(account -> account.exists() && account.login().equals(name))
+        .filter(account -> account.state() != Account.State.EXCLUDED);
   }
 
   /** Returns the account that has this among its {@link #ids}. */

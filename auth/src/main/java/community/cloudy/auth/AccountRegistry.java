@@ -1,5 +1,6 @@
 package community.cloudy.auth;
 
+import community.cloudy.auth.AccountMarks.Mark;
 import community.cloudy.base.Message;
 import community.cloudy.base.Printable;
 import java.nio.file.Path;
@@ -49,11 +50,35 @@ final class AccountRegistry {
 
   AccountRegistry(Path path, LocalUsers users) {
     this.users = users;
-    file = new LineFile(path, Message.of("part-accounts"), HEADER, 10, 0, MAX_BYTES);
+    file = fileAt(path);
     file.read().forEach(this::read);
     unsaved = !file.exists();
     savedMarks = marks.fields();
     addLocalUsers();
+  }
+
+  private static LineFile fileAt(Path path) {
+    return new LineFile(path, Message.of("part-accounts"), HEADER, 10, 0, MAX_BYTES);
+  }
+
+  /** Reads the active LDAP accounts of an agent that has other settings; changes nothing. */
+  static List<Account> affectedBy(String settings, Path path) {
+    LineFile file = fileAt(path);
+    AccountMarks marks = new AccountMarks();
+    List<List<String>> lines = file.read();
+    lines.stream().filter(it -> it.get(0).isEmpty()).forEach(it -> marks.read(it.subList(4, 10)));
+    if (marks.settings().isEmpty() || marks.settings().equals(settings)) {
+      return List.of();
+    }
+    return lines.stream()
+        .filter(it -> !it.get(0).isEmpty())
+        .map(it -> parse(file, it))
+        .filter(
+            it ->
+                !it.isLocal()
+                    && it.state() == Account.State.ACTIVE
+                    && !marks.has(it.login(), Mark.EXCLUDED))
+        .toList();
   }
 
   AccountMarks marks() {
@@ -72,19 +97,22 @@ final class AccountRegistry {
       marks.read(fields.subList(4, 10));
       return;
     }
+    put(parse(file, fields));
+  }
+
+  private static Account parse(LineFile file, List<String> fields) {
     try {
-      put(
-          new Account(
-              fields.get(0),
-              fields.get(1),
-              Account.Origin.valueOf(fields.get(2)),
-              Account.State.valueOf(fields.get(3)),
-              file.role(fields.get(4)),
-              file.time(fields.get(5)),
-              fields.get(6),
-              fields.get(7).lines().collect(Collectors.toSet()),
-              new LinkedHashSet<>(fields.get(8).lines().toList()),
-              Boolean.parseBoolean(fields.get(9))));
+      return new Account(
+          fields.get(0),
+          fields.get(1),
+          Account.Origin.valueOf(fields.get(2)),
+          Account.State.valueOf(fields.get(3)),
+          file.role(fields.get(4)),
+          file.time(fields.get(5)),
+          fields.get(6),
+          fields.get(7).lines().collect(Collectors.toSet()),
+          new LinkedHashSet<>(fields.get(8).lines().toList()),
+          Boolean.parseBoolean(fields.get(9)));
     } catch (IllegalArgumentException e) {
       throw file.damaged(Message.of("account-line-incomplete", fields.get(0)));
     }
@@ -95,7 +123,7 @@ final class AccountRegistry {
         account.login(),
         account.id(),
         account.origin().name(),
-        account.state().name(),
+        account.stored().state().name(),
         account.role().word(),
         LineFile.text(account.created()),
         account.typed(),
@@ -131,7 +159,9 @@ final class AccountRegistry {
 
   private Account current(Account account) {
     if (!account.isLocal()) {
-      return account;
+      return account.state() == Account.State.ACTIVE && marks.has(account.login(), Mark.EXCLUDED)
+          ? account.with(Account.State.EXCLUDED, account.role())
+          : account;
     }
     return users
         .user(account.login())
@@ -196,7 +226,8 @@ final class AccountRegistry {
   }
 
   /** Stores an account in memory. It replaces any account whose names it has. */
-  synchronized void put(Account account) {
+  synchronized void put(Account changed) {
+    Account account = changed.stored();
     unsaved |= !account.equals(byName.get(account.login()));
     account.names().forEach(name -> byName.put(name, account));
   }

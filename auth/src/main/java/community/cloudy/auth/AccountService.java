@@ -64,6 +64,7 @@ public final class AccountService implements AutoCloseable {
     if (!service.registry.isStored()) {
       new AccountMigration(service.registry, credentials).run(directory.isPresent());
     }
+    service.applySettings(directory);
     service.registry.saveIfPossible();
     signIn.login().use(service);
     if (directory.isPresent()) {
@@ -72,6 +73,35 @@ public final class AccountService implements AutoCloseable {
               service::recheck, 0, RECHECK_EVERY.toSeconds(), TimeUnit.SECONDS);
     }
     return service;
+  }
+
+  private void applySettings(Optional<Directory> directory) {
+    AccountMarks marks = registry.marks();
+    marks.setSettings(directory.map(Directory::settings).orElse(""));
+    if (directory.isEmpty()) {
+      registry
+          .all()
+          .filter(it -> it.exists() && marks.wasAdmitted(it.login()))
+          .forEach(it -> credentials.exclude(it, marks, "no directory is configured"));
+    }
+    credentials
+        .signIn()
+        .devices()
+        .distrust(
+            issuer ->
+                marks.has(issuer, Mark.EXCLUDED)
+                    || (marks.has(issuer, Mark.LOWERED)
+                        && registry.owner(issuer).filter(it -> it.role() == Role.ADMIN).isEmpty()));
+  }
+
+  /** Returns the logins of the excluded accounts for which credentials are kept. */
+  public List<String> excluded() {
+    return credentials.holders().stream()
+        .flatMap(login -> registry.owner(login).stream())
+        .filter(it -> it.state() == Account.State.EXCLUDED)
+        .map(Account::login)
+        .sorted()
+        .toList();
   }
 
   /** Returns the lookup by name and id. */
@@ -113,7 +143,11 @@ public final class AccountService implements AutoCloseable {
     Account account = found.get();
     if (person.means() == Person.Means.TOKEN) {
       // It may be the token of a unix user of that name. An account's own were lowered or revoked.
-      return Optional.of(person)
+      Role limited =
+          registry.marks().has(account.login(), Mark.LOWERED)
+              ? person.role().ofTokenUnder(account.role())
+              : person.role();
+      return Optional.of(new Person(person.login(), person.display(), limited, person.means()))
           .filter(
               any ->
                   account.exists()

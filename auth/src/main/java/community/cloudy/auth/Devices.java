@@ -41,6 +41,7 @@ public final class Devices {
   private final InstantSource clock;
   private final SecureRandom random;
   private List<Entry> entries;
+  private Predicate<String> isDistrusted = issuer -> false;
 
   /**
    * A device's password, without what it is known by.
@@ -177,7 +178,8 @@ public final class Devices {
         entries.stream()
             .filter(entry -> entry.digest().equals(digest))
             .findFirst()
-            .filter(entry -> holds(entry, now));
+            .filter(entry -> holds(entry, now))
+            .filter(this::hasTrustedIssuer);
     found
         .filter(
             entry ->
@@ -274,10 +276,20 @@ public final class Devices {
     boolean unused = revoke(entry -> entry.issuer().equals(issuer) && !entry.isOf(issuer));
   }
 
+  /** Refuses, but keeps, those that these issuers made for other people. */
+  synchronized void distrust(Predicate<String> issuers) {
+    isDistrusted = issuers;
+  }
+
+  private boolean hasTrustedIssuer(Entry entry) {
+    return entry.isOf(entry.issuer()) || !isDistrusted.test(entry.issuer());
+  }
+
   /** Leaves out when each was used, and who issued it. */
   synchronized List<List<String>> export(Set<String> logins) {
     return entries.stream()
         .filter(it -> it.isLocal() && logins.contains(it.who().person().login()))
+        .filter(this::hasTrustedIssuer)
         .map(
             it ->
                 new Entry(

@@ -26,12 +26,19 @@ public final class Directory implements AutoCloseable {
 
   private final Accounts accounts;
   private final String base;
+  private final String settings;
   private final InstantSource clock;
   private final List<LdapServer> servers;
 
-  private Directory(Accounts accounts, String base, InstantSource clock, List<LdapServer> servers) {
+  private Directory(
+      Accounts accounts,
+      String base,
+      String settings,
+      InstantSource clock,
+      List<LdapServer> servers) {
     this.accounts = accounts;
     this.base = base;
+    this.settings = settings;
     this.clock = clock;
     this.servers = servers;
   }
@@ -44,7 +51,8 @@ public final class Directory implements AutoCloseable {
   public static Directory open(LdapConfig config, Roles roles, InstantSource clock) {
     List<LdapServer> servers =
         config.servers().stream().map(url -> new LdapServer(url, config, clock)).toList();
-    return new Directory(new Accounts(config, roles), config.base(), clock, servers);
+    return new Directory(
+        new Accounts(config, roles), config.base(), config.digest(roles), clock, servers);
   }
 
   /**
@@ -109,6 +117,11 @@ public final class Directory implements AutoCloseable {
   /** Returns the role of somebody who is in no group. */
   Optional<Role> everybodysRole() {
     return accounts.roles().highest(List.of());
+  }
+
+  /** Returns a digest of the settings that decide who is admitted. */
+  String settings() {
+    return settings;
   }
 
   EntryLookup lookup() {

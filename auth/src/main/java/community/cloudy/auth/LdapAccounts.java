@@ -18,7 +18,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps one account for each LDAP entry, and ends the credentials of those whose entry is gone.
- * Thread-safe; no lock is held while the directory is asked.
+ * Only settings that once admitted an account can end it: under others it is excluded, because they
+ * may be wrong. Thread-safe; no lock is held while the directory is asked.
  */
 final class LdapAccounts {
   private static final Logger log = LoggerFactory.getLogger(LdapAccounts.class);
@@ -27,6 +28,7 @@ final class LdapAccounts {
 
   private final Directory directory;
   private final AccountRegistry registry;
+  private final AccountMarks marks;
   private final AccountCredentials credentials;
   private final Map<String, Instant> asked = new ConcurrentHashMap<>();
   private volatile Instant failed = Instant.MIN;
@@ -37,13 +39,15 @@ final class LdapAccounts {
   LdapAccounts(Directory directory, AccountRegistry registry, AccountCredentials credentials) {
     this.directory = directory;
     this.registry = registry;
+    marks = registry.marks();
     this.credentials = credentials;
   }
 
   /** Returns the entry's account, which is made or brought up to date. Does not save. */
   synchronized Account link(LdapEntry entry, Optional<Role> role, boolean tenant) {
     Account account = link(entry, role);
-    registry.marks().set(account.login(), Mark.TENANT, tenant);
+    marks.set(account.login(), Mark.TENANT, tenant);
+    marks.set(account.login(), Mark.ROLE_UNCHECKED, false);
     return account;
   }
 
@@ -76,8 +80,11 @@ final class LdapAccounts {
     if (role.isEmpty()) {
       return end(account, "none of its groups has a role");
     }
-    credentials.changeRole(before, role.get());
-    account = account.with(account.exists() ? account.state() : Account.State.ACTIVE, role.get());
+    changeRole(before, role.get());
+    marks.admit(account.login());
+    account =
+        account.with(
+            account.exists() ? account.stored().state() : Account.State.ACTIVE, role.get());
     registry.put(account);
     return account;
   }
@@ -95,6 +102,19 @@ final class LdapAccounts {
             .or(() -> directory.everybodysRole().filter(Role.TENANT::equals))
             .orElse(Role.GUEST);
     return link(found.entry(), Optional.of(known));
+  }
+
+  private void changeRole(Account before, Role role) {
+    String login = before.login();
+    if (!marks.wasAdmittedUnderTheseSettings(login)) {
+      marks.set(login, Mark.ROLE_UNCHECKED, true);
+    }
+    if (!marks.has(login, Mark.ROLE_UNCHECKED)) {
+      credentials.changeRole(before, role);
+    } else if (!role.includes(before.role())) {
+      marks.set(login, Mark.LOWERED, true);
+      credentials.endShortLived(before);
+    }
   }
 
   Account create(String name, Role role) {
@@ -118,6 +138,12 @@ final class LdapAccounts {
                 locked ? Account.State.LOCKED : Account.State.ACTIVE,
                 into.role().includes(from.role()) ? into.role() : from.role());
     registry.put(merged);
+    if (marks.has(from.login(), Mark.LOWERED)) {
+      marks.set(into.login(), Mark.LOWERED, true);
+    }
+    if (marks.wasAdmittedUnderTheseSettings(from.login())) {
+      marks.admit(into.login());
+    }
     log.info(
         "Two accounts of one LDAP entry are merged from={} into={}", from.login(), into.login());
     return merged;
@@ -125,7 +151,14 @@ final class LdapAccounts {
 
   private synchronized Account end(Account asked, String why) {
     Account account = registry.owner(asked.login()).orElse(asked);
-    if (account.state() == Account.State.ACTIVE) {
+    String login = account.login();
+    if (account.exists()
+        && !marks.wasAdmittedUnderTheseSettings(login)
+        && (marks.wasAdmitted(login) || credentials.holders().contains(login))) {
+      credentials.exclude(account, marks, why);
+      return registry.owner(login).orElse(account);
+    }
+    if (account.stored().state() == Account.State.ACTIVE) {
       account = account.with(Account.State.REMOVED, account.role());
       registry.put(account);
       log.info("LDAP account ended login={} reason={}", account.login(), why);
@@ -194,7 +227,7 @@ final class LdapAccounts {
     return answer;
   }
 
-  /** Rechecks everybody who holds something and, once, the accounts that lack a UUID. */
+  /** Rechecks everybody who holds something and, once, the accounts that are in doubt. */
   void recheckHolders() {
     Set<String> holders = credentials.holders();
     checkedOnce |=
@@ -205,8 +238,15 @@ final class LdapAccounts {
                 .filter(
                     account ->
                         holders.contains(account.login())
-                            || (!checkedOnce && account.exists() && account.uuids().isEmpty()))
+                            || (!checkedOnce && account.exists() && isInDoubt(account)))
                 .toList());
+  }
+
+  private boolean isInDoubt(Account account) {
+    String login = account.login();
+    return account.uuids().isEmpty()
+        || marks.has(login, Mark.EXCLUDED)
+        || (marks.wasAdmitted(login) && !marks.wasAdmittedUnderTheseSettings(login));
   }
 
   /** Asks the directory about these accounts; tells whether it answered. */

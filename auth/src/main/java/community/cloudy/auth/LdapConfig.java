@@ -129,4 +129,20 @@ public record LdapConfig(
         String.join("\n", base, users.toString(), groupBase.orElse(""), ordered.toString());
     return HexFormat.of().formatHex(Opaque.digest(Secret.of(text)), 0, 8);
   }
+
+  /** Returns what changes with any setting that decides who is admitted; it covers no password. */
+  String digest(Roles roles) {
+    return HexFormat.of()
+        .formatHex(
+            Opaque.digest(
+                Secret.of(
+                    String.join(
+                        "\n",
+                        origin(roles),
+                        servers.toString(),
+                        account.map(Account::dn).orElse(""),
+                        security.toString()))),
+            0,
+            8);
+  }
 }

@@ -28,6 +28,10 @@ public enum Role {
 
   /** Lowers a token's role to its owner's. That of tenants stays: each use checks the right. */
   Role ofTokenUnder(Role owner) {
+    if (this == VIEWER && owner == TENANT) {
+      // A token for reading must not begin to change things.
+      return GUEST;
+    }
     return this == TENANT || owner.includes(this) ? this : owner;
   }
 

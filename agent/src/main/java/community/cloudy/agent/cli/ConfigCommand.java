@@ -1,10 +1,14 @@
 package community.cloudy.agent.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import community.cloudy.agent.config.AgentConfig;
 import community.cloudy.agent.config.ConfigException;
 import community.cloudy.agent.config.ConfigFiles;
+import community.cloudy.auth.AuthException;
+import community.cloudy.base.Message;
 import community.cloudy.base.Printable;
 import community.cloudy.services.spi.cli.Table;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -38,7 +42,28 @@ final class ConfigCommand implements Runnable {
     if (!look.leftOut().isEmpty()) {
       throw new ConfigException(look.leftOut());
     }
-    cloudy.out().println("The configuration is good.");
+    cloudy
+        .out()
+        .println(
+            lockouts(config.files().load())
+                .map(
+                    it ->
+                        "The configuration is valid. "
+                            + it
+                            + " "
+                            + Message.of("doctor-lockout-fix"))
+                .orElse("The configuration is good."));
+  }
+
+  private Optional<Message> lockouts(AgentConfig config) {
+    try {
+      return config.auth().lockouts(config.node().data().resolve("auth"));
+    } catch (AuthException e) {
+      if (config.auth().ldap().isPresent()) {
+        cloudy.err().println(Printable.of("Not checked for lockouts. " + e.getMessage()));
+      }
+      return Optional.empty();
+    }
   }
 
   @Command(

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -69,11 +70,15 @@ final class UserCommand implements Runnable {
     Table table =
         cloudy.table(answer, "NAME", "ROLE", "STATE", "ORIGIN", "LOGS IN AS", "ID", "TENANT");
     for (JsonNode account : answer.path("accounts")) {
-      String state = account.path("locked").asBoolean() ? "locked" : "active";
+      String state =
+          Stream.of("removed", "locked", "excluded")
+              .filter(it -> account.path(it).asBoolean())
+              .findFirst()
+              .orElse("active");
       table.add(
           account.path("name").asText(),
           account.path("role").asText(),
-          account.path("removed").asBoolean() ? "removed" : state,
+          state,
           account.path("ldap").asBoolean() ? "ldap" : "local",
           account.path("logs_in_as").asText(),
           account.path("id").asText(),

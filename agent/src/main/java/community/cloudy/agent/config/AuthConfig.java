@@ -1,8 +1,10 @@
 package community.cloudy.agent.config;
 
 import community.cloudy.auth.LdapConfig;
+import community.cloudy.auth.Lockouts;
 import community.cloudy.auth.Roles;
 import community.cloudy.auth.Sessions;
+import community.cloudy.base.Message;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -21,4 +23,9 @@ public record AuthConfig(
     Optional<Path> bindPasswordFile,
     Roles roles,
     Sessions.Limits sessions,
-    boolean offlineMayChange) {}
+    boolean offlineMayChange) {
+  /** Names whom these settings would lock out of the accounts in {@code folder}; may ask LDAP. */
+  public Optional<Message> lockouts(Path folder) {
+    return Lockouts.of(folder.resolve("accounts"), ldap, roles).warning();
+  }
+}

@@ -110,6 +110,11 @@ public final class DropIns {
     return files.notes();
   }
 
+  /** Returns the section {@code auth} as the next start would read it. */
+  public AuthConfig auth() {
+    return files.load().auth();
+  }
+
   /**
    * Has one module set as wanted from the next reading on, and reads everything again. Only what
    * differs from the other files is written: those go on counting.

@@ -94,6 +94,10 @@ public enum Diagnosis {
       State.UNKNOWN,
       Message.of("doctor-address-guessed", "address", "link"),
       Message.of("doctor-address-guessed-fix")),
+  ACCOUNTS_EXCLUDED(
+      State.WARNING,
+      Message.of("doctor-accounts-excluded", "logins"),
+      Message.of("doctor-accounts-excluded-fix")),
   LDAP_ANSWERED(State.OK, Message.of("doctor-ldap-answered")),
   LDAP_FAILING(State.FAILING, Message.uncoded("reason"), Message.of("doctor-ldap-failing-fix")),
   LDAP_UNUSED(

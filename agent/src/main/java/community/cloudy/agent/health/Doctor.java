@@ -5,6 +5,7 @@ import community.cloudy.agent.api.call.Node;
 import community.cloudy.agent.community.Release;
 import community.cloudy.agent.config.AgentConfig;
 import community.cloudy.agent.config.ApiConfig;
+import community.cloudy.agent.config.AuthConfig;
 import community.cloudy.agent.config.ConfigException;
 import community.cloudy.agent.identity.NodeClock;
 import community.cloudy.agent.identity.StateFolder;
@@ -16,6 +17,8 @@ import community.cloudy.agent.setup.FirstConfig;
 import community.cloudy.agent.updates.Trial;
 import community.cloudy.auth.Directory;
 import community.cloudy.auth.LdapConfig;
+import community.cloudy.auth.Lockouts;
+import community.cloudy.base.Message;
 import community.cloudy.base.Printable;
 import community.cloudy.containers.stacks.Compose;
 import community.cloudy.gossip.serf.Member;
@@ -149,6 +152,7 @@ public final class Doctor {
     found.addAll(warnings());
     found.addAll(Finding.ofAll(node.dropIns().issues(node.clock().instant())));
     found.add(permissions());
+
     return found;
   }
 
@@ -341,6 +345,12 @@ public final class Doctor {
         Files.exists(node.people().folder().resolve(FirstAdmin.FILE)));
     all.values().removeIf(holds -> !holds);
     List<Finding> found = new ArrayList<>(outranked());
+    List<String> excluded = node.people().accounts().excluded();
+    if (!excluded.isEmpty()) {
+      found.add(
+          new Finding(
+              "config", Diagnosis.ACCOUNTS_EXCLUDED, Map.of("logins", Lockouts.named(excluded))));
+    }
     all.keySet().forEach(one -> found.add(new Finding("config", one, Map.of())));
     return found.isEmpty()
         ? List.of(new Finding("config", Diagnosis.CONFIG_SAFE, Map.of()))
@@ -354,6 +364,10 @@ public final class Doctor {
       node.dropIns()
           .notes()
           .forEach(note -> found.add(finding(Diagnosis.CONFIG_OUTRANKED, note.toString())));
+      AuthConfig next = node.dropIns().auth();
+      if (!next.equals(config.auth())) {
+        node.people().lockouts(next).map(Doctor::lockout).ifPresent(found::add);
+      }
       // In a terminal the owner is asked; in the browser nobody has chosen this.
       if (node.containers().isEmpty()
           && EngineSetting.origin(node.dropIns().values())
@@ -365,6 +379,18 @@ public final class Doctor {
     } catch (ConfigException e) {
       return List.of(finding(Diagnosis.CONFIG_UNREADABLE, String.valueOf(e.getMessage())));
     }
+  }
+
+  private static Finding lockout(Message who) {
+    return new Finding(
+        "config",
+        Finding.State.WARNING,
+        "config-lockout",
+        who,
+        Message.of("doctor-lockout-fix"),
+        Map.of(),
+        Optional.empty(),
+        List.of());
   }
 
   private static Finding finding(Diagnosis diagnosis, String reason) {

@@ -19,6 +19,7 @@ import community.cloudy.auth.Sessions;
 import community.cloudy.auth.SignIn;
 import community.cloudy.auth.Throttle;
 import community.cloudy.auth.Tokens;
+import community.cloudy.base.Message;
 import community.cloudy.base.SafeFile;
 import community.cloudy.base.state.ClosedFiles;
 import java.io.IOException;
@@ -212,6 +213,16 @@ public record People(
    */
   public void welcome(Secret code, String name, Secret password) {
     FirstAdmin.forget(this, accounts.welcome(code, name, password));
+  }
+
+  /** Names whom other settings would lock out; may ask LDAP. */
+  public Optional<Message> lockouts(AuthConfig next) {
+    try {
+      return next.lockouts(folder);
+    } catch (AuthException e) {
+      // A damaged file is an issue of its own.
+      return Optional.empty();
+    }
   }
 
   /** Lets go of the directory's connections, and keeps who is logged in for the next start. */

@@ -5,12 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.unboundid.ldap.listener.InMemoryDirectoryServer;
 import com.unboundid.ldap.listener.InMemoryDirectoryServerConfig;
 import com.unboundid.ldap.listener.InMemoryListenerConfig;
+import community.cloudy.agent.config.ConfigFiles;
+import community.cloudy.auth.LoginResult;
+import community.cloudy.auth.Person;
+import community.cloudy.auth.Role;
+import community.cloudy.auth.Secret;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -86,5 +93,99 @@ final class LdapSettingsTest {
     ldap.delete("cn=friends,o=valley");
     restart(settings("", role + ": ['*'], tenant: " + FRIENDS));
     assertThat(isTenant("maria")).isFalse();
+  }
+
+  private String wrong(String what) {
+    return switch (what) {
+      case "roles" -> settings("", "tenant: " + FRIENDS);
+      case "filter" -> settings(", user_filter: '(&(uid={user})(sn=B))'", "");
+      default -> "";
+    };
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"roles", "filter", "no directory"})
+  void credentialsAreRefusedUnderAWrongSettingAndWorkOnceItIsUndone(String what) throws Exception {
+    AccountsRig.Held joan = node.equip("joan");
+    node.addCodes(joan.person());
+
+    restart(wrong(what));
+    restart(wrong(what));
+    assertThat(node.logIn("joan")).isInstanceOf(LoginResult.Rejected.class);
+    node.accounts.lock("joan");
+    node.accounts.unlock("joan");
+    assertThat(node.working(joan)).isEmpty();
+
+    restart(settings("", ""));
+    assertThat(node.working(joan)).containsExactly("token", "cli", "device");
+    assertThat(node.logIn("joan")).isInstanceOf(LoginResult.Challenged.class);
+  }
+
+  @Test
+  void whoeverWasRemovedMeanwhileStaysOutAndANamesakeGetsNothing() throws Exception {
+    List<AccountsRig.Held> held = List.of(node.equip("joan"), node.equip("maria"));
+    restart(wrong("filter"));
+    ldap.delete("uid=joan,o=valley");
+    addEntry("joan");
+    node.accounts.remove("maria");
+
+    restart(settings("", ""));
+
+    assertThat(node.visitor("joan").login()).isEqualTo("joan-2");
+    assertThat(held).flatMap(node::working).isEmpty();
+    assertThat(node.people.devices().list()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aRoleThatASettingLoweredComesBackWithAllItHeld(boolean seesGroups) throws Exception {
+    String without = seesGroups ? "^$" : ", bind_dn[^}]*";
+    String right = settings("", "admin: " + FRIENDS).replaceAll(without, "");
+    restart(right);
+    Secret token = node.equip("maria").token();
+    String issued =
+        node.people
+            .devices()
+            .create((LoginResult.Accepted) node.logIn("joan"), "tv", "maria")
+            .revealText();
+
+    restart(settings("", "").replaceAll(without, ""));
+    node.logIn("maria");
+    assertThat(node.byToken(token).map(Person::role)).contains(Role.VIEWER);
+    assertThat(node.door.device(issued)).isEmpty();
+
+    restart(right);
+    node.logIn("maria");
+    assertThat(node.byToken(token).map(Person::role)).contains(Role.ADMIN);
+    assertThat(node.door.device(issued)).isPresent();
+  }
+
+  private String check(String settings) throws Exception {
+    Path file = Files.writeString(folder.resolve("next.yaml"), "auth: {" + settings + "}");
+    return node.people
+        .lockouts(new ConfigFiles(Optional.of(file), List.of()).load().auth())
+        .map(Object::toString)
+        .orElse("");
+  }
+
+  @Test
+  void aChangeIsNamedBeforeItApplies() throws Exception {
+    AccountsRig.Held joan = node.equip("joan");
+    node.equip("maria");
+
+    assertThat(check(settings("", "viewer: ['*'], tenant: " + FRIENDS))).isEmpty();
+    assertThat(check(wrong("roles"))).contains("lock out: joan.", "lower role: maria.");
+    assertThat(check(wrong("filter"))).contains("lock out: joan, maria.");
+    assertThat(check(wrong("no directory"))).contains("lock out: joan, maria.");
+    assertThat(check(settings("", "").replace("cn=node", "cn=nod"))).contains("does not confirm");
+    assertThat(node.working(joan)).hasSize(5);
+
+    restart(wrong("roles"));
+    assertThat(node.accounts.excluded()).containsExactly("joan");
+    node.accounts.remove("joan");
+    assertThat(node.accounts.excluded()).isEmpty();
+    String running = wrong("roles");
+    ldap.shutDown(true);
+    assertThat(check(running)).isEmpty();
   }
 }

@@ -5,7 +5,9 @@ import community.cloudy.agent.api.call.Call;
 import community.cloudy.agent.api.call.Node;
 import community.cloudy.agent.api.call.Reply;
 import community.cloudy.agent.config.ConfigValue;
+import community.cloudy.base.Message;
 import community.cloudy.services.spi.json.Doc;
+import community.cloudy.services.spi.json.Sentence;
 import community.cloudy.settings.Origin;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +28,10 @@ final class ConfigEndpoint {
     this.atStart = atStart;
   }
 
-  record Configuration(@Doc("Every key, also those that are not written.") List<Value> values) {}
+  record Configuration(
+      @Doc("Every key, also those that are not written.") List<Value> values,
+      @Doc("Whom the written auth settings would lock out or demote at the next start.") @Sentence
+          Optional<Message> lockout) {}
 
   @Doc(name = "ConfigValue")
   record Value(
@@ -52,7 +57,8 @@ final class ConfigEndpoint {
   private Configuration read() {
     Map<String, String> inUse = inUse();
     return new Configuration(
-        node.dropIns().values().stream().map(value -> json(value, inUse)).toList());
+        node.dropIns().values().stream().map(value -> json(value, inUse)).toList(),
+        node.people().lockouts(node.dropIns().auth()));
   }
 
   private Value json(ConfigValue value, Map<String, String> inUse) {

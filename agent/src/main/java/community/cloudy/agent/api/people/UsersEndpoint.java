@@ -45,6 +45,7 @@ final class UsersEndpoint {
       @Doc("For an LDAP account, as last seen.") Role role,
       boolean locked,
       boolean removed,
+      @Doc("Whether changed LDAP settings do not admit it.") boolean excluded,
       @Doc("Whether it has the right to be hosted.") boolean tenant) {
     static AccountJson of(Account account, boolean tenant) {
       return new AccountJson(
@@ -55,6 +56,7 @@ final class UsersEndpoint {
           account.role(),
           account.state() == Account.State.LOCKED,
           account.state() == Account.State.REMOVED,
+          account.state() == Account.State.EXCLUDED,
           tenant);
     }
   }
