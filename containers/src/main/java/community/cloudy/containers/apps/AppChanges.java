@@ -56,7 +56,7 @@ record AppChanges(
         offer
             .app()
             .openid()
-            .map(it -> it.fill(filled, door.get().login(stack), before))
+            .map(it -> it.fill(filled, door.get().keepLogin(stack, it.issuerIn(before)), before))
             .orElse(filled);
     Map<String, byte[]> files = new TreeMap<>(made.content(before));
     files.put(InstalledApp.FILE, InstalledApp.origin(offer));

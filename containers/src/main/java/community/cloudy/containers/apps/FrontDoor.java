@@ -57,6 +57,16 @@ public interface FrontDoor {
   Optional<Login> login(String stack);
 
   /**
+   * Returns the same for a stack that is given it now. Apps know people by the issuer, so the stack
+   * keeps the one that it has, whatever the node is called by now.
+   *
+   * @param issuer the one in the stack's files; empty if they have none
+   */
+  default Optional<Login> keepLogin(String stack, String issuer) {
+    return login(stack);
+  }
+
+  /**
    * Returns where people open the web sites of this node by name, by the id of the service; none
    * while {@link #isOpen} is false.
    */

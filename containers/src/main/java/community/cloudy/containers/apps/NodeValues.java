@@ -28,6 +28,10 @@ import java.util.stream.Stream;
  */
 public final class NodeValues implements Function<StackHooks.Target, Map<String, byte[]>> {
   static final String CA = "cloudy-ca.crt";
+
+  /** Holds the issuer while single sign-on is off, so that backups of that time have it too. */
+  private static final String LAST_ISSUER = "CLOUDY_OIDC_LAST_ISSUER";
+
   private static final Pattern USES_CA = Pattern.compile("file[\"']?:\\s*[\"']?(\\./)?" + CA);
   private static final Pattern USED = Pattern.compile("\\$\\{?(CLOUDY_[A-Z0-9_]+)");
 
@@ -79,12 +83,24 @@ public final class NodeValues implements Function<StackHooks.Target, Map<String,
         site.type().isEmpty()
             ? Optional.empty()
             : node.door().route(stack.name(), site.service(), site.type());
-    Map<String, String> values = values(stack, node, site, route, env);
+    String issuer = issuer(env, openid);
+    boolean hasSso =
+        (openid.isPresent() || names.contains(StackHooks.ISSUER))
+            && !stack.trial()
+            && route.filter(Route::foreign).isEmpty()
+            // Such an app is registered elsewhere, perhaps with another node.
+            && !SuppliedEnv.overrides(env).containsKey("CLOUDY_OIDC_SECRET");
+    Optional<Login> own =
+        hasSso ? node.door().keepLogin(stack.name(), issuer) : node.door().login(stack.name());
+    Map<String, String> values = values(stack, node, site, route, env, own);
     Optional<Login> foreign = node.door().foreignLogin(stack.name());
     foreign.ifPresent(any -> names.add(StackHooks.ISSUER));
     values.keySet().retainAll(names);
+    if ("".equals(values.get(StackHooks.ISSUER)) && !issuer.isEmpty()) {
+      values.put(LAST_ISSUER, issuer);
+    }
     Map<String, String> files = new TreeMap<>();
-    Optional<Login> login = foreign.or(() -> node.door().login(stack.name()));
+    Optional<Login> login = foreign.or(() -> own);
     if (usesCa) {
       files.put(CA, login.map(Login::root).orElse(""));
     }
@@ -98,6 +114,16 @@ public final class NodeValues implements Function<StackHooks.Target, Map<String,
     }
     files.put(Installation.ENV, SuppliedEnv.with(env, values));
     return changed(stack, files);
+  }
+
+  private static String issuer(String env, Optional<OpenId> openid) {
+    Map<String, String> before = EnvFile.read(env);
+    return Stream.concat(
+            openid.map(OpenId::issuer).stream(), Stream.of(StackHooks.ISSUER, LAST_ISSUER))
+        .map(name -> before.getOrDefault(name, ""))
+        .filter(it -> !it.isEmpty())
+        .findFirst()
+        .orElse("");
   }
 
   /** Returns the node's variables that a Compose file refers to. */
@@ -121,7 +147,12 @@ public final class NodeValues implements Function<StackHooks.Target, Map<String,
   }
 
   private static Map<String, String> values(
-      StackHooks.Target stack, Facts node, WrittenSite site, Optional<Route> route, String env) {
+      StackHooks.Target stack,
+      Facts node,
+      WrittenSite site,
+      Optional<Route> route,
+      String env,
+      Optional<Login> own) {
     List<String> urls = urls(node, site, route, env);
     String host = host(urls.get(0));
     Optional<Route> named = route.filter(it -> it.urls().contains(urls.get(0)));
@@ -129,7 +160,7 @@ public final class NodeValues implements Function<StackHooks.Target, Map<String,
     Optional<Login> login =
         named
             .filter(it -> !it.foreign() && !stack.trial())
-            .flatMap(any -> node.door().login(stack.name()))
+            .flatMap(any -> own)
             .or(() -> node.door().foreignLogin(stack.name()));
     Optional<Smtp> smtp = node.smtp().filter(any -> !stack.trial());
     List<String> dns = stack.trial() ? List.of() : node.dns();
@@ -152,13 +183,7 @@ public final class NodeValues implements Function<StackHooks.Target, Map<String,
     put.accept("HOSTS_APP", (named.isPresent() ? host : "app.invalid") + ":" + proxy);
     put.accept("HOSTS_NODE", login.map(Login::host).orElse("node.invalid") + ":" + proxy);
     put.accept(
-        "CA_FILE",
-        login
-                .or(() -> node.door().login(stack.name()))
-                .filter(it -> !it.root().isEmpty())
-                .isPresent()
-            ? CA
-            : "");
+        "CA_FILE", login.or(() -> own).filter(it -> !it.root().isEmpty()).isPresent() ? CA : "");
     put.accept("OIDC_ENABLED", Boolean.toString(login.isPresent()));
     put.accept("OIDC_ISSUER", login.map(Login::issuer).orElse(""));
     put.accept("OIDC_CLIENT", login.map(Login::client).orElse(""));

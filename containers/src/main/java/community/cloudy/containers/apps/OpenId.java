@@ -77,6 +77,11 @@ public record OpenId(
     return values;
   }
 
+  /** Returns the issuer in a stack's files; empty if they have none. */
+  String issuerIn(Map<String, byte[]> files) {
+    return kept(issuer, files);
+  }
+
   private static String kept(String name, Map<String, byte[]> before) {
     byte[] env = before.getOrDefault(Installation.ENV, new byte[0]);
     return DotEnv.read(new String(env, StandardCharsets.UTF_8), name).orElse("");

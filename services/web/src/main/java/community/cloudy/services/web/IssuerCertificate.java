@@ -11,8 +11,9 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * A certificate for another node's issuer, from a root that only that node's apps here are given.
- * So single sign-on keeps its issuer, and no browser takes this node for the other.
+ * A certificate for an issuer whose name is another node's or no longer this one's, from a root
+ * that only the apps with that issuer are given. So single sign-on keeps its issuer, and no browser
+ * takes this node for another.
  *
  * @param served the chain and its key, in PEM
  */

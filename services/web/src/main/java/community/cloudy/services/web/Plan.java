@@ -46,6 +46,7 @@ final class Plan {
   private final boolean isRecent;
   private final Doorkeeper doorkeeper;
   private final Lodgers lodgers;
+  private final AppIssuers issuers;
   private final StandbyLogins standby;
   private final SiteAccess access;
   private final BooleanSupplier isAsked;
@@ -114,6 +115,7 @@ final class Plan {
     this.standby = standby;
     this.doorkeeper = doorkeeper;
     lodgers = new Lodgers(folders, label);
+    issuers = new AppIssuers(folders.own());
     AccessStore store =
         context
             .stackAccess()
@@ -128,6 +130,10 @@ final class Plan {
 
   Lodgers lodgers() {
     return lodgers;
+  }
+
+  AppIssuers issuers() {
+    return issuers;
   }
 
   SiteAccess access() {
@@ -177,8 +183,11 @@ final class Plan {
     Sites sites = Sites.of(context);
     Lodgers.Served lodged = lodgers.served(sites, settings, access);
     shown.addAll(lodged.certificates());
-    lodgers.all().stream()
-        .flatMap(it -> StandbyLogins.issuerHost(it, bases).stream())
+    Stream.concat(
+            lodgers.all().stream().flatMap(it -> StandbyLogins.issuerHost(it, bases).stream()),
+            issuers.hosts().stream()
+                .filter(AppIssuers.usable(bases, settings, lodgers.all()))
+                .filter(it -> !AppIssuers.isCertified(it, bases)))
         .distinct()
         .forEach(host -> shown.add(lent(standby.certificate(host).served())));
     Map<String, List<String>> asking = asking(sites, bases, settings);

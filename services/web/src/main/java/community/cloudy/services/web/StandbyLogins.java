@@ -83,6 +83,11 @@ final class StandbyLogins implements AutoCloseable {
   }
 
   synchronized IssuerCertificate certificate(String host) {
+    try {
+      SafeFile.createFolder(folder);
+    } catch (IOException e) {
+      throw WebFolders.failed(Message.of("action-create"), folder, e);
+    }
     return IssuerCertificate.of(host, folder, context.clock().instant());
   }
 

@@ -42,6 +42,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -238,6 +239,7 @@ public final class WebInstance
     Map<String, List<String>> asking = new TreeMap<>(now.asking());
     plan.lodgers().all().forEach(it -> asking.remove(it.stack()));
     provider.clients().serve(asking);
+    provider.keepIssuers(plan.issuers()::hosts, now.door().first().name());
     Places places =
         Places.of(now.door(), now.sites().byId(), now.lodgers().allowed(), now.lodgers().tenants())
             .with(now.lodgers().carried(), now.door().first().name());
@@ -351,20 +353,48 @@ public final class WebInstance
 
   @Override
   public Optional<Login> login(String stack) {
-    Door door = made.door();
+    Plan.Made now = made;
+    return loginAt(now.door().first().name(), stack, now);
+  }
+
+  @Override
+  public Optional<Login> keepLogin(String stack, String issuer) {
+    Plan.Made now = made;
+    Door door = now.door();
+    if (!door.first().isSecure()) {
+      return Optional.empty();
+    }
+    Optional<String> before = plan.issuers().host(stack);
+    Predicate<String> usable = AppIssuers.usable(door.bases(), settings, plan.lodgers().all());
+    String host = plan.issuers().keep(stack, issuer, usable, door.first().name());
+    if (!before.equals(Optional.of(host))) {
+      dirty.set(true);
+    }
+    return loginAt(host, stack, now);
+  }
+
+  private Optional<Login> loginAt(String host, String stack, Plan.Made now) {
+    Door door = now.door();
     return Labels.of(stack)
         .filter(any -> door.first().isSecure())
         .map(
             label ->
                 new Login(
                     door.first().url(label, door.httpPort(), door.httpsPort()),
-                    ClientResources.issuer(this),
-                    door.first().name(),
+                    AppIssuers.url(host, door),
+                    host,
                     Clients.name(stack),
                     provider.clients().secret(stack),
-                    made.roots().isEmpty() || told().isPublic(door.first())
-                        ? ""
-                        : Pem.write(made.roots().subList(0, 1))));
+                    roots(host, now)));
+  }
+
+  /** Returns what an app must trust, besides the public roots, to reach the issuer at that host. */
+  private String roots(String host, Plan.Made now) {
+    String community = Pem.write(now.roots().stream().limit(1).toList());
+    if (!AppIssuers.isCertified(host, now.door().bases())) {
+      return community + standby.certificate(host).root();
+    }
+    return told().isPublic(new Door.Base(host, true)) ? "" : community;
   }
 
   @Override
@@ -431,8 +461,12 @@ public final class WebInstance
   public Logins logins(String stack, List<Doorway.Site> sites, Logins before) {
     List<String> redirects =
         made.asking().getOrDefault(stack, sites(stack).isEmpty() ? before.redirects() : List.of());
-    return standby.export(
-        sites, redirects.isEmpty() ? "" : ClientResources.issuer(this), redirects);
+    String issuer =
+        plan.issuers()
+            .host(stack)
+            .map(host -> AppIssuers.url(host, made.door()))
+            .orElseGet(() -> ClientResources.issuer(this));
+    return standby.export(sites, redirects.isEmpty() ? "" : issuer, redirects);
   }
 
   @Override

@@ -110,6 +110,7 @@ public final class WebModule implements ServiceModule<WebSettings, WebInstance> 
         decision("published", UNCHECKED),
         cache("own/acme-*.json", JSON),
         cache("own/door.env", TEXT),
+        cache("own/issuers.json", JSON),
         cache("own/shown", TEXT),
         cache("work", UNCHECKED).notSaved(),
         cache("shown", UNCHECKED).notSaved());

@@ -36,10 +36,10 @@ import org.junit.jupiter.api.io.TempDir;
 /** Apps that ask who people are: Apache's mod_auth_openidc, and what nobody may ask. */
 @Timeout(180)
 final class OpenIdIT {
-  private static final Path MODULE = Path.of("/usr/lib/apache2/modules/mod_auth_openidc.so");
+  static final Path MODULE = Path.of("/usr/lib/apache2/modules/mod_auth_openidc.so");
   private static final String OPENID = "/.cloudy/openid/";
   private static final String VERIFIER = "v".repeat(43);
-  private static final String APACHE =
+  static final String APACHE =
       """
       ServerRoot "%1$s"
       ServerName notes
@@ -130,6 +130,10 @@ final class OpenIdIT {
             secret,
             maria.url("notes", "/callback"),
             tunnel.port());
+    return apache(bed, folder, apache, text);
+  }
+
+  static Process apache(Bed bed, Path folder, int port, String text) throws Exception {
     Path conf = Files.writeString(folder.resolve("apache.conf"), text);
     Process process =
         new ProcessBuilder("/usr/sbin/apache2", "-f", conf.toString(), "-DFOREGROUND")
@@ -138,7 +142,7 @@ final class OpenIdIT {
             .start();
     await()
         .atMost(Duration.ofSeconds(30))
-        .until(() -> bed.curl("-i", "http://127.0.0.1:" + apache + "/").contains("HTTP/1.1"));
+        .until(() -> bed.curl("-i", "http://127.0.0.1:" + port + "/").contains("HTTP/1.1"));
     return process;
   }
 

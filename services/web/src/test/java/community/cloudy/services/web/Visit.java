@@ -54,8 +54,12 @@ record Visit(Bed bed, Path folder, String name) {
 
   /** Fills in the login that {@code page} shows. */
   String logIn(String page, String login, String password) throws Exception {
+    return logInAt(DOMAIN, page, login, password);
+  }
+
+  String logInAt(String host, String page, String login, String password) throws Exception {
     return open(
-        url("", "/.cloudy/login"),
+        "https://" + host + ":" + bed.secure + "/.cloudy/login",
         "--data-urlencode",
         "to=" + found(TO, page).replace("&amp;", "&"),
         "--data-urlencode",

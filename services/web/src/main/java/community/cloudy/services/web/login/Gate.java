@@ -69,6 +69,9 @@ final class Gate {
           : home(asked, places);
     } else if (places.outside().contains(asked.host())) {
       return home(asked, places);
+    } else if (asked.path().startsWith(Guard.OPENID)) {
+      // An app's issuer may have a name that the node no longer has.
+      return openid.apply(asked, places);
     }
     return Pages.of(asked).says(404, "gone");
   }

@@ -42,6 +42,9 @@ public final class Provider {
   private static final String BASIC = "Basic ";
   private static final String BEARER = "Bearer ";
 
+  /** Followed by the host of the issuer in whose name the answer is given. */
+  private static final String AUTHORIZE_FOR = "authorize/";
+
   private final People people;
   private final InstantSource clock;
   private final Clients clients;
@@ -49,6 +52,13 @@ public final class Provider {
   private final KeptText keyFile;
   private final Optional<Foreign> foreign;
   private Optional<Keys> keys = Optional.empty();
+  private volatile Kept kept = new Kept(Set::of, "");
+
+  private record Kept(Supplier<Set<String>> hosts, String login) {
+    boolean has(String host) {
+      return hosts.get().contains(host);
+    }
+  }
 
   /**
    * Makes one that keeps what it must in {@code folder}.
@@ -90,6 +100,11 @@ public final class Provider {
             .without("end_session_endpoint"));
   }
 
+  /** Also answers apps at the issuers with these hosts, and sends their users to {@code login}. */
+  public void keepIssuers(Supplier<Set<String>> hosts, String login) {
+    kept = new Kept(hosts, login);
+  }
+
   /** Returns the apps that may ask. */
   public Clients clients() {
     return clients;
@@ -114,10 +129,16 @@ public final class Provider {
 
   /** Answers what is below {@link Guard#OPENID}. */
   public Answer answer(Asked asked, Places places) {
-    String issuer = foreign.map(Foreign::issuer).orElseGet(() -> issuer(asked, places));
-    return switch (asked.path().substring(Guard.OPENID.length())) {
+    String path = asked.path().substring(Guard.OPENID.length());
+    boolean isForOther = path.startsWith(AUTHORIZE_FOR);
+    String host = isForOther ? path.substring(AUTHORIZE_FOR.length()) : asked.host();
+    if (foreign.isEmpty() && !places.bases().contains(host) && !kept.has(host)) {
+      return Pages.of(asked).says(404, "gone");
+    }
+    String issuer = foreign.map(Foreign::issuer).orElseGet(() -> issuer(host, places));
+    return switch (isForOther ? "authorize" : path) {
       case ".well-known/openid-configuration" ->
-          shared(asked, () -> Answer.json(200, Discovery.of(issuer)));
+          shared(asked, () -> Answer.json(200, document(issuer, host, places)));
       case "keys" -> shared(asked, () -> Answer.json(200, keys().shown()));
       case "authorize" -> authorize(asked, places, issuer);
       case "token" -> shared(asked, () -> token(asked, places, issuer));
@@ -143,8 +164,20 @@ public final class Provider {
     return given.with("Access-Control-Allow-Origin", "*");
   }
 
-  private static String issuer(Asked asked, Places places) {
-    return places.url(asked.host()) + Guard.OPENID.substring(0, Guard.OPENID.length() - 1);
+  /** Only the app calls its issuer's host: browsers may neither find nor trust that name. */
+  private ObjectNode document(String issuer, String host, Places places) {
+    Kept now = kept;
+    ObjectNode json = Discovery.of(issuer);
+    if (now.has(host) && !host.equals(now.login())) {
+      String login = places.url(now.login()) + Guard.OPENID;
+      json.put("authorization_endpoint", login + AUTHORIZE_FOR + host);
+      json.put("end_session_endpoint", login + "logout");
+    }
+    return json;
+  }
+
+  private static String issuer(String host, Places places) {
+    return places.url(host) + Guard.OPENID.substring(0, Guard.OPENID.length() - 1);
   }
 
   private Answer authorize(Asked asked, Places places, String issuer) {
