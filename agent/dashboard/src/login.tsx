@@ -10,6 +10,7 @@ import { usePlace } from './router';
 import { askedBy, PasskeyButton, Second } from './second';
 import type { Person } from './session';
 import { Failure, Field } from './ui';
+import { PasswordField } from './ui/password';
 import { Wall } from './ui/tile';
 import { Welcome } from './welcome';
 
@@ -143,16 +144,12 @@ function SignIn({
           required
         />
       </Field>
-      <Field label={t.password}>
-        <input
-          ref={password}
-          name="password"
-          type="password"
-          autocomplete="current-password"
-          autofocus={known !== ''}
-          required
-        />
-      </Field>
+      <PasswordField
+        label={t.password}
+        input={password}
+        autocomplete="current-password"
+        autofocus={known !== ''}
+      />
       <button type="submit" class="button primary" disabled={state.busy}>
         {t.signIn}
       </button>

@@ -6,6 +6,7 @@ import { username } from './plain';
 import { askedBy } from './second';
 import type { Person } from './session';
 import { Failure, Field } from './ui';
+import { PasswordField } from './ui/password';
 
 export function Welcome({
   code,
@@ -61,15 +62,12 @@ export function Welcome({
           required
         />
       </Field>
-      <Field label={t.chosen} hint={t.chosenHint}>
-        <input
-          name="password"
-          type="password"
-          minLength={10}
-          autocomplete="new-password"
-          required
-        />
-      </Field>
+      <PasswordField
+        label={t.chosen}
+        hint={t.chosenHint}
+        minLength={10}
+        autocomplete="new-password"
+      />
       <button type="submit" class="button primary" disabled={state.busy}>
         {t.signIn}
       </button>

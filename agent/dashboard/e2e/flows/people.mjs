@@ -34,10 +34,12 @@ describe('users of this node', () => {
     await theirs.getByLabel(words('es').app.login, { exact: true }).fill('joana');
     await theirs.getByLabel(words('es').app.password, { exact: true }).fill(SECOND);
     await button(theirs, words('es').app.signIn).click();
-    await theirs.getByRole('alert').waitFor();
+    await theirs.getByRole('alert').getByText('no son correctos').waitFor();
+    await theirs.getByLabel(words('es').common.showTyped).check();
+    await theirs.locator('input[name=password][type=text]').waitFor();
     await button(user, t.unlock).click();
     await user.getByText(t.active).waitFor();
-    await signIn(theirs, 'joana', SECOND);
+    await signIn(theirs, 'Joàna', SECOND);
     await sure(page, button(user, t.remove), t.remove, t.removeLoses('joana'));
     await user.waitFor({ state: 'detached' });
     await button(theirs, words('es').app.signIn).waitFor();
@@ -114,8 +116,10 @@ describe('people who are invited', () => {
 
     await button(user, t.changeRole).click();
     await user.getByLabel(t.role).selectOption('operator');
+    await user.getByLabel(t.tenant).check();
     await button(user, words('ca').common.save).click();
     await button(user, t.changeRole).waitFor();
+    await user.getByText(t.tenant).waitFor();
     await user.getByText(t.roles.operator).waitFor();
     await closed(page);
   });

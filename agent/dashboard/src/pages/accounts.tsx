@@ -7,6 +7,7 @@ import { plain } from '../plain';
 import { ROLES } from '../session';
 import type { Account, UserInvited } from '../types';
 import { ask, Await, Button, Card, Field, State, Table, toast } from '../ui';
+import { PasswordField } from '../ui/password';
 import { FactorRules } from './factors';
 import { invite, Invited, InviteUser } from './inviteuser';
 import { people } from './people.lang';
@@ -82,9 +83,7 @@ export function Users() {
               ))}
             </select>
           </Field>
-          <Field label={t.password}>
-            <input name="password" type="password" required autocomplete="new-password" />
-          </Field>
+          <PasswordField label={t.password} autocomplete="new-password" />
           <Button kind="primary" type="submit" onClick={add}>
             {t.add}
           </Button>
@@ -177,14 +176,7 @@ function UserActions({ user, reload }: { user: Account; reload: () => Promise<vo
     <div class="row">
       {open ? (
         <>
-          <input
-            ref={password}
-            type="password"
-            required
-            autocomplete="new-password"
-            aria-label={t.newPassword}
-            placeholder={t.newPassword}
-          />
+          <PasswordField input={password} autocomplete="new-password" label={t.newPassword} />
           <Button kind="primary" onClick={change}>
             {common().save}
           </Button>

@@ -8,6 +8,7 @@ import { useLive } from '../live';
 import { hasPasskeys, make } from '../passkeys';
 import { usePerson } from '../session';
 import { Ago, ask, Await, Button, Card, Failure, Field, toast } from '../ui';
+import { PasswordField } from '../ui/password';
 import { CodeOf } from '../ui/qr';
 import { factors } from './factors.lang';
 import { people } from './people.lang';
@@ -149,9 +150,7 @@ function Confirmed({
   return (
     <form ref={form} onSubmit={(event) => event.preventDefault()}>
       {children}
-      <Field label={factors().yours}>
-        <input name="password" type="password" required autocomplete="current-password" />
-      </Field>
+      <PasswordField label={factors().yours} autocomplete="current-password" />
       {error !== undefined && <Failure error={error} />}
       <div class="row">
         <Button kind="primary" type="submit" onClick={submit}>

@@ -22,6 +22,7 @@ import {
   Tabs,
   toast,
 } from '../ui';
+import { PasswordField } from '../ui/password';
 import { Devices } from './devices';
 import { Factors } from './factors';
 import { Users } from './accounts';
@@ -100,18 +101,13 @@ function Password() {
     <Card title={t.change}>
       {means === 'local' ? (
         <form ref={form} onSubmit={(event) => event.preventDefault()}>
-          <Field label={t.current}>
-            <input name="current" type="password" required autocomplete="current-password" />
-          </Field>
-          <Field label={t.newPassword} hint={t.passwordHint}>
-            <input
-              name="password"
-              type="password"
-              required
-              minLength={10}
-              autocomplete="new-password"
-            />
-          </Field>
+          <PasswordField label={t.current} name="current" autocomplete="current-password" />
+          <PasswordField
+            label={t.newPassword}
+            hint={t.passwordHint}
+            minLength={10}
+            autocomplete="new-password"
+          />
           {error !== undefined && <Failure error={error} />}
           <Button kind="primary" type="submit" onClick={change}>
             {t.change}

@@ -1,5 +1,6 @@
 package community.cloudy.auth;
 
+import java.text.Normalizer;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -19,6 +20,25 @@ public final class AccountNames {
   /** Returns a name in the spelling in which logins are compared; unchanged if it is no login. */
   public static String fold(String typed) {
     return LoginName.parse(typed).map(LoginName::text).orElse(typed);
+  }
+
+  /**
+   * Returns the local login for a name as people write it: {@code nuria-puig} for Núria Puig. The
+   * dashboard's {@code username} does the same.
+   */
+  public static String username(String typed) {
+    String plain =
+        Normalizer.normalize(fold(typed), Normalizer.Form.NFKD)
+            .replaceAll("[\\p{M}·'’]", "")
+            .replaceAll("\\s+", "-");
+    return LocalUsers.isName(plain) ? plain : fold(typed);
+  }
+
+  /** Returns the known LDAP account that logs in by that name; directories ignore extra blanks. */
+  public Optional<Account> inDirectory(String typed) {
+    return known(typed)
+        .or(() -> known(fold(typed).replaceAll(" +", " ")))
+        .filter(it -> !it.isLocal());
   }
 
   /** Returns the one account that a stored login means, removed or not. */
@@ -54,7 +74,8 @@ public final class AccountNames {
         .or(
             () ->
                 ldap.flatMap(accounts -> LoginName.parse(name).flatMap(accounts::findIfReachable)))
-        .or(() -> known(name));
+        .or(() -> known(name))
+        .or(() -> registry.local(username(name)));
   }
 
   /** Resolves a name without asking the directory. */

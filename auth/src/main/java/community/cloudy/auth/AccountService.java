@@ -187,15 +187,21 @@ public final class AccountService implements AutoCloseable {
         credentials.signIn().devices().export(logins));
   }
 
-  /** Returns the login of the local user who types that name, or else the name. */
+  /**
+   * Returns the login of the local user who types that name, or else the name. Any spelling counts,
+   * except the name of a known LDAP account.
+   */
   public String localLogin(String typed) {
-    String name = AccountNames.fold(typed);
+    String name =
+        names.inDirectory(typed).isPresent()
+            ? AccountNames.fold(typed)
+            : AccountNames.username(typed);
     return registry.local(name).map(Account::login).orElse(name);
   }
 
   /** Adds a local user. If the name is or was somebody else's, their login gets a number. */
   public Account add(String typed, Role role, Secret password) {
-    String name = AccountNames.fold(typed);
+    String name = AccountNames.username(typed);
     if (LocalUsers.isName(name)) {
       ldap.ifPresent(accounts -> accounts.findIfReachable(new LoginName(name)));
     }

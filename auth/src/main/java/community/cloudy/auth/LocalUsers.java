@@ -310,6 +310,9 @@ public final class LocalUsers {
       throw new AuthException(
           Code.INVALID, Message.of("password-length", MIN_PASSWORD, MAX_PASSWORD_BYTES));
     }
+    if (GuessablePasswords.contains(password)) {
+      throw new AuthException(Code.INVALID, Message.of("password-guessable"));
+    }
   }
 
   private void save() {

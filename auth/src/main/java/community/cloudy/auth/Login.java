@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -87,33 +88,31 @@ public final class Login {
    */
   public LoginResult attempt(String typed, Secret password, Optional<InetAddress> from) {
     Optional<LoginName> name =
-        LoginName.parse(typed)
-            .filter(good -> password.length() <= MAX_PASSWORD_BYTES)
-            .map(
-                good ->
-                    accounts.map(all -> new LoginName(all.localLogin(good.text()))).orElse(good));
-    String account = name.map(LoginName::text).orElse("");
+        LoginName.parse(typed).filter(good -> password.length() <= MAX_PASSWORD_BYTES);
+    String account = name.map(this::counted).orElse("");
     Duration wait = throttle.admit(account, from);
     if (!wait.isZero()) {
       log.debug("Login must wait from={} wait={}", origin(from), wait);
       return new LoginResult.Throttled(wait);
     }
-    Judgement judgement;
-    try {
-      judgement = name.isEmpty() ? refuse(password, "not a login") : judge(name.get(), password);
-    } catch (AuthException e) {
-      judgement =
-          new Judgement(
-              e.reason() == Code.STORAGE
-                  ? new LoginResult.Unavailable(
-                      Message.of("account-not-saved"), Message.of("ask-admin-about-disk"))
-                  : new LoginResult.Unavailable(
-                      Message.of("password-checks-busy"), Message.of("try-again-soon")),
-              e.reason().name(),
-              false);
-    }
+    Judgement judgement =
+        judgeOrUnavailable(
+            () ->
+                name.isEmpty()
+                    ? refuse(password, "not a login")
+                    : judge(name.get(), new LoginName(account), password));
     settle(judgement, account, from);
     return judgement.result();
+  }
+
+  /**
+   * Returns the one name under which all spellings are throttled: a local user's is their login.
+   */
+  private String counted(LoginName name) {
+    return accounts
+        .map(all -> all.localLogin(name.text()))
+        .orElse(name.text())
+        .replaceAll(" +", " ");
   }
 
   /**
@@ -121,9 +120,38 @@ public final class Login {
    *
    * @param result what the person is told
    * @param why what the audit log is told
-   * @param counts whether the throttle counts it as a guess, if it is not right
+   * @param counts whether the throttle counts it as a guess
    */
   private record Judgement(LoginResult result, String why, boolean counts) {}
+
+  private static Judgement judgeOrUnavailable(Supplier<Judgement> work) {
+    try {
+      return work.get();
+    } catch (AuthException e) {
+      return new Judgement(
+          e.reason() == Code.STORAGE
+              ? new LoginResult.Unavailable(
+                  Message.of("account-not-saved"), Message.of("ask-admin-about-disk"))
+              : new LoginResult.Unavailable(
+                  Message.of("password-checks-busy"), Message.of("try-again-soon")),
+          e.reason().name(),
+          false);
+    }
+  }
+
+  /** "Núria Puig" is the local user nuria-puig, or else may be somebody new from the directory. */
+  private Judgement judge(LoginName name, LoginName local, Secret password) {
+    if (directory.isEmpty() || LocalUsers.isName(name.text()) || !LocalUsers.isName(local.text())) {
+      return judge(locals.has(local) ? local : name, password);
+    }
+    Optional<Person> person = locals.verify(local, password);
+    if (person.isPresent()) {
+      return accept(person.get());
+    }
+    // That was a guess at the local user's password, whatever the directory says.
+    Judgement second = judgeOrUnavailable(() -> judge(name, password));
+    return new Judgement(second.result(), second.why(), true);
+  }
 
   private Judgement judge(LoginName name, Secret password) {
     if (locals.has(name)) {
@@ -212,7 +240,9 @@ public final class Login {
 
   private void settle(Judgement judgement, String account, Optional<InetAddress> from) {
     if (judgement.result() instanceof LoginResult.Accepted accepted) {
-      throttle.succeeded(account, from);
+      if (!judgement.counts()) {
+        throttle.succeeded(account, from);
+      }
       Person person = accepted.person();
       log.info(
           "Login accepted login={} means={} role={} from={}",

@@ -42,11 +42,20 @@ public sealed interface LoginResult {
 
     /** Returns what to tell them, the same for all reasons but those. */
     public String message() {
+      return said().toString();
+    }
+
+    /** Returns the same with its code, for translation. */
+    public Message said() {
       return refusal
-          .map(why -> "Could not log in: %s. %s".formatted(why.reason(), why.remedy()))
-          .or(() -> words)
-          .orElse(
-              "Could not log in: the login or the password is wrong, or they may not use this node.");
+          .map(
+              why ->
+                  Message.of(
+                      "not-logged-in",
+                      Message.uncoded(why.reason()),
+                      Message.uncoded(why.remedy())))
+          .or(() -> words.map(Message::uncoded))
+          .orElse(Message.of("login-wrong"));
     }
   }
 

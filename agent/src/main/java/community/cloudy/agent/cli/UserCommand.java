@@ -2,6 +2,7 @@ package community.cloudy.agent.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import community.cloudy.auth.AccountNames;
 import community.cloudy.services.spi.cli.CliException;
 import community.cloudy.services.spi.cli.PasswordSource;
 import community.cloudy.services.spi.cli.RequestPath;
@@ -101,7 +102,7 @@ final class UserCommand implements Runnable {
         Json.object().put("name", name).put("role", role).put("password", password.choose(cloudy));
     JsonNode user = cloudy.client().post(PATH, body);
     String note =
-        login(user).equalsIgnoreCase(name.strip())
+        login(user).equals(AccountNames.username(name))
             ? ""
             : " They log in as %s, but get nothing of the other account of that name."
                 .formatted(name);

@@ -135,7 +135,7 @@ public record HostPeople(community.cloudy.agent.people.People people, Optional<L
         case EXISTS, FORBIDDEN -> new Unwelcome(Unwelcome.Part.NAME);
         case INVALID ->
             new Unwelcome(
-                LocalUsers.isName(AccountNames.fold(name))
+                LocalUsers.isName(AccountNames.username(name))
                     ? Unwelcome.Part.PASSWORD
                     : Unwelcome.Part.NAME);
         default -> new Unavailable(String.valueOf(e.getMessage()));

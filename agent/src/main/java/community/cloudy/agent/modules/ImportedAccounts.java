@@ -3,8 +3,10 @@ package community.cloudy.agent.modules;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import community.cloudy.auth.AccountExport;
+import community.cloudy.auth.AccountNames;
 import community.cloudy.auth.AccountService;
 import community.cloudy.auth.Factors;
+import community.cloudy.auth.LocalUsers;
 import community.cloudy.auth.Role;
 import community.cloudy.auth.Secret;
 import community.cloudy.base.Mappers;
@@ -71,7 +73,13 @@ final class ImportedAccounts implements PortableAccounts.Imported {
   @Override
   public synchronized boolean has(String typed) {
     return open.map(it -> it.people().accounts())
-        .flatMap(it -> it.names().owner(it.localLogin(typed)))
+        .flatMap(
+            it ->
+                it.names()
+                    .owner(
+                        isInHostsDirectory(typed)
+                            ? AccountNames.fold(typed)
+                            : it.localLogin(typed)))
         .isPresent();
   }
 
@@ -112,5 +120,11 @@ final class ImportedAccounts implements PortableAccounts.Imported {
     open = Optional.empty();
     accounts = List.of();
     testLogin = "";
+  }
+
+  /** Another spelling of an imported login must not hide an LDAP account of just that name. */
+  private boolean isInHostsDirectory(String typed) {
+    return !LocalUsers.isName(AccountNames.fold(typed))
+        && host.people().accounts().names().inDirectory(typed).isPresent();
   }
 }

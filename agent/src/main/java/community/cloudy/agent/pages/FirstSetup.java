@@ -14,6 +14,7 @@ import community.cloudy.agent.setup.Answers;
 import community.cloudy.agent.setup.FirstConfig;
 import community.cloudy.agent.setup.Trial;
 import community.cloudy.auth.AuthException;
+import community.cloudy.auth.GuessablePasswords;
 import community.cloudy.auth.LoginResult;
 import community.cloudy.auth.Secret;
 import community.cloudy.base.Printable;
@@ -92,6 +93,8 @@ public record FirstSetup(String node, People people, StateFolder state, ConfigFi
     List<String> problems = new ArrayList<>();
     if (form.raw("password").length() < SHORTEST_PASSWORD) {
       problems.add(words.text("first.wrong.password", SHORTEST_PASSWORD));
+    } else if (GuessablePasswords.contains(Secret.of(form.raw("password")))) {
+      problems.add(words.text("first.wrong.guessable"));
     }
     if (!form.text("how").equals("join") && invited(form) && !form.text("community").isEmpty()) {
       problems.add(words.text("first.wrong.both"));

@@ -31,12 +31,15 @@ final class AccountsRig implements AutoCloseable {
   final HostPeople door;
 
   AccountsRig(Path folder, String auth) throws IOException {
+    this(folder, auth, InstantSource.system());
+  }
+
+  AccountsRig(Path folder, String auth, InstantSource clock) throws IOException {
     Path file =
         Files.writeString(
             Files.createDirectories(folder).resolve("cloudy.yaml"), "auth: {" + auth + "}\n");
     AuthConfig config = new ConfigFiles(Optional.of(file), List.of()).load().auth();
-    people =
-        People.open(config, folder.resolve("auth"), InstantSource.system(), new SecureRandom());
+    people = People.open(config, folder.resolve("auth"), clock, new SecureRandom());
     accounts = people.accounts();
     door = new HostPeople(people, config.ldap());
   }

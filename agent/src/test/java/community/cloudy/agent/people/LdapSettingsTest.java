@@ -188,4 +188,18 @@ final class LdapSettingsTest {
     ldap.shutDown(true);
     assertThat(check(running)).isEmpty();
   }
+
+  @Test
+  void aDirectorysNameIsNotTakenForTheLocalUserWhoIsSpelledLikeIt() throws Exception {
+    addEntry("pau vila");
+    node.accounts.add("pau-vila", Role.GUEST, Secret.of("bread and honey"));
+
+    assertThat(
+            node.people.login().attempt("Pau Vila", Secret.of("bread and honey"), Optional.empty()))
+        .isInstanceOf(LoginResult.Accepted.class);
+    assertThat(node.visitor("Pau Vila").login()).isEqualTo("pau vila");
+    node.accounts.passwd("pau-vila", AccountsRig.PASSWORD);
+    assertThat(node.visitor("Pau Vila").login()).isEqualTo("pau vila");
+    assertThat(node.accounts.lock("Pau Vila").login()).isEqualTo("pau vila");
+  }
 }

@@ -43,8 +43,7 @@ final class LoginEndpoint {
   record Welcome(
       @Doc("The invitation's, in any case, with dashes or without.") Secret code,
       @Doc(
-              value = "The one they choose; that of their account, if the invitation is for one.",
-              pattern = "[A-Za-z][A-Za-z0-9._-]{0,31}")
+              "The one they choose; that of their account, if the invitation is for one. Accents are dropped, and blanks become dashes.")
           String login,
       @Doc(min = 10) Secret password) {}
 
@@ -214,7 +213,7 @@ final class LoginEndpoint {
                   challenged.ticket().revealText(), challenged.kinds().stream().sorted().toList()));
     }
     if (result instanceof LoginResult.Rejected rejected) {
-      throw new ApiException(ProblemCode.LOGIN_REJECTED, Message.uncoded(rejected.message()));
+      throw new ApiException(ProblemCode.LOGIN_REJECTED, rejected.said());
     }
     if (result instanceof LoginResult.Throttled throttled) {
       Duration wait = throttled.delay().plusMillis(999);

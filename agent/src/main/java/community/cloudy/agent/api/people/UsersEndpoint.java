@@ -21,7 +21,7 @@ final class UsersEndpoint {
   record Users(List<LocalUser> users) {}
 
   record UserAdd(
-      @Doc(pattern = "[A-Za-z][A-Za-z0-9._-]{0,31}") String name,
+      @Doc("Accents are dropped, and blanks become dashes.") String name,
       Role role,
       @Doc(min = 10) Secret password) {}
 

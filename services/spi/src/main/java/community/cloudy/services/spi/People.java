@@ -89,7 +89,7 @@ public interface People {
       CODE,
       /** The name: it is taken, or none that somebody here can have. */
       NAME,
-      /** The password: it is too short or too long. */
+      /** The password: it is too short, too long or easy to guess. */
       PASSWORD
     }
   }

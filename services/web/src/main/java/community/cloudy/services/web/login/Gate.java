@@ -61,6 +61,8 @@ final class Gate {
       return Pages.file("login.css", "text/css");
     } else if (asked.path().equals("/.cloudy/passkey.js")) {
       return Pages.file("passkey.js", "text/javascript");
+    } else if (asked.path().equals("/.cloudy/show.js")) {
+      return Pages.file("show.js", "text/javascript");
     } else if (place.isPresent()) {
       return atSite(asked, place.get(), places);
     } else if (places.bases().contains(asked.host())) {

@@ -55,12 +55,17 @@ public record Pages(ResourceBundle words) {
 <script src="/.cloudy/passkey.js"></script>
 """;
 
+  private static final String SHOW =
+      """
+      <label class="show" hidden><input type="checkbox">%s</label>
+      <script src="/.cloudy/show.js"></script>
+      """;
   private static final String LOGIN =
       """
       <p>%s</p>
       %s%s<label>%s<input name="login" value="%s" required autofocus autocomplete="username" autocapitalize="none" spellcheck="false"></label>
-      <label>%s<input name="password" type="password" required autocomplete="current-password"></label>
-      <button>%s</button>
+      <label>%s<input name="password" type="password" required autocomplete="current-password" autocapitalize="none" spellcheck="false"></label>
+      %s<button>%s</button>
       </form>
       %s<p><a href="/.cloudy/welcome?to=%s">%s</a></p>
       """;
@@ -73,8 +78,8 @@ public record Pages(ResourceBundle words) {
       <input type="hidden" name="form" value="%s">
       <label>%s<input name="code" value="%s" required autocomplete="off" autocapitalize="none" spellcheck="false"></label>
       <label>%s<input name="login" value="%s" required autocomplete="username" autocapitalize="none" spellcheck="false"></label>
-      <label>%s<input name="password" type="password" minlength="10" required autocomplete="new-password"></label>
-      <button>%s</button>
+      <label>%s<input name="password" type="password" minlength="10" required autocomplete="new-password" autocapitalize="none" spellcheck="false"></label>
+      %s<button>%s</button>
       </form>
       """;
 
@@ -178,6 +183,7 @@ public record Pages(ResourceBundle words) {
             text("login.name"),
             escaped(login),
             text("login.password"),
+            SHOW.formatted(text("login.show")),
             text("login.send"),
             passkey(form),
             URLEncoder.encode(form.to(), StandardCharsets.UTF_8),
@@ -205,6 +211,7 @@ public record Pages(ResourceBundle words) {
             text("login.name"),
             escaped(login),
             text("invited.chooses"),
+            SHOW.formatted(text("login.show")),
             text("invited.send"));
     return page(problem.isEmpty() ? 200 : 403, text("invited.send"), content);
   }
