@@ -4,19 +4,26 @@ import community.cloudy.agent.config.AuthConfig;
 import community.cloudy.agent.modules.LentPeople;
 import community.cloudy.base.SafeFile;
 import community.cloudy.containers.access.AccessStore;
+import community.cloudy.containers.access.StackAccess;
 import community.cloudy.containers.activation.ContainerService;
+import community.cloudy.containers.backup.Manifest;
+import community.cloudy.containers.backup.Ownership;
+import community.cloudy.containers.tenants.Tenancy;
+import community.cloudy.containers.tenants.Tenant;
 import community.cloudy.gossip.discovery.Announcement.Offer;
 import community.cloudy.gossip.discovery.Health;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.gossip.discovery.ServiceSpec;
 import community.cloudy.services.spi.People;
 import community.cloudy.services.spi.carry.Doorway;
+import community.cloudy.services.spi.carry.PortableAccounts;
 import community.cloudy.services.spi.settings.PersonName;
 import community.cloudy.services.web.settings.Allowed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +35,16 @@ import java.util.stream.Collectors;
 
 /** A node with real accounts and access rules on disk, but with neither containers nor Caddy. */
 final class AccessNode implements AutoCloseable {
+  private static final String TENANTS =
+      """
+      {"offer": {"open": true, "total": %1$s, "each": %1$s, "compose": true},
+       "tenants": [{"number": 1, "login": "pau", "prefix": "pau-", "quota": %1$s,
+                    "state": "ACTIVE", "until": "", "note": "", "stacks": {}}]}
+      """
+          .formatted("{\"memory\": 1, \"millicpus\": 1, \"disk\": 1}");
+
+  record Backup(String stack, String service, Optional<StackAccess> access, String tenant) {}
+
   final Map<String, String> services = new TreeMap<>();
 
   /** The service in the Compose file, while the container of its old name still runs. */
@@ -37,18 +54,20 @@ final class AccessNode implements AutoCloseable {
   final Map<String, Doorway.Lodger> lodgers = new TreeMap<>();
   final community.cloudy.agent.people.People accounts;
   final People people;
+  final Tenancy tenancy;
   AccessStore store;
   private final List<String> ports = new ArrayList<>();
   private final Path folder;
   private Map<String, Allowed> settings = Map.of();
   private SiteAccess access;
 
-  AccessNode(Path folder, AuthConfig config) {
+  AccessNode(Path folder, AuthConfig config) throws IOException {
     accounts =
         community.cloudy.agent.people.People.open(
             config, folder.resolve("auth"), InstantSource.system(), new SecureRandom());
     people = LentPeople.of(accounts, config.ldap());
     this.folder = folder;
+    tenancy = new Tenancy(Files.writeString(folder.resolve("tenants.json"), TENANTS));
     restart();
   }
 
@@ -64,7 +83,8 @@ final class AccessNode implements AutoCloseable {
                             it ->
                                 new AccessStore.Declared(
                                     Set.of(renaming.getOrDefault(it.getKey(), it.getValue())),
-                                    it.getKey().startsWith("clone")))));
+                                    it.getKey().contains("clone"),
+                                    tenant(it.getKey())))));
     access = new SiteAccess(store, people, this::containers, folder);
   }
 
@@ -73,6 +93,58 @@ final class AccessNode implements AutoCloseable {
     SafeFile.deleteTree(folder.resolve("rules"));
     Files.deleteIfExists(folder.resolve("access.json"));
     restart();
+  }
+
+  private Optional<String> tenant(String stack) {
+    return tenancy.owner(stack).map(Tenant::login);
+  }
+
+  PortableAccounts portable() {
+    return (PortableAccounts) people;
+  }
+
+  Backup backup(String stack) {
+    return new Backup(
+        stack,
+        services.get(stack),
+        store.forBackup(stack).map(it -> StackAccess.read(it.json().toString())),
+        tenant(stack).orElse(""));
+  }
+
+  void restore(Backup backup, String target, boolean takeOver) throws IOException {
+    checkOwner(backup, target, takeOver);
+    store.restoring(target, backup.stack(), backup.access());
+    rules();
+    services.put(target, backup.service());
+  }
+
+  private void checkOwner(Backup backup, String target, boolean takeOver) {
+    var manifest =
+        new Manifest(
+            backup.stack(),
+            Instant.EPOCH,
+            "asked",
+            List.of(new Manifest.Part("files/compose.yaml", "", 1)),
+            List.of(),
+            List.of(),
+            "compose.yaml",
+            List.of(),
+            false,
+            List.of(),
+            backup.access(),
+            Optional.of(backup.tenant()));
+    new Ownership(tenancy, services::containsKey)
+        .check(Manifest.read(manifest.write()), target, takeOver);
+  }
+
+  /** Returns the local accounts that a site names, as a standby node gets them. */
+  String export(Doorway.Site site) {
+    return portable()
+        .export(
+            portable().localAccounts().stream()
+                .filter(who -> site.logins().stream().anyMatch(who::isNamedBy))
+                .map(who -> who.account().id())
+                .collect(Collectors.toSet()));
   }
 
   boolean hasSetting(String stack) {
@@ -140,7 +212,7 @@ final class AccessNode implements AutoCloseable {
   Doorway.Site sent(String stack) {
     Optional<Allowed> who =
         Optional.ofNullable(rules().allowed().get(id(stack)))
-            .map(rule -> access.translator().sent(rule, List.of()));
+            .map(rule -> access.translator().sent(rule, portable().localAccounts()));
     return new Doorway.Site(
         services.get(stack),
         List.of(stack),

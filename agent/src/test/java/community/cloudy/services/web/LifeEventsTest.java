@@ -7,13 +7,15 @@ import com.unboundid.ldap.listener.InMemoryDirectoryServer;
 import com.unboundid.ldap.listener.InMemoryDirectoryServerConfig;
 import com.unboundid.ldap.listener.InMemoryListenerConfig;
 import community.cloudy.agent.config.ConfigFiles;
+import community.cloudy.auth.Account;
 import community.cloudy.auth.AccountService;
 import community.cloudy.auth.LoginResult;
 import community.cloudy.auth.Role;
 import community.cloudy.auth.Secret;
 import community.cloudy.containers.access.StackAccess;
+import community.cloudy.services.spi.People;
 import community.cloudy.services.spi.carry.Doorway;
-import community.cloudy.services.spi.carry.PortableAccounts;
+import community.cloudy.services.web.AccessNode.Backup;
 import community.cloudy.services.web.settings.Allowed;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -21,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,6 +33,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -54,14 +58,19 @@ final class LifeEventsTest {
   /** The one person of the directory. */
   private static final int ANA = 0;
 
-  private record Human(int number, String name, String device) {}
+  /** The tenant whose stacks begin with {@code pau-}. */
+  private static final int PAU = 1;
 
-  private record Backup(String stack, String service, Optional<StackAccess> access) {}
+  private static final List<Role> ROLES = List.of(Role.GUEST, Role.TENANT, Role.VIEWER);
+
+  private record Human(int number, String name, String device) {}
 
   @TempDir private Path folder;
   private final List<Human> humans = new ArrayList<>();
   private final List<Human> neighbours = new ArrayList<>();
   private final Set<Human> removed = new HashSet<>();
+  private final Set<Human> hosted = new HashSet<>();
+  private final Map<Human, Role> roles = new HashMap<>();
   private final Set<Human> locked = new HashSet<>();
   private final Map<String, Set<Integer>> model = new TreeMap<>();
   private final Map<String, String> originals = new LinkedHashMap<>();
@@ -86,9 +95,12 @@ final class LifeEventsTest {
       cellar = standby;
       humans.add(logIn(attic, ANA, "ana"));
       neighbours.add(logIn(cellar, ANA, "ana"));
+      roles.put(humans.get(ANA), Role.VIEWER);
+      comeOrGo("pau", Role.TENANT);
+      attic.tenancy.claim("pau", "pau-wiki", Set.of());
       cellar.accounts.accounts().add("maria", Role.ADMIN, Secret.of(PASSWORD));
       neighbours.add(logIn(cellar, 1000, "maria"));
-      for (String stack : List.of("photos", "diary")) {
+      for (String stack : List.of("photos", "diary", "pau-wiki")) {
         attic.services.put(stack, "web");
         attic.announced.put("website-" + stack, attic.port(stack));
         model.put(stack, EVERYBODY);
@@ -111,48 +123,13 @@ final class LifeEventsTest {
         AccessNode node = node("attic", ldap)) {
       node.services.put("photos", "web");
       node.allow("photos", Optional.of(RuleTranslator.allowed(List.of("ana"), List.of())));
-      restore(node, backup(node, "photos"), "clone");
+      restore(node, node.backup("photos"), "clone");
       node.services.put("photos", "app");
 
       for (String stack : List.of("clone", "photos")) {
         node.failToAllow(stack);
         assertThat(node.rules().allowed()).containsKey(node.id(stack));
       }
-    }
-  }
-
-  @Test
-  void aTenantIsNotOfTheHouseholdAlsoWithADeviceFromTheirDaysAsAGuest() throws Exception {
-    try (InMemoryDirectoryServer ldap = directory();
-        AccessNode node = node("attic", ldap)) {
-      node.accounts.accounts().add("pau", Role.GUEST, Secret.of(PASSWORD));
-      Human pau = logIn(node, 1, "pau");
-      Allowed people = RuleTranslator.allowed(List.of(), List.of());
-      assertThat(opens(node, people, pau)).isTrue();
-
-      node.accounts.accounts().setRole("pau", Role.TENANT);
-
-      assertThat(node.people.device(pau.device())).isPresent();
-      assertThat(opens(node, people, pau)).isFalse();
-    }
-  }
-
-  @Test
-  void aStandbyIsToldOfNoTenantWhomTheRuleDoesNotName() throws Exception {
-    try (InMemoryDirectoryServer ldap = directory();
-        AccessNode node = node("attic", ldap)) {
-      node.accounts.accounts().add("maria", Role.GUEST, Secret.of(PASSWORD));
-      node.accounts.accounts().add("pau", Role.TENANT, Secret.of(PASSWORD));
-
-      Allowed sent =
-          new RuleTranslator(node.people, "attic")
-              .sent(
-                  RuleTranslator.allowed(List.of(), List.of()),
-                  ((PortableAccounts) node.people).localAccounts());
-
-      assertThat(sent.logins())
-          .anyMatch(it -> it.text().startsWith("maria"))
-          .noneMatch(it -> it.text().startsWith("pau"));
     }
   }
 
@@ -199,8 +176,8 @@ final class LifeEventsTest {
 
   /** Restores and failover begin after the upgrade. */
   private void happen(String stack, boolean upgraded) throws IOException {
-    switch (random.nextInt(upgraded ? 12 : 6)) {
-      case 0 -> comeOrGo(pick(NAMES));
+    switch (random.nextInt(upgraded ? 14 : 8)) {
+      case 0 -> comeOrGo(pick(NAMES), pick(ROLES));
       case 1 -> lockOrUnlock(pick(present()));
       case 2, 3 -> allow(stack);
       case 4 -> {
@@ -209,14 +186,21 @@ final class LifeEventsTest {
         attic.services.put(stack, attic.renaming.remove(stack));
         story.add("rename to " + attic.id(stack));
       }
-      case 5 -> backups.add(backup(attic, stack));
-      case 6, 7, 8 -> restore(backups.isEmpty() ? backup(attic, stack) : pick(backups));
-      case 9, 10 -> runAtTheNeighbour(stack);
+      case 5 -> backups.add(attic.backup(stack));
+      case 6, 7 -> changeRights(pick(present().stream().skip(1).toList()));
+      case 8, 9, 10 -> restore(backups.isEmpty() ? attic.backup(stack) : pick(backups));
+      case 11, 12 -> {
+        if (isPaus(stack)) {
+          moveToTheNeighbour(stack);
+        } else {
+          runAtTheNeighbour(stack);
+        }
+      }
       default -> attic.restart();
     }
   }
 
-  private void comeOrGo(String name) {
+  private void comeOrGo(String name, Role role) {
     AccountService accounts = attic.accounts.accounts();
     Optional<Human> holder = present().stream().filter(it -> it.name().equals(name)).findFirst();
     story.add((holder.isPresent() ? "remove " : "add ") + name);
@@ -225,15 +209,40 @@ final class LifeEventsTest {
       removed.add(holder.get());
       return;
     }
-    Secret code = attic.accounts.invites().create(Role.VIEWER, Optional.empty()).code();
+    Secret code = attic.accounts.invites().create(role, Optional.empty()).code();
     if (humans.stream().anyMatch(it -> it.name().equals(name))) {
       assertThatThrownBy(() -> accounts.welcome(code, name, Secret.of(PASSWORD)))
           .hasMessageContaining("somebody else's");
-      accounts.add(name, Role.VIEWER, Secret.of(PASSWORD));
+      accounts.add(name, role, Secret.of(PASSWORD));
     } else {
       accounts.welcome(code, name, Secret.of(PASSWORD));
     }
-    humans.add(logIn(attic, humans.size(), name));
+    Human human = logIn(attic, humans.size(), name);
+    humans.add(human);
+    noteRole(human, role);
+  }
+
+  private void noteRole(Human human, Role role) {
+    story.add(human.name() + " is " + role.word());
+    roles.put(human, role);
+    if (role == Role.TENANT) {
+      hosted.add(human);
+    }
+  }
+
+  private void changeRights(Human human) {
+    AccountService accounts = attic.accounts.accounts();
+    if (roles.get(human) == Role.TENANT || random.nextInt(3) > 0) {
+      noteRole(human, pick(ROLES));
+      accounts.setRole(human.name(), roles.get(human));
+    } else {
+      story.add("host or stop hosting " + human.name());
+      accounts.setTenant(human.name(), !hosted.remove(human) && hosted.add(human));
+    }
+  }
+
+  private static boolean isPaus(String stack) {
+    return stack.startsWith("pau-");
   }
 
   private void lockOrUnlock(Human human) {
@@ -275,17 +284,19 @@ final class LifeEventsTest {
     return a.stream().filter(b::contains).collect(Collectors.toSet());
   }
 
-  private static Backup backup(AccessNode node, String stack) {
-    return new Backup(
-        stack,
-        node.services.get(stack),
-        node.store.forBackup(stack).map(it -> StackAccess.read(it.json().toString())));
-  }
-
   private void restore(Backup backup) throws IOException {
     String target = backup.stack();
-    if (random.nextBoolean() && model.size() < 6) {
+    if (random.nextBoolean() && model.size() < 8) {
       target = "clone" + (9 - model.size());
+      if (isPaus(backup.stack())) {
+        assertRefused(attic, backup, target);
+        if (random.nextBoolean()) {
+          target = "pau-" + target;
+          attic.tenancy.claim("pau", target, Set.of());
+        }
+      } else {
+        assertRefused(attic, backup, "pau-wiki");
+      }
       originals.put(target, backup.stack());
       model.put(target, model.get(backup.stack()));
     } else if (random.nextBoolean()) {
@@ -297,9 +308,59 @@ final class LifeEventsTest {
 
   private void restore(AccessNode node, Backup backup, String target) throws IOException {
     story.add("restore %s/%s as %s".formatted(backup.stack(), backup.service(), target));
-    node.store.restoring(target, backup.stack(), backup.access());
-    node.rules();
-    node.services.put(target, backup.service());
+    node.restore(backup, target, isPaus(backup.stack()) && !isPaus(target));
+  }
+
+  private void assertRefused(AccessNode node, Backup backup, String target) {
+    assertThatThrownBy(
+            () -> node.restore(backup, target, false),
+            "%s as %s after %s",
+            backup.stack(),
+            target,
+            story)
+        .hasMessageContaining("tenant");
+  }
+
+  /** The neighbour's admin has to take a tenant's app over, and that opens it to nobody new. */
+  private void moveToTheNeighbour(String stack) throws IOException {
+    String there = "moved" + story.size();
+    Backup saved = attic.backup(stack);
+    // An import gives the rules a new id.
+    Backup imported =
+        new Backup(
+            stack,
+            saved.service(),
+            saved
+                .access()
+                .map(it -> new StackAccess(UUID.randomUUID().toString(), 0, it.sites(), "", false)),
+            saved.tenant());
+    assertRefused(cellar, imported, there);
+    restore(cellar, imported, there);
+    SiteAccess.Rules rules = cellar.rules();
+    for (Human human : neighbours) {
+      assertThat(opens(cellar.people, rules, cellar.id(there), human))
+          .as("%s at cellar after %s", human.name(), story)
+          .isEqualTo(
+              model.get(stack).equals(EVERYBODY) || model.get(stack).contains(human.number()));
+    }
+    cellar.services.remove(there);
+    cellar.store.removed(there);
+  }
+
+  /** Exactly the local accounts that may open a private app are sent along, and open it there. */
+  private void checkStandbyAccounts(String stack, String there) throws IOException {
+    try (var imported = cellar.portable().imported(folder.resolve("imported"))) {
+      imported.replace(attic.export(attic.sent(stack)));
+      SiteAccess.Rules rules = cellar.rules();
+      for (Human human : humans.subList(PAU, humans.size())) {
+        assertThat(imported.people().device(human.device()).isPresent())
+            .as("%d is sent after %s", human.number(), story)
+            .isEqualTo(may(human, stack) && !model.get(stack).equals(EVERYBODY));
+        assertThat(opens(imported.people(), rules, cellar.id(there), human))
+            .as("%d at cellar after %s", human.number(), story)
+            .isEqualTo(may(human, stack));
+      }
+    }
   }
 
   /** A failover, or a move whose agreement is ended; then the app comes home. */
@@ -308,7 +369,8 @@ final class LifeEventsTest {
     cellar.lodgers.put(
         there,
         new Doorway.Lodger("attic", there, List.of(attic.sent(stack)), "", Doorway.Entry.OPEN, 0));
-    restore(cellar, backup(attic, stack), there);
+    restore(cellar, attic.backup(stack), there);
+    checkStandbyAccounts(stack, there);
     if (random.nextBoolean()) {
       cellar.rules();
       cellar.lodgers.clear();
@@ -321,7 +383,7 @@ final class LifeEventsTest {
           .as("%s at cellar after %s", human.name(), story)
           .isEqualTo(expected);
     }
-    restore(attic, backup(cellar, there), stack);
+    restore(attic, cellar.backup(there), stack);
     cellar.services.remove(there);
     cellar.store.removed(there);
   }
@@ -334,7 +396,7 @@ final class LifeEventsTest {
             .filter(it -> !model.get(it).equals(EVERYBODY) && !attic.hasSetting(it))
             .toList();
     attic.upgrade();
-    backups.replaceAll(it -> new Backup(it.stack(), it.service(), Optional.empty()));
+    backups.replaceAll(it -> new Backup(it.stack(), it.service(), Optional.empty(), it.tenant()));
     for (String stack : lost) {
       model.put(stack, Set.of());
       assertThat(attic.rules().alerts().values())
@@ -345,11 +407,44 @@ final class LifeEventsTest {
     attic.removeRulesWithoutSite();
   }
 
+  private boolean isActive(Human human) {
+    return !locked.contains(human) && !removed.contains(human);
+  }
+
   private boolean may(Human human, String stack) {
     Set<Integer> rule = model.get(stack);
-    boolean isActive = !locked.contains(human) && !removed.contains(human);
+    boolean isAtHome = roles.get(human) != Role.TENANT || (human.number() == PAU && isPaus(stack));
     return rule.equals(EVERYBODY)
-        || (isActive && (rule.equals(ANY_ACCOUNT) || rule.contains(human.number())));
+        || (isActive(human)
+            && (rule.equals(ANY_ACCOUNT) ? isAtHome : rule.contains(human.number())));
+  }
+
+  private static boolean opens(People people, SiteAccess.Rules rules, String site, Human human) {
+    Allowed rule = rules.allowed().get(site);
+    Optional<String> tenant = Optional.ofNullable(rules.tenants().get(site));
+    return rule == null
+        || people.device(human.device()).filter(who -> rule.admits(who, tenant)).isPresent();
+  }
+
+  private void checkRights(Human human) {
+    AccountService accounts = attic.accounts.accounts();
+    Account account = accounts.names().known(human.name()).orElseThrow();
+    assertThat(accounts.isTenant(account))
+        .as("%s is hosted after %s", human.name(), story)
+        .isEqualTo(hosted.contains(human));
+    Role role = roles.get(human);
+    Map.of(
+            "guest",
+            role != Role.TENANT,
+            "tenant",
+            role != Role.GUEST || hosted.contains(human),
+            "viewer",
+            role == Role.VIEWER)
+        .forEach(
+            (group, isIn) ->
+                assertThat(opens(attic, RuleTranslator.allowed(List.of(), List.of(group)), human))
+                    .as("%s in %s after %s", human.name(), group, story)
+                    .isEqualTo(isIn && isActive(human)));
   }
 
   private static boolean opens(AccessNode node, Allowed rule, Human human) {
@@ -357,15 +452,17 @@ final class LifeEventsTest {
   }
 
   private void check() {
-    Map<String, Allowed> rules = attic.rules().allowed();
+    present().forEach(this::checkRights);
+    SiteAccess.Rules rules = attic.rules();
     for (String stack : model.keySet()) {
-      String second = stack.startsWith("clone") ? attic.id(stack) : "website-" + stack;
+      String second =
+          stack.contains("clone") || isPaus(stack) ? attic.id(stack) : "website-" + stack;
       for (String site : List.of(attic.id(stack), second)) {
-        assertThat(rules.containsKey(site))
+        assertThat(rules.allowed().containsKey(site))
             .as("%s is private after %s", site, story)
             .isEqualTo(!model.get(stack).equals(EVERYBODY));
         for (Human human : humans) {
-          assertThat(opens(attic, rules.get(site), human))
+          assertThat(opens(attic.people, rules, site, human))
               .as("%d at %s after %s", human.number(), site, story)
               .isEqualTo(may(human, stack));
         }
