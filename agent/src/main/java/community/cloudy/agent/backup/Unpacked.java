@@ -2,6 +2,7 @@ package community.cloudy.agent.backup;
 
 import community.cloudy.agent.state.GoodCopies;
 import community.cloudy.base.SafeFile;
+import community.cloudy.containers.BoundedTar;
 import community.cloudy.services.spi.LastGood;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -9,7 +10,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -149,7 +149,7 @@ final class Unpacked {
   }
 
   private static TarArchiveInputStream tar(InputStream in) {
-    return new TarArchiveInputStream(in, StandardCharsets.UTF_8.name());
+    return new BoundedTar(in);
   }
 
   private static Saved head(TarArchiveInputStream tar) throws IOException {

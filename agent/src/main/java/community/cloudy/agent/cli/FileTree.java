@@ -1,5 +1,6 @@
 package community.cloudy.agent.cli;
 
+import community.cloudy.containers.BoundedTar;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,7 +18,6 @@ import java.util.zip.GZIPInputStream;
 import org.apache.commons.compress.archivers.ArchiveEntry;
 import org.apache.commons.compress.archivers.ArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
-import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveInputStream;
 import org.apache.commons.compress.archivers.zip.ZipFile;
@@ -158,8 +158,7 @@ final class FileTree {
     if (first == 'P' && second == 'K') {
       return new ZipArchiveInputStream(in);
     }
-    return new TarArchiveInputStream(
-        first == 0x1f && second == 0x8b ? new GZIPInputStream(in) : in);
+    return new BoundedTar(first == 0x1f && second == 0x8b ? new GZIPInputStream(in) : in);
   }
 
   private static String name(ArchiveEntry entry) {

@@ -3,6 +3,7 @@ package community.cloudy.agent.revocation;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import community.cloudy.agent.identity.Identity;
+import community.cloudy.containers.BoundedTar;
 import community.cloudy.gossip.discovery.NodeKey;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,7 +26,7 @@ public final class OwnerSignature {
    */
   public static Optional<String> from(InputStream backup, String node, String fingerprint)
       throws IOException {
-    TarArchiveInputStream tar = new TarArchiveInputStream(backup, UTF_8.name());
+    TarArchiveInputStream tar = new BoundedTar(backup);
     String secret = "";
     String open = "";
     for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {

@@ -3,6 +3,7 @@ package community.cloudy.containers.backup;
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
 import community.cloudy.base.SafeFile;
+import community.cloudy.containers.BoundedTar;
 import community.cloudy.containers.backup.archive.Archive;
 import community.cloudy.containers.backup.archive.ArchiveWriter;
 import community.cloudy.gossip.discovery.store.Sha256;
@@ -100,7 +101,7 @@ public final class PlainBackups {
    * @throws IOException if {@code in} or the disk fails
    */
   public SavedStack read(InputStream in) throws IOException {
-    TarArchiveInputStream tar = new TarArchiveInputStream(in, StandardCharsets.UTF_8.name());
+    TarArchiveInputStream tar = new BoundedTar(in);
     Manifest manifest = manifest(tar);
     String id = SavedStack.idOf(manifest.stack(), manifest.made());
     if (!isWhole(id)) {
@@ -123,7 +124,7 @@ public final class PlainBackups {
 
   /** Reads how many bytes a backup has unpacked, and no more than its beginning. */
   public static long size(InputStream in) throws IOException {
-    return manifest(new TarArchiveInputStream(in, StandardCharsets.UTF_8.name())).size();
+    return manifest(new BoundedTar(in)).size();
   }
 
   /** Reads all of a backup: what a power cut left may have its name and its length. */

@@ -3,6 +3,7 @@ package community.cloudy.containers.stores;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import community.cloudy.base.Mappers;
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
@@ -28,7 +29,8 @@ import java.util.stream.Stream;
  */
 record Tree(Map<String, Tree> children, List<Tree> items, Optional<String> text, boolean plain) {
   static final Tree NOTHING = new Tree(Map.of(), List.of(), Optional.empty(), false);
-  private static final ObjectMapper JSON = Mappers.STRICT;
+  private static final ObjectMapper JSON =
+      JsonMapper.builder(Mappers.withTokenLimit(400_000)).build();
   private static final String MERGE = "<<";
 
   /**

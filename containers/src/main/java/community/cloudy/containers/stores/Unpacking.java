@@ -1,6 +1,7 @@
 package community.cloudy.containers.stores;
 
 import community.cloudy.base.BoundedInput;
+import community.cloudy.containers.BoundedTar;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -61,10 +62,10 @@ final class Unpacking {
     if (begins(start, 'P', 'K')) {
       unpacking.zip(new ZipInputStream(unpacking.bounded(in)));
     } else if (begins(start, 0x1f, 0x8b)) {
-      unpacking.tar(new TarArchiveInputStream(unpacking.bounded(new GZIPInputStream(in))));
+      unpacking.tar(new BoundedTar(unpacking.bounded(new GZIPInputStream(in))));
     } else if (start.length > 262
         && new String(start, 257, 5, StandardCharsets.US_ASCII).equals("ustar")) {
-      unpacking.tar(new TarArchiveInputStream(unpacking.bounded(in)));
+      unpacking.tar(new BoundedTar(unpacking.bounded(in)));
     } else {
       boolean isList =
           new String(start, StandardCharsets.US_ASCII).matches("(?s)[^\\[{a-zA-Z#]*[\\[{].*");

@@ -2,6 +2,8 @@ package community.cloudy.base;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 
@@ -22,4 +24,16 @@ public final class Mappers {
           .setDefaultSetterInfo(JsonSetter.Value.forContentNulls(Nulls.FAIL));
 
   private Mappers() {}
+
+  /**
+   * Returns a parser factory for what others send. A tree takes up to forty times the bytes of its
+   * text, so the length alone does not bound it.
+   */
+  public static JsonFactory withTokenLimit(int tokens) {
+    return JsonFactory.builder()
+        .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+        .streamReadConstraints(
+            StreamReadConstraints.builder().maxNestingDepth(64).maxTokenCount(tokens).build())
+        .build();
+  }
 }

@@ -2,6 +2,7 @@ package community.cloudy.containers.backup.archive;
 
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
+import community.cloudy.containers.BoundedTar;
 import community.cloudy.containers.FileTrouble;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.backup.BackupException;
@@ -15,7 +16,10 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.DigestInputStream;
@@ -37,6 +41,11 @@ public final class Archive implements Opened {
   /** The end of the year 9999: more has no form that all know. */
   private static final long LAST = 253_402_300_799L;
 
+  private static final int END_BYTES = 22;
+  private static final int END_MARK = 0x06054b50;
+  private static final int MAX_INDEX_ENTRIES = 1024;
+  private static final int MAX_INDEX_BYTES = 1 << 20;
+
   private final Path path;
   private final ZipFile zip;
   private final Manifest manifest;
@@ -54,6 +63,7 @@ public final class Archive implements Opened {
    */
   public static Archive open(Path path) {
     try {
+      checkIndex(path);
       ZipFile zip = new ZipFile(path.toFile());
       try {
         return new Archive(path, zip, manifest(path, zip));
@@ -71,6 +81,25 @@ public final class Archive implements Opened {
           RefusedException.Code.FAILED,
           Message.of("backup-not-read", path.getFileName(), FileTrouble.message(e)),
           e);
+    }
+  }
+
+  /** {@link ZipFile} loads the whole central directory, whose size the end record tells. */
+  private static void checkIndex(Path path) throws IOException {
+    ByteBuffer tail;
+    try (InputStream in = Files.newInputStream(path)) {
+      in.skipNBytes(Math.max(0, Files.size(path) - END_BYTES - 0xffff));
+      tail = ByteBuffer.wrap(in.readNBytes(END_BYTES + 0xffff)).order(ByteOrder.LITTLE_ENDIAN);
+    }
+    int end = tail.limit() - END_BYTES;
+    while (end >= 0 && tail.getInt(end) != END_MARK) {
+      end--;
+    }
+    if (end < 0 || end + END_BYTES + tail.getChar(end + 20) != tail.limit()) {
+      throw new ZipException("no end record");
+    } else if (tail.getChar(end + 10) > MAX_INDEX_ENTRIES
+        || Integer.toUnsignedLong(tail.getInt(end + 12)) > MAX_INDEX_BYTES) {
+      throw damaged(path, Message.of("manifest-mismatch"), null);
     }
   }
 
@@ -192,8 +221,10 @@ public final class Archive implements Opened {
   @Override
   public StackFiles files() throws IOException {
     TreeMap<String, byte[]> files = new TreeMap<>();
+    long left = 4 << 20;
     for (Manifest.Part part : manifest.files()) {
-      if (part.size() > (4 << 20)) {
+      left -= part.size();
+      if (left < 0) {
         throw new IOException(part.name() + " is too long");
       }
       try (InputStream in = read(part)) {
@@ -246,7 +277,7 @@ public final class Archive implements Opened {
     long number = RawName.isOdd(name) ? numberOf(place, file) : -1;
     Optional<String> same = Optional.empty();
     try (InputStream in = read(place.part())) {
-      TarArchiveInputStream tar = new TarArchiveInputStream(in, StandardCharsets.UTF_8.name());
+      TarArchiveInputStream tar = new BoundedTar(in);
       long at = 0;
       for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
         boolean found = number < 0 ? entry.getName().equals(name) : at == number;

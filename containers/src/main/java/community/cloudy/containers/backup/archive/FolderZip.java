@@ -1,5 +1,6 @@
 package community.cloudy.containers.backup.archive;
 
+import community.cloudy.containers.BoundedTar;
 import community.cloudy.containers.backup.Manifest;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -44,8 +45,7 @@ public final class FolderZip {
     try (Opened.Tar from = backup.tar(place, path)) {
       // As the reader has names that are no UTF-8.
       String folder = new String(RawName.bytes(from.folder()), StandardCharsets.UTF_8) + "/";
-      TarArchiveInputStream tar =
-          new TarArchiveInputStream(from.in(), StandardCharsets.UTF_8.name());
+      TarArchiveInputStream tar = new BoundedTar(from.in());
       for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
         if (entry.getName().startsWith(folder) && entry.getName().length() > folder.length()) {
           add(entry, entry.getName().substring(folder.length()), tar);

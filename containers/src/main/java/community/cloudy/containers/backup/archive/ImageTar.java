@@ -2,7 +2,9 @@ package community.cloudy.containers.backup.archive;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import community.cloudy.base.Mappers;
+import community.cloudy.containers.BoundedTar;
 import community.cloudy.containers.engine.EngineException;
 import community.cloudy.containers.engine.ImageReference;
 import java.io.FilterInputStream;
@@ -21,7 +23,8 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
  * which it was saved.
  */
 public final class ImageTar {
-  private static final ObjectMapper JSON = Mappers.STRICT;
+  private static final ObjectMapper JSON =
+      JsonMapper.builder(Mappers.withTokenLimit(20_000)).build();
   private static final int MAX_JSON = 1 << 20;
 
   private ImageTar() {}
@@ -35,7 +38,7 @@ public final class ImageTar {
     Set<String> names = new TreeSet<>();
     boolean isImage = false;
     // What follows the tar's end is for others to read.
-    TarArchiveInputStream tar = new TarArchiveInputStream(new Open(in));
+    TarArchiveInputStream tar = new BoundedTar(new Open(in));
     try {
       for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
         switch (name(entry)) {
@@ -56,13 +59,16 @@ public final class ImageTar {
               json(tar).findValues("io.containerd.image.name").forEach(it -> add(names, it));
           default -> {}
         }
+        names.removeIf(it -> isSame(it, name));
+        if (!names.isEmpty()) {
+          throw new IOException("it brings other images: " + names);
+        }
       }
     } catch (IllegalArgumentException e) {
       throw new IOException("the tar is damaged: " + e.getMessage(), e);
     }
-    names.removeIf(it -> isSame(it, name));
-    if (!isImage || !names.isEmpty()) {
-      throw new IOException(isImage ? "it brings other images: " + names : "it is no image");
+    if (!isImage) {
+      throw new IOException("it is no image");
     }
   }
 

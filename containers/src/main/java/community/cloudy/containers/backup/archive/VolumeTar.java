@@ -4,9 +4,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.HashSet;
 import java.util.Optional;
-import java.util.Set;
+import java.util.concurrent.Semaphore;
 
 /**
  * Judges the tar of a volume before any of it is unpacked. It must be as the engine writes it:
@@ -19,12 +18,18 @@ final class VolumeTar {
   private static final int MAX_PATH = 4096;
   private static final int MAX_DEPTH = 200;
 
+  private static final int MANY_NAMES = 50_000;
+
+  /** Each tenant has a thread for jobs, so only two of all may keep many names at once. */
+  private static final Semaphore LARGE = new Semaphore(2, true);
+
   private final String root;
   private final Deque<Folder> way = new ArrayDeque<>();
   private boolean begun;
   private int kept;
+  private boolean isLarge;
 
-  private record Folder(String path, Set<String> names) {}
+  private record Folder(String path, NameSet names) {}
 
   private VolumeTar(String root) {
     this.root = root;
@@ -39,8 +44,14 @@ final class VolumeTar {
   static void check(InputStream in, String root) throws IOException {
     VolumeTar check = new VolumeTar(root);
     TarHeads heads = new TarHeads(in);
-    for (Optional<TarHeads.Head> head = heads.next(); head.isPresent(); head = heads.next()) {
-      check.entry(head.get());
+    try {
+      for (Optional<TarHeads.Head> head = heads.next(); head.isPresent(); head = heads.next()) {
+        check.entry(head.get());
+      }
+    } finally {
+      if (check.isLarge) {
+        LARGE.release();
+      }
     }
     if (!check.begun) {
       throw new IOException("the tar is empty");
@@ -83,7 +94,7 @@ final class VolumeTar {
         throw refused(path, "is not the root folder " + root);
       }
       begun = true;
-      way.push(new Folder(path, new HashSet<>()));
+      way.push(new Folder(path, new NameSet()));
       return;
     }
     int slash = path.lastIndexOf('/');
@@ -98,11 +109,24 @@ final class VolumeTar {
       throw refused(path, "is there twice");
     }
     kept++;
+    if (kept > MANY_NAMES && !isLarge) {
+      awaitMemory();
+    }
     if (kept > MAX_NAMES) {
       throw refused(path, "is one of too many in a folder");
     }
     if (folder) {
-      way.push(new Folder(path, new HashSet<>()));
+      way.push(new Folder(path, new NameSet()));
+    }
+  }
+
+  private void awaitMemory() throws IOException {
+    try {
+      LARGE.acquire();
+      isLarge = true;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IOException("the check was cancelled", e);
     }
   }
 

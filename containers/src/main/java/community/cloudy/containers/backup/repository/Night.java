@@ -2,6 +2,7 @@ package community.cloudy.containers.backup.repository;
 
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
+import community.cloudy.containers.BoundedTar;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.backup.BackupException;
 import community.cloudy.containers.backup.Manifest;
@@ -17,7 +18,6 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -160,8 +160,7 @@ public final class Night implements Opened {
     String folder = beside(manifest.stack()) + "/" + Manifest.FILES;
     try (InputStream all =
         output("dump", "--archive", "tar", snapshot.name(), folder.replaceAll("/$", ""))) {
-      TarArchiveInputStream tar =
-          new TarArchiveInputStream(new Open(all), StandardCharsets.UTF_8.name());
+      TarArchiveInputStream tar = new BoundedTar(new Open(all));
       for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
         if (entry.isFile() && entry.getSize() <= MAX_FILE) {
           String name = entry.getName().replaceFirst("^.*?_backup/files/", "");

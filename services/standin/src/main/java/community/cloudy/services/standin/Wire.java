@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import community.cloudy.base.Mappers;
 import community.cloudy.containers.access.ReadRules;
 import community.cloudy.containers.backup.Parcel;
 import community.cloudy.gossip.discovery.Service;
@@ -48,11 +49,11 @@ final class Wire {
 
   static final int MOST_WORD = 2 << 20;
 
-  /** Some 200,000 pieces, which are terabytes. */
-  static final int MOST_PIECES = 32 << 20;
+  /** The list is held several times. With the default heap it has some 50,000 pieces. */
+  static final int MOST_PIECES = (int) Math.min(32 << 20, Runtime.getRuntime().maxMemory() / 16);
 
   private static final ObjectMapper JSON =
-      JsonMapper.builder()
+      JsonMapper.builder(Mappers.withTokenLimit(200_000))
           .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
           .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
           .disable(MapperFeature.AUTO_DETECT_IS_GETTERS)

@@ -1,7 +1,8 @@
 package community.cloudy.services.copies.neighbours;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import community.cloudy.base.BoundedInput;
 import community.cloudy.base.Mappers;
 import community.cloudy.gossip.discovery.store.Sha256;
 import community.cloudy.services.copies.http.Caller.Answer;
@@ -21,8 +22,10 @@ import java.util.TreeSet;
  * content, so what a disk has changed shows without restic.
  */
 final class Stock {
-  private static final ObjectMapper MAPPER = Mappers.STRICT;
-  private static final int MOST_LIST = 64 << 20;
+  /** With the default heap, some 170,000 files. */
+  private static final long MOST_LIST = Runtime.getRuntime().maxMemory() / 8;
+
+  private static final int NAME_LENGTH = 64;
   private static final int BUFFER = 64 * 1024;
 
   private final Remote remote;
@@ -34,12 +37,17 @@ final class Stock {
   /** Returns the names of all files of a kind, such as {@code data}. */
   Set<String> names(String kind) throws IOException {
     try (Answer answer = call("GET", kind, "")) {
-      if (answer.length() > MOST_LIST) {
-        throw new IOException("its list of files is too long");
-      }
       Set<String> names = new TreeSet<>();
-      for (JsonNode one : MAPPER.readTree(answer.content())) {
-        names.add(one.path("name").asText());
+      try (JsonParser list =
+          Mappers.STRICT.createParser(
+              new BoundedInput(answer.content(), MOST_LIST, "its list of files is too long"))) {
+        while (list.nextToken() != null) {
+          if (list.currentToken() == JsonToken.VALUE_STRING
+              && "name".equals(list.currentName())
+              && list.getTextLength() == NAME_LENGTH) {
+            names.add(list.getText());
+          }
+        }
       }
       return names;
     }

@@ -2,6 +2,7 @@ package community.cloudy.services.images.store;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import community.cloudy.base.Mappers;
 import java.io.IOException;
 import java.util.HashMap;
@@ -20,7 +21,8 @@ public record Manifest(String type, boolean isIndex, Map<Digest, Long> parts) {
   /** The most bytes of one: what registries take, too. */
   public static final int MOST = 4 << 20;
 
-  private static final ObjectMapper JSON = Mappers.STRICT;
+  private static final ObjectMapper JSON =
+      JsonMapper.builder(Mappers.withTokenLimit(20_000)).build();
   private static final Pattern TYPE = Pattern.compile("application/[A-Za-z0-9.+-]{1,100}");
 
   /** Copies the map. */
