@@ -978,6 +978,14 @@ export interface OfferedHosts {
   hosts: OfferedHost[];
 }
 
+export interface OpenVote {
+  node: string;
+  key_fingerprint: string;
+  /** The key that is to get the name; without it the vote is to revoke. */
+  successor_fingerprint?: string;
+  votes: number;
+}
+
 export interface OwnFactors {
   factors: Factor[];
   /** Whether admins only look until they have one. */
@@ -1040,6 +1048,43 @@ export interface RefusedPlugin {
   file: string;
   reason: string;
   reason_said?: Said;
+}
+
+export interface RemainingNode {
+  node: string;
+  /** When it gets the new gossip key. */
+  follows: 'now' | 'on-return' | 'never';
+  /** Whether it lists the same revokers; if not, it may refuse their votes. */
+  same_revokers: boolean;
+  /** When this node first heard of it. */
+  since?: string;
+}
+
+export interface RevocationPlan {
+  node: string;
+  key_fingerprint: string;
+  /** Whether the key is revoked already. */
+  revoked: boolean;
+  /** All other nodes that this one knows. */
+  others: RemainingNode[];
+}
+
+export interface RevocationStatus {
+  revoked: RevokedKey[];
+  /** What too few revokers have voted for. */
+  pending: OpenVote[];
+  /** How many revokers must agree. */
+  quorum: number;
+  /** Revoked nodes that may still have the gossip key. */
+  exposed_to: string[];
+  /** Nodes that were sealed the new gossip key and have not been heard under it. */
+  waiting_for: string[];
+}
+
+export interface RevokedKey {
+  /** Empty if this node never knew the key by a name. */
+  node: string;
+  key_fingerprint: string;
 }
 
 /** What a text says, for who says it in another language. */

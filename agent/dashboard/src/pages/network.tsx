@@ -30,6 +30,7 @@ import { Maps } from './maps';
 import { network } from './network.lang';
 import { PostNotice } from './notice';
 import { overview } from './overview.lang';
+import { Revocation } from './revocation';
 
 const PAGE = 50;
 const NONE: Coordinate[] = [];
@@ -163,6 +164,7 @@ function One({ name, member }: { name: string; member: Member | undefined }) {
       {!member ? (
         <Page title={name}>
           <Empty title={t.unknownNode(name)} />
+          {mayForget && <Revocation key={name} node={name} />}
         </Page>
       ) : (
         <Page
@@ -234,6 +236,7 @@ function One({ name, member }: { name: string; member: Member | undefined }) {
                 ])}
               />
             </Fold>
+            {mayForget && member.tags.cloudy && <Revocation key={name} node={name} />}
           </div>
         </Page>
       )}

@@ -127,7 +127,7 @@ final class Routes {
     AddressCheck address = new AddressCheck(node.community(), node.config().gossip());
     return Stream.of(
             CommunityRoutes.of(node, waiting, address::text),
-            CommunityRoutes.revocations(node, blocking),
+            CommunityRoutes.revocations(node, blocking, jobs),
             NodeRoutes.of(node, issues, waiting, blocking, jobs),
             ContainerRoutes.of(calls, jobs, streams),
             StackRoutes.of(calls, jobs, streams, node.modules()),

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.agent.revocation.OwnerSignature;
 import community.cloudy.base.Printable;
-import community.cloudy.base.SafeFile;
 import community.cloudy.containers.FileTrouble;
 import community.cloudy.services.spi.cli.CliException;
 import community.cloudy.services.spi.cli.Questions;
@@ -12,8 +11,6 @@ import community.cloudy.services.spi.cli.RequestPath;
 import community.cloudy.services.spi.cli.Table;
 import community.cloudy.services.spi.json.Json;
 import community.cloudy.services.spi.restore.Copies;
-import community.cloudy.services.spi.restore.Copy;
-import community.cloudy.services.spi.restore.Recovery;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -154,7 +151,9 @@ final class RevokeCommand implements Runnable {
     Copies.Reader<Optional<String>> signer = tar -> OwnerSignature.from(tar, name, fingerprint);
     try {
       Optional<String> signed =
-          backup.isPresent() ? fromFile(backup.get(), signer) : fromCopies(signer, questions);
+          backup.isPresent()
+              ? fromFile(backup.get(), signer)
+              : fromCopies(name, fingerprint, questions);
       return signed.orElseThrow(
           () -> new IOException("no backup there has the key by which it is known"));
     } catch (IOException e) {
@@ -173,29 +172,13 @@ final class RevokeCommand implements Runnable {
     }
   }
 
-  /** Tries each copy of the node, because the thief may have added some. */
-  private Optional<String> fromCopies(Copies.Reader<Optional<String>> signer, Questions questions)
+  private Optional<String> fromCopies(String name, String fingerprint, Questions questions)
       throws IOException {
-    Recovery.Found found =
-        NeighbourRestore.recovery().ask(from.orElseThrow(), sheet, at, questions);
-    Path work = Files.createTempDirectory("cloudy-revoke");
-    try (Copies copies = found.open(work)) {
-      for (Copy copy : copies.snapshots()) {
-        try {
-          Optional<String> signed = copy.isNode() ? copies.read(copy, signer) : Optional.empty();
-          if (signed.isPresent()) {
-            return signed;
-          }
-        } catch (IOException e) {
-          cloudy
-              .err()
-              .println(Printable.of("Skipped the copy of " + copy.made() + ": " + e.getMessage()));
-        }
-      }
-      return Optional.empty();
-    } finally {
-      SafeFile.deleteTree(work);
-    }
+    return OwnerSignature.from(
+        NeighbourRestore.recovery().ask(from.orElseThrow(), sheet, at, questions),
+        name,
+        fingerprint,
+        note -> cloudy.err().println(Printable.of(note)));
   }
 
   private void print(JsonNode status) {

@@ -68,6 +68,8 @@ final class TypesReferenceTest {
           "OwnFactors",
           "OwnSites",
           "Refusals",
+          "RevocationPlan",
+          "RevocationStatus",
           "Services",
           "Sessions",
           "TriedAlerts",

@@ -21,6 +21,7 @@ import community.cloudy.services.spi.restore.Copy;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -202,9 +203,30 @@ final class RevocationIT {
     assertThat(run("attic", "copies", "now")).contains("barn: has copies of all backups");
   }
 
-  private void theOwnerRevokes(Path sheet) {
+  private void revokeOnAPhone(Path file) throws Exception {
+    Sheet sheet = Sheet.read(Files.readString(file));
+    RunningAgent cellar = nodes.get("cellar");
+    Process browser =
+        new ProcessBuilder(
+                "node",
+                "dashboard/e2e/revocation.mjs",
+                cellar.url(),
+                Files.readString(state("cellar").resolve("auth/first-admin-password")).strip(),
+                sheet.key(),
+                sheet.places().get(0).toString())
+            .redirectErrorStream(true)
+            .start();
+    String said = new String(browser.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    assertThat(browser.waitFor()).as(said).isZero();
+    until("barn", "attic +revoked", "revoke");
+  }
+
+  private void theOwnerRevokes(Path sheet) throws Exception {
     assertThat(said("cellar", "revoke", "den", "--yes", "--from=barn", "--sheet=" + sheet))
         .contains("Could not sign as the owner of den");
+    revokeOnAPhone(sheet);
+    until("cellar", "yet: eaves\\n", "revoke");
+    // Revoking it again makes another gossip key.
     assertThat(run("cellar", "revoke", "attic", "--yes", "--from=barn", "--sheet=" + sheet))
         .containsPattern("eaves .*when it returns")
         .containsPattern("attic +revoked");

@@ -8,6 +8,7 @@ import community.cloudy.agent.api.call.Blocking;
 import community.cloudy.agent.api.call.Node;
 import community.cloudy.agent.api.call.Route;
 import community.cloudy.agent.api.call.Route.Deed;
+import community.cloudy.agent.api.jobs.Jobs;
 import community.cloudy.agent.api.stream.Waiting;
 import community.cloudy.agent.containers.ContainerHost;
 import community.cloudy.containers.apps.FrontDoor;
@@ -132,8 +133,9 @@ public final class CommunityRoutes {
   }
 
   /** Returns the routes of revocations, which write to the disk on {@code blocking}. */
-  public static List<Route> revocations(Node node, Blocking blocking) {
-    RevocationsEndpoint revocations = new RevocationsEndpoint(node.community(), blocking);
+  public static List<Route> revocations(Node node, Blocking blocking, Jobs jobs) {
+    RevocationsEndpoint revocations =
+        new RevocationsEndpoint(node.community(), node.modules(), blocking, jobs);
     return List.of(
         Route.get("revocations", VIEWER, "/v1/revocations", revocations::status),
         Route.get("revocationPlan", ADMIN, "/v1/revocations/{node}/plan", revocations::plan),
@@ -142,6 +144,12 @@ public final class CommunityRoutes {
             ADMIN,
             "/v1/revocations",
             new Deed("node.revoke", "node"),
-            revocations::revoke));
+            revocations::revoke),
+        Route.post(
+            "revokeNodeBySheet",
+            ADMIN,
+            "/v1/revocations/by-sheet",
+            new Deed("node.revoke", "node"),
+            revocations::revokeBySheet));
   }
 }

@@ -148,5 +148,9 @@ public final class CommunityWords {
             "Revokes a node's key or votes for that, and then changes the gossip key.",
             RevocationStatus.class)
         .asks(RevocationsEndpoint.RevokeNode.class);
+    api.does(
+            "revokeNodeBySheet",
+            "Revokes a node as its owner, with the key in its off-site backup.")
+        .asks(RevocationsEndpoint.RevokeBySheet.class);
   }
 }

@@ -55,6 +55,14 @@ public final class SheetRecovery implements Recovery {
         .toList();
   }
 
+  @Override
+  public Optional<Found> at(Source source) {
+    HostPort at = HostPort.parse(source.address(), Wire.PORT);
+    return Optional.of(new Sheet.Place(source.node(), at.host(), at.port()))
+        .filter(it -> !it.isOwn())
+        .map(it -> new AtPlace(RecoveryKey.read(source.key()), it));
+  }
+
   private record AtPlace(RecoveryKey secret, Sheet.Place at) implements Found {
     @Override
     public String key() {

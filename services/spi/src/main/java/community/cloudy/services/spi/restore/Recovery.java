@@ -28,6 +28,15 @@ public interface Recovery {
     return List.of();
   }
 
+  /**
+   * Returns the copies at a neighbour, without asking anything.
+   *
+   * @throws IllegalArgumentException if the key or the address is malformed
+   */
+  default Optional<Found> at(Source source) {
+    return Optional.empty();
+  }
+
   /** A neighbour at {@code host:port}, and the secret that opens the copies there. */
   record Source(String node, String address, String key) {
     @Override
