@@ -58,6 +58,8 @@ describe('The front door', { skip: lacking ? `needs ${lacking}` : false }, () =>
     if (!login) return;
     await page.fill('input[name=login]', login);
     await page.fill('input[name=password]', PASSWORD);
+    await page.getByLabel(words('en').common.showTyped).check();
+    await page.locator('input[name=password][type=text]').focus();
     await page.keyboard.press('Enter');
   }
 
