@@ -145,4 +145,17 @@ public record LdapConfig(
             0,
             8);
   }
+
+  /** Returns these settings with StartTLS required. */
+  public LdapConfig withStartTls() {
+    return new LdapConfig(
+        servers,
+        base,
+        users,
+        account,
+        new Security(true, false, security.caFile()),
+        groupBase,
+        limits,
+        offlineDays);
+  }
 }

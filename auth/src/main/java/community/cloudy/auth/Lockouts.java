@@ -56,6 +56,16 @@ public record Lockouts(List<String> out, List<String> lowered, List<String> unkn
     }
   }
 
+  /** Returns the logins of all active LDAP accounts if no server works with changed settings. */
+  public static List<String> unreachable(Path file, LdapConfig ldap, Roles roles) {
+    List<Account> accounts = AccountRegistry.affectedBy(ldap.digest(roles), file);
+    try (Directory directory = Directory.open(ldap, roles, InstantSource.system())) {
+      return accounts.isEmpty() || directory.search(lease -> true).isPresent()
+          ? List.of()
+          : accounts.stream().map(Account::login).toList();
+    }
+  }
+
   private static Lockouts ask(Directory directory, Lease lease, List<Account> accounts)
       throws LDAPException {
     Map<Effect, List<String>> found = new EnumMap<>(Effect.class);

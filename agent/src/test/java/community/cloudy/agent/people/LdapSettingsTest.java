@@ -6,14 +6,18 @@ import com.unboundid.ldap.listener.InMemoryDirectoryServer;
 import com.unboundid.ldap.listener.InMemoryDirectoryServerConfig;
 import com.unboundid.ldap.listener.InMemoryListenerConfig;
 import community.cloudy.agent.config.ConfigFiles;
+import community.cloudy.auth.LdapConfig;
+import community.cloudy.auth.Lockouts;
 import community.cloudy.auth.LoginResult;
 import community.cloudy.auth.Person;
 import community.cloudy.auth.Role;
+import community.cloudy.auth.Roles;
 import community.cloudy.auth.Secret;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -201,5 +205,16 @@ final class LdapSettingsTest {
     node.accounts.passwd("pau-vila", AccountsRig.PASSWORD);
     assertThat(node.visitor("Pau Vila").login()).isEqualTo("pau vila");
     assertThat(node.accounts.lock("Pau Vila").login()).isEqualTo("pau vila");
+  }
+
+  @Test
+  void startTlsIsTriedFirst() {
+    node.logIn("joan");
+    LdapConfig plain = node.door.ldap().orElseThrow();
+    Path file = folder.resolve("auth/accounts");
+    Roles roles = new Roles(Map.of());
+
+    assertThat(Lockouts.unreachable(file, plain, roles)).isEmpty();
+    assertThat(Lockouts.unreachable(file, plain.withStartTls(), roles)).containsExactly("joan");
   }
 }

@@ -1,12 +1,17 @@
 package community.cloudy.agent.api.node;
 
+import community.cloudy.agent.api.call.ApiException;
 import community.cloudy.agent.api.call.Blocking;
 import community.cloudy.agent.api.call.Call;
 import community.cloudy.agent.api.call.Node;
+import community.cloudy.agent.api.call.ProblemCode;
 import community.cloudy.agent.api.call.Reply;
 import community.cloudy.agent.config.AgentConfig;
 import community.cloudy.agent.config.NodeDropIn;
 import community.cloudy.agent.pages.SelfSignedCertificate;
+import community.cloudy.auth.LdapConfig;
+import community.cloudy.auth.Lockouts;
+import community.cloudy.base.Message;
 import community.cloudy.base.Printable;
 import community.cloudy.services.spi.json.Doc;
 import java.io.IOException;
@@ -83,10 +88,24 @@ final class SettingsEndpoint {
       keys.put("api.insecure", false);
     }
     if (asked.startTls()) {
+      node.config().auth().ldap().ifPresent(this::tryStartTls);
       keys.put("auth.ldap.start_tls", true);
       keys.put("auth.ldap.allow_plain", false);
     }
     return keys;
+  }
+
+  /** The dashboard restarts the agent at once, and cannot undo this setting. */
+  private void tryStartTls(LdapConfig ldap) {
+    List<String> out =
+        Lockouts.unreachable(
+            node.people().folder().resolve("accounts"),
+            ldap.withStartTls(),
+            node.config().auth().roles());
+    if (!out.isEmpty()) {
+      throw new ApiException(
+          ProblemCode.CONFLICT, Message.of("lockout-start-tls", Lockouts.named(out)));
+    }
   }
 
   private SelfSignedCertificate certificate() {
