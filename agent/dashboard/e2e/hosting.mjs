@@ -70,6 +70,7 @@ const STEPS = {
     assert.ok(presses <= 10);
     await wiki.close();
     await goTo(page, '');
+    for (const title of [t.bring, t.giveUp]) await unfold(title);
     await look('home');
   },
   async download() {
@@ -88,8 +89,7 @@ const STEPS = {
   },
   async bring() {
     await enter('hosting');
-    await unfold(t.terms);
-    await unfold(t.bring);
+    for (const title of [t.tooLarge, t.terms, t.handOver, t.bring]) await unfold(title);
     await look('owner');
     await field(page, t.file).setInputFiles(file);
     await field(page, t.name).fill('mine');

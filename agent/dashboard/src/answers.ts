@@ -960,6 +960,22 @@ export interface NoticeList {
   notices: Notice[];
 }
 
+export interface OfferedApp {
+  id: string;
+  catalogue: string;
+  title: string;
+  /** Bytes: the sum of its containers' limits. */
+  memory: number;
+  /** Bytes that its images and first data need. */
+  disk: number;
+  /** Whether it fits what a new tenant gets. */
+  fits: boolean;
+}
+
+export interface OfferedApps {
+  apps: OfferedApp[];
+}
+
 export interface OfferedHost {
   node: string;
   /** Where its tenants log in. */
@@ -1319,6 +1335,14 @@ export interface TenantStatus {
   memory_used: number;
   /** Bytes. */
   disk_used: number;
+  /** Bytes of the images that were pulled for them. */
+  images_used: number;
+  /** Bytes. */
+  image_limit: number;
+  /** Bytes. */
+  backup_limit: number;
+  /** Whether their account is removed or locked. */
+  orphaned: boolean;
   suspended: boolean;
   /** The day on which hosting ends. */
   until?: string;
@@ -1420,6 +1444,13 @@ export interface UserInvited {
   expires: string;
   /** What they type or are sent. It is shown this once. */
   code: string;
+}
+
+export interface UserRemoved {
+  name: string;
+  /** What they leave behind as a tenant. */
+  hosting?: string;
+  hosting_said?: Said;
 }
 
 export interface Users {

@@ -153,8 +153,12 @@ export function ended({ id }: Job): Promise<Job> {
 
 /** Shows what a job that is over has noted for whoever began it. */
 export function tellNotes(job: Job): void {
+  notesOf(job).forEach((one) => toast(one));
+}
+
+export function notesOf(job: Job): string[] {
   const result = job.result as { notes_said?: Said['values'] } | undefined;
-  result?.notes_said?.forEach((one) => toast(said(one.text, one.said)));
+  return result?.notes_said?.map((one) => said(one.text, one.said)) ?? [];
 }
 
 /** One job, with how far it is; `ready` is called once what was asked for is there. */

@@ -4,6 +4,7 @@ export type {
   Account,
   Agent,
   HostingStatus,
+  OfferedApps,
   OfferedHosts,
   Quota,
   TenantStatus,
@@ -83,5 +84,6 @@ export type {
   User,
   UserInvitation,
   UserInvited,
+  UserRemoved,
   Volume,
 } from './answers';

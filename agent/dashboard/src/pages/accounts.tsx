@@ -4,8 +4,9 @@ import { call, path } from '../api';
 import { common } from '../common.lang';
 import { useLive } from '../live';
 import { plain } from '../plain';
+import { said } from '../said';
 import { ROLES } from '../session';
-import type { Account, UserInvited } from '../types';
+import type { Account, UserInvited, UserRemoved } from '../types';
 import { ask, Await, Button, Card, Field, State, Table, toast } from '../ui';
 import { PasswordField } from '../ui/password';
 import { FactorRules } from './factors';
@@ -163,7 +164,8 @@ function UserActions({ user, reload }: { user: Account; reload: () => Promise<vo
   };
   const remove = async () => {
     if (await ask(t.remove, t.removeLoses(user.name), t.remove)) {
-      await call('DELETE', path`/v1/users/${user.name}`);
+      const left = await call<UserRemoved>('DELETE', path`/v1/users/${user.name}`);
+      if (left.hosting) toast(said(left.hosting, left.hosting_said), 'bad');
       await reload();
     }
   };

@@ -1,12 +1,14 @@
 /** The owner's side of hosting: the offer and the tenants. */
 import { useState } from 'preact/hooks';
 import { call, path } from '../api';
+import { bytes, language } from '../i18n';
 import { begin } from '../jobs';
+import { useOnce } from '../live';
 import { plain } from '../plain';
 import { link } from '../router';
 import { said } from '../said';
 import { useMay } from '../session';
-import type { HostingStatus, Quota, TenantStatus, UserInvited } from '../types';
+import type { HostingStatus, OfferedApps, Quota, TenantStatus, UserInvited } from '../types';
 import { ask, Await, Button, Card, Field, Fold, Mark, Page } from '../ui';
 import { hosting } from './hosting.lang';
 import { Bring, Form, Hosts, Terms, Usage, useHosting } from './hostingparts';
@@ -111,6 +113,7 @@ function Offer({ status, reload }: { status: HostingStatus; reload: () => Promis
             </label>
           </Form>
         )}
+        <Fitting key={`${status.each.memory} ${status.each.disk}`} />
         {admin && status.open && (
           <div class="row">
             <Button onClick={async () => setInvited(await invite({ role: 'tenant' }))}>
@@ -122,6 +125,40 @@ function Offer({ status, reload }: { status: HostingStatus; reload: () => Promis
         {invited && <Invited invited={invited} />}
       </div>
     </Card>
+  );
+}
+
+function Fitting() {
+  const t = hosting();
+  return (
+    <Await live={useOnce<OfferedApps>(`/v1/hosting/apps?lang=${language()}`)}>
+      {({ apps }) => (
+        <>
+          <h3>{t.fitting}</h3>
+          <p>
+            {apps
+              .filter((app) => app.fits)
+              .map((app) => plain(app.title))
+              .join(', ') || t.none}
+          </p>
+          <details>
+            <summary>{t.tooLarge}</summary>
+            <ul>
+              {apps
+                .filter((app) => !app.fits)
+                .map((app) => (
+                  <li key={`${app.catalogue}/${app.id}`}>
+                    {plain(app.title)}{' '}
+                    <span class="dim">
+                      {t.memory} {bytes(app.memory)} · {t.disk} {bytes(app.disk)}
+                    </span>
+                  </li>
+                ))}
+            </ul>
+          </details>
+        </>
+      )}
+    </Await>
   );
 }
 
@@ -168,6 +205,17 @@ function Tenant({ tenant }: { tenant: TenantStatus }) {
                   <input name="note" maxLength={400} defaultValue={tenant.note} />
                 </Field>
                 <QuotaFields name="quota" label={t.total} quota={tenant.quota} />
+              </Form>
+            </details>
+            <details>
+              <summary>{t.handOver}</summary>
+              <Form
+                action={t.handOver}
+                send={(given) => begin('POST', `${at}/hand-over`, { to: given.get('to') })}
+              >
+                <Field label={t.handTo} hint={t.handHint}>
+                  <input name="to" required autocapitalize="none" />
+                </Field>
               </Form>
             </details>
           </>

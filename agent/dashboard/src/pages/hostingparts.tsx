@@ -3,13 +3,13 @@ import type { ComponentChildren } from 'preact';
 import { useRef, useState } from 'preact/hooks';
 import { call, path } from '../api';
 import { bytes, number } from '../i18n';
-import { begin } from '../jobs';
+import { begin, ended, notesOf } from '../jobs';
 import { useLive } from '../live';
 import { plain } from '../plain';
 import { onwards } from '../router';
 import { useMay } from '../session';
-import type { HostingStatus, OfferedHosts, TenantStatus } from '../types';
-import { Await, Button, Facts, Field, Mark, Table } from '../ui';
+import type { HostingStatus, Job, OfferedHosts, TenantStatus } from '../types';
+import { Await, Button, Facts, Field, Mark, Table, toast } from '../ui';
 import { hosting } from './hosting.lang';
 
 const PIECE = 1 << 20;
@@ -42,6 +42,7 @@ export function Form({
 export function Terms({ tenant }: { tenant: TenantStatus }) {
   const t = hosting();
   const told = [
+    tenant.orphaned && t.orphaned,
     tenant.suspended && t.suspended,
     tenant.until && t.ends(tenant.until),
     plain(tenant.note),
@@ -56,15 +57,23 @@ export function Terms({ tenant }: { tenant: TenantStatus }) {
 export function Usage({
   tenant,
 }: {
-  tenant: Pick<TenantStatus, 'quota' | 'memory_used' | 'disk_used'>;
+  tenant: TenantStatus | Pick<TenantStatus, 'quota' | 'memory_used' | 'disk_used'>;
 }) {
   const t = hosting();
+  const beside: [string, string][] =
+    'login' in tenant
+      ? [
+          [t.images, t.used(bytes(tenant.images_used), bytes(tenant.image_limit))],
+          [t.backupLimit, bytes(tenant.backup_limit)],
+        ]
+      : [];
   return (
     <Facts
       facts={[
         [t.memory, t.used(bytes(tenant.memory_used), bytes(tenant.quota.memory))],
         [t.disk, t.used(bytes(tenant.disk_used), bytes(tenant.quota.disk))],
         [t.millicpus, number(tenant.quota.millicpus / 1000, 2)],
+        ...beside,
       ]}
     />
   );
@@ -129,6 +138,12 @@ export async function stackName(given: FormData): Promise<string> {
   return name.startsWith(prefix) ? name : prefix + name;
 }
 
+/** Who can no longer open the app is too much for a toast, so it stays until it is dismissed. */
+function keepNotes(job: Job) {
+  const notes = notesOf(job).join(' ');
+  if (notes) toast(notes, 'bad');
+}
+
 /** Uploads an app that was downloaded from another node. */
 export function Bring() {
   const t = hosting();
@@ -143,7 +158,13 @@ export function Bring() {
       const content = btoa(Array.from(piece, (byte) => String.fromCharCode(byte)).join(''));
       await call('POST', path`/v1/stacks/${name}/import/upload`, { offset, content });
     }
-    await begin('POST', path`/v1/stacks/${name}/import`, { take_over: given.has('take_over') });
+    const lines = String(given.get('answers') ?? '').matchAll(/^(\w+)=(.*)$/gm);
+    const values = Object.fromEntries(Array.from(lines, (line) => line.slice(1)));
+    const job = await begin('POST', path`/v1/stacks/${name}/import`, {
+      take_over: given.has('take_over'),
+      values,
+    });
+    ended(job).then(keepNotes, () => {});
     go('stacks', 'of', name);
   };
   return (
@@ -157,6 +178,14 @@ export function Bring() {
           <input type="checkbox" name="take_over" />
           {t.takeOver}
         </label>
+      )}
+      {!admin && (
+        <details class="field">
+          <summary>{t.answers}</summary>
+          <Field label={t.answers} hint={t.answersHint}>
+            <textarea name="answers" rows={2} spellcheck={false} autocapitalize="none" />
+          </Field>
+        </details>
       )}
       {sent !== undefined && <progress aria-label={t.bring} value={sent} />}
     </Form>

@@ -1,14 +1,14 @@
 /** A tenant's pages: their apps, their quota, and what they can install. */
 import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
-import { path } from '../api';
+import { call, path } from '../api';
 import { bytes, language } from '../i18n';
 import { begin, TroubleHere } from '../jobs';
 import { follow, unfollow, useOnce } from '../live';
 import { plain } from '../plain';
 import { link, onwards } from '../router';
 import type { App, AppSummary, HostingStatus } from '../types';
-import { Await, Back, BelowHead, Card, Field, Fold, Page, wordOf } from '../ui';
+import { ask, Await, Back, BelowHead, Button, Card, Field, Fold, Page, toast, wordOf } from '../ui';
 import { Picture } from '../ui/tile';
 import { AppControl, AppWarnings, filledIn } from './appform';
 import { hosting } from './hosting.lang';
@@ -40,14 +40,30 @@ export function TenantPages({ parts, sites }: { parts: string[]; sites: Componen
       ) : page === 'stacks' && name ? (
         <TenantApp key={name} name={name} />
       ) : (
-        <Await live={live}>{(status) => <Home status={status} sites={sites} />}</Await>
+        <Await live={live}>
+          {(status) => <Home status={status} sites={sites} reload={live.reload} />}
+        </Await>
       )}
     </BelowHead.Provider>
   );
 }
 
-function Home({ status, sites }: { status: HostingStatus; sites: ComponentChildren }) {
+function Home({
+  status,
+  sites,
+  reload,
+}: {
+  status: HostingStatus;
+  sites: ComponentChildren;
+  reload: () => Promise<void>;
+}) {
   const t = hosting();
+  const giveUp = async () => {
+    if (!(await ask(t.giveUp, t.giveUpLoses, t.giveUp))) return;
+    await call('POST', '/v1/hosting/leave', { delete_backups: true });
+    toast(t.gaveUp);
+    await reload();
+  };
   const share =
     status.tenants[0] ??
     (status.open && status.places > 0 && { quota: status.each, memory_used: 0, disk_used: 0 });
@@ -92,6 +108,16 @@ function Home({ status, sites }: { status: HostingStatus; sites: ComponentChildr
         <Fold title={t.hosts}>
           <Hosts />
         </Fold>
+        {status.tenants[0] && (
+          <Fold title={t.giveUp}>
+            <p class="dim">{t.giveUpHow}</p>
+            <div class="row spaced">
+              <Button kind="danger" disabled={status.tenants[0].stacks.length > 0} onClick={giveUp}>
+                {t.giveUp}
+              </Button>
+            </div>
+          </Fold>
+        )}
       </div>
     </Page>
   );

@@ -146,6 +146,17 @@ final class CopiesIT {
       Files.move(folder.resolve("attic"), folder.resolve("burnt"));
       Files.createDirectories(etc());
 
+      Path export = folder.resolve("garden.zip");
+      run(
+          cellar,
+          "hosting",
+          "recover",
+          "garden",
+          export.toString(),
+          "--from=cellar",
+          "--sheet=" + sheet,
+          "--engine=" + dockerd.socket());
+
       Process restore = restore(sheet);
       until(() -> Files.exists(folder.resolve("attic/state/identity/node.key")));
       until(() -> Files.readString(folder.resolve("restore.log")).contains("Start the agent now"));
@@ -156,6 +167,8 @@ final class CopiesIT {
         assertThat(restore.exitValue()).isZero();
         assertThat(diary()).isEqualTo("dear diary");
         assertThat(run(attic, "copies", "now")).contains("cellar: has copies of all backups");
+        // It becomes healthy only with its data.
+        run(attic, "hosting", "import", export.toString(), "recovered");
       }
     }
   }

@@ -6,6 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import community.cloudy.containers.Dockerd;
+import community.cloudy.containers.Progress;
+import community.cloudy.containers.engine.Engine;
+import community.cloudy.containers.engine.EngineConfig;
+import community.cloudy.containers.engine.Image;
+import community.cloudy.containers.stacks.deploy.StackImages;
+import community.cloudy.containers.tenants.TenantImages;
 import community.cloudy.services.spi.json.Json;
 import java.io.IOException;
 import java.net.http.HttpClient;
@@ -14,14 +20,20 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.InstantSource;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -97,7 +109,7 @@ final class HostingIT {
     host.startRootService();
     assertThat(node.tries(OFFER).output()).contains("needs names and HTTPS");
     assertThat(maria.cloudy("hosting hosts")).doesNotContain("attic");
-    host.furnish();
+    host.furnish("2022.07.31-2");
     node.cloudy("module enable tally");
     eventually(() -> node.cloudy(OFFER));
     assertThat(node.tries("hosting offer --total-cpus 999").output()).contains("Offer less");
@@ -105,6 +117,10 @@ final class HostingIT {
         () -> assertThat(maria.cloudy("hosting hosts")).containsPattern("attic +2 +384.0 MiB"));
     assertThat(joan.refused("stack create joan-site -f " + file(SITE)))
         .contains("only apps of its catalogue");
+    assertThat(node.cloudy("hosting apps"))
+        .containsPattern("wordpress +cloudy +896.0 MiB .* no")
+        .containsPattern("dokuwiki +garden .* yes");
+    assertThat(get(maria, "/v1/apps").findValuesAsText("catalogue")).containsExactly("garden");
   }
 
   @Test
@@ -353,8 +369,23 @@ final class HostingIT {
       monitor.destroy();
     }
     node.cloudy("hosting quota joan --disk 160m");
+    List<String> saved =
+        get(joan, "/v1/backups").findValuesAsText("id").stream()
+            .filter(it -> it.startsWith("joan-site"))
+            .toList();
+    for (String how :
+        List.of(saved.get(0) + " --replace", saved.get(saved.size() - 1) + " --as joan-dokuwiki")) {
+      assertThat(node.cloudy("backup restore " + how)).contains("stays stopped");
+    }
+    joan.cloudy("hosting download joan-dokuwiki " + folder + "/clone.zip");
+    try (ZipFile zip = new ZipFile(folder + "/clone.zip")) {
+      assertThat(zip.stream().map(ZipEntry::getName)).anyMatch(it -> it.endsWith(".tar"));
+    }
+    assertThat(node.engine.docker("ps")).doesNotContain("joan-");
     node.cloudy("hosting resume joan");
     assertAllAnswer();
+    node.awaitOk("joan-dokuwiki");
+    joan.cloudy("stack rm joan-dokuwiki --data --no-backup");
     assertThat(
             inSite(
                 "dd if=/dev/zero of=/data/more bs=1M count=24 conv=fsync && rm /data/more /data/filling && echo fits"))
@@ -396,7 +427,7 @@ final class HostingIT {
     try (HostingNode second = new HostingNode(folder.resolve("b"), slapd)) {
       second.start();
       second.startRootService();
-      second.furnish();
+      Map<String, String> wiki = second.furnish("2022.07.31-1");
       eventually(() -> second.node.cloudy(OFFER));
       String to =
           " --to "
@@ -406,8 +437,27 @@ final class HostingIT {
               + " --login ";
       assertThat(joan.refused("hosting move joan-site" + to + "joan"))
           .contains("only the apps of its catalogue");
-      assertThat(node.engine.docker("ps")).contains("joan-site");
-      maria.cloudy("hosting move " + WIKI + to + "maria");
+      String container = node.engine.container(WIKI, "app");
+      assertThat(maria.refused("hosting move " + WIKI + to + "maria"))
+          .contains("has only 2022.07.31-1");
+      assertThat(node.engine.container(WIKI, "app")).isEqualTo(container);
+      assertThat(second.logIn("maria").refused("hosting import " + saved + " early"))
+          .contains("has only 2022.07.31-1")
+          .doesNotContainIgnoringCase("archive");
+      wiki.compute(
+          "app.yaml",
+          (name, text) ->
+              text.replace("2022.07.31-1", "2022.07.31-4")
+                  + "upgrades: [{version: '2022.07.31-3', compose: compose.yaml}]\n");
+      second.node.publish("garden", List.of(wiki));
+      maria.cloudy("web allow " + WIKI + " admin");
+      node.cloudy("hosting suspend maria");
+      assertThat(maria.cloudy("hosting move " + WIKI + to + "maria"))
+          .contains("from version 2022.07.31-2 to 2022.07.31-4", "directory: admin");
+      assertThat(second.node.cloudy("stack show " + WIKI + " -o json"))
+          .contains("2022.07.31-4")
+          .doesNotContain("\"newest\"");
+      assertThat(second.node.password(WIKI)).isEqualTo(node.password(WIKI));
       assertThat(node.state(WIKI)).isEqualTo("down");
       eventually(
           () -> assertThat(second.node.cloudy("web allow " + WIKI)).containsPattern("maria(?!-)"));
@@ -437,7 +487,53 @@ final class HostingIT {
         .doesNotContain("maria");
     assertThat(node.cloudy("backup ls")).contains("joan-site").doesNotContain("maria");
     assertThat(node.folder.resolve("var/lib/cloudy-tenants/1.img")).doesNotExist();
-    assertThat(maria.refused("app install dokuwiki")).contains("suspended");
+    assertThat(maria.refused("app install dokuwiki")).contains("no longer have a place");
+  }
+
+  @Test
+  @Order(11)
+  void aRemovedAccountsAppsGoToAnotherWhoGivesThePlaceUp() throws Exception {
+    String backup =
+        get(joan, "/v1/backups").findValuesAsText("id").stream()
+            .filter(it -> it.startsWith("joan-site"))
+            .reduce((newer, older) -> older)
+            .orElseThrow();
+    assertThat(node.cloudy("user remove joan"))
+        .contains("still has a place here (apps: joan-site)");
+    eventually(() -> assertThat(node.tries("doctor").output()).contains("can no longer log in"));
+    assertThat(node.tries("hosting hand-over joan nobody").output()).contains("no active account");
+    node.cloudy("user add neus --role tenant --password-file " + joan.password());
+    node.cloudy("hosting hand-over joan neus");
+    HostingNode.Member neus = host.logIn("neus");
+    neus.cloudy("backup restore " + backup + " --replace");
+    assertThat(neus.refused("hosting leave")).contains("still have apps");
+    neus.cloudy("stack rm joan-site --data --no-backup");
+    assertThat(neus.refused("hosting leave")).contains("--delete-backups");
+    neus.cloudy("hosting leave --delete-backups");
+    assertThat(node.cloudy("hosting")).contains("Free places: 2");
+    assertThat(node.cloudy("backup ls")).doesNotContain("joan-");
+  }
+
+  /** The smallest real limit is 2 GiB, so this sets its own. */
+  @Test
+  @Order(12)
+  void imagesBeyondTheLimitDoNotStayAndUnusedOnesMakeWay() throws Exception {
+    String first = "127.0.0.1:5000/first:1";
+    String second = "127.0.0.1:5000/second:1";
+    node.engine.push(first, 8);
+    node.engine.push(second, 8);
+    var config = new EngineConfig(node.engine.socket(), Optional.empty(), Duration.ofMinutes(2), 8);
+    try (Engine engine = Engine.at(config, InstantSource.system(), new SecureRandom())) {
+      TenantImages images = new TenantImages(engine, folder.resolve("images"), 1, 15 << 20);
+      Function<String, Image> pull =
+          name ->
+              images.pull(name, Progress.NONE, it -> StackImages.pull(engine.images(), name, it));
+      images.prune(Set.of(pull.apply(first).id()));
+      assertThatThrownBy(() -> pull.apply(second)).hasMessageContaining("too large");
+      assertThat(engine.images().isHere(second)).isFalse();
+      images.prune(Set.of());
+      assertThat(pull.apply(second).size()).isEqualTo(images.used());
+    }
   }
 
   private void assertOthersAnswer() {

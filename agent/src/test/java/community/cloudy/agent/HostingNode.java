@@ -74,14 +74,20 @@ final class HostingNode implements AutoCloseable {
     AppNode.eventually(() -> assertThat(node.folder.resolve("run/cloudy-box.sock")).exists());
   }
 
-  /** Gives it HTTPS, and DokuWiki in the catalogue {@code garden}. */
-  void furnish() throws Exception {
+  /** Gives it HTTPS, and DokuWiki in the catalogue {@code garden}; returns its files. */
+  Map<String, String> furnish(String version) throws Exception {
     node.turnHttpsOn();
     node.cloudy("module config web trusted=true");
     Map<String, String> files = PackagedImages.files(ShippedApps.all().get(new AppId("dokuwiki")));
     PackagedImages.expectPackaged("dokuwiki", files);
     new PackagedImages(node).makeFor(files);
+    files.compute(
+        "app.yaml",
+        (name, text) ->
+            text.replace("disk: 1g", "disk: 64m")
+                .replaceFirst("(?m)^version: .*", "version: '" + version + "'"));
     node.publish("garden", List.of(files));
+    return files;
   }
 
   Process spawnInside(String log, String... command) throws IOException {

@@ -27,6 +27,7 @@ import community.cloudy.agent.api.tenants.TenantGuard;
 import community.cloudy.agent.config.ConfigValue;
 import community.cloudy.agent.health.AddressCheck;
 import community.cloudy.agent.health.Issues;
+import community.cloudy.agent.modules.HostPeople;
 import community.cloudy.agent.modules.ModuleHost;
 import community.cloudy.base.Message;
 import community.cloudy.services.spi.ServiceModule;
@@ -130,7 +131,12 @@ final class Routes {
             CommunityRoutes.revocations(node, blocking, jobs),
             NodeRoutes.of(node, issues, waiting, blocking, jobs),
             ContainerRoutes.of(calls, jobs, streams),
-            StackRoutes.of(calls, jobs, streams, node.modules()),
+            StackRoutes.of(
+                calls,
+                jobs,
+                streams,
+                node.modules(),
+                new HostPeople(node.people(), node.config().auth().ldap())),
             AppRoutes.of(node, calls, jobs),
             PeopleRoutes.of(node, blocking))
         .flatMap(List::stream)

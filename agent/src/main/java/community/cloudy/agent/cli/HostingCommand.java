@@ -13,6 +13,8 @@ import community.cloudy.services.spi.json.Json;
 import community.cloudy.services.spi.settings.Size;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -55,6 +57,15 @@ final class HostingCommand implements Runnable {
     }
   }
 
+  /** Answers for an import. */
+  static final class Answers {
+    @Option(
+        names = "--set",
+        paramLabel = "FIELD=VALUE",
+        description = "Answers a question that only the host's newer version of the app asks.")
+    private Map<String, String> values = new LinkedHashMap<>();
+  }
+
   HostingCommand(Cloudy cloudy) {
     this.cloudy = cloudy;
   }
@@ -75,13 +86,18 @@ final class HostingCommand implements Runnable {
     }
     cloudy.say("The box's owner can read tenants' data, and all containers share one kernel.");
     Table table =
-        cloudy.table(status, "TENANT", "STATE", "MEMORY", "DISK", "UNTIL", "STACKS", "NOTE");
+        cloudy.table(
+            status, "TENANT", "STATE", "MEMORY", "DISK", "IMAGES", "UNTIL", "STACKS", "NOTE");
     for (JsonNode one : status.path("tenants")) {
       table.add(
           one.path("login").asText(),
-          one.path("suspended").asBoolean() ? "suspended" : "active",
+          (one.path("suspended").asBoolean() ? "suspended" : "active")
+              + (one.path("orphaned").asBoolean() ? ", no account" : ""),
           used(one, "memory"),
           used(one, "disk"),
+          Size.text(one.path("images_used").asLong())
+              + " of "
+              + Size.text(one.path("image_limit").asLong()),
           one.path("until").asText("-"),
           Json.joined(one.path("stacks")),
           one.path("note").asText());
@@ -148,6 +164,24 @@ final class HostingCommand implements Runnable {
     body.set("total", quotaJson(memory, cpus, disk));
     compose.ifPresent(it -> body.put("compose", it));
     show(cloudy.client().post(PATH + "/offer", body));
+    cloudy.say("To see which apps fit: cloudy hosting apps");
+  }
+
+  @Command(
+      name = "apps",
+      description = "Lists the apps that tenants can run, and which fit the offer.")
+  void apps() {
+    JsonNode answer = cloudy.client().get(PATH + "/apps");
+    Table table = cloudy.table(answer, "APP", "CATALOGUE", "MEMORY", "DISK", "FITS");
+    for (JsonNode one : answer.path("apps")) {
+      table.add(
+          one.path("id").asText(),
+          one.path("catalogue").asText(),
+          Size.text(one.path("memory").asLong()),
+          Size.text(one.path("disk").asLong()),
+          one.path("fits").asBoolean() ? "yes" : "no");
+    }
+    table.print();
   }
 
   @Command(name = "close", description = "Takes no new tenants; those who are here stay.")
@@ -209,6 +243,39 @@ final class HostingCommand implements Runnable {
     run();
   }
 
+  @Command(
+      name = "hand-over",
+      description = "Gives a tenant's apps, backups and quota to another account.")
+  void handOver(
+      @Parameters(paramLabel = "LOGIN") String login,
+      @Parameters(paramLabel = "TO", description = "The other account's login.") String to) {
+    new FollowedJob(cloudy)
+        .await(cloudy.client().post(tenant(login) + "/hand-over", Json.object().put("to", to)));
+    run();
+  }
+
+  @Command(
+      name = "leave",
+      description = "Gives up your place here, once you have removed your apps.")
+  void leave(
+      @Option(names = "--delete-backups", description = "Also deletes your backups here.")
+          boolean backups) {
+    cloudy.print(
+        cloudy.client().post(PATH + "/leave", Json.object().put("delete_backups", backups)),
+        "You have given up your place here.");
+  }
+
+  @Command(
+      name = "recover",
+      description =
+          "Saves one app from the off-site backup of a box that is gone, for import elsewhere. Needs root, Docker and that box's recovery sheet.")
+  void recover(
+      @Parameters(paramLabel = "STACK") String stack,
+      @Parameters(paramLabel = "FILE") Path file,
+      @Mixin OffSiteExport source) {
+    source.save(cloudy, stack, file);
+  }
+
   private void change(String login, JsonNode body) {
     new FollowedJob(cloudy).await(cloudy.client().post(tenant(login), body));
     run();
@@ -231,11 +298,12 @@ final class HostingCommand implements Runnable {
   void bring(
       @Parameters(paramLabel = "FILE") Path file,
       @Parameters(paramLabel = "NAME", description = NAME) String name,
-      @Option(names = "--take-over", description = TAKE_OVER) boolean takeOver) {
+      @Option(names = "--take-over", description = TAKE_OVER) boolean takeOver,
+      @Mixin Answers answers) {
     StackTransfer transfer = new StackTransfer(cloudy);
     String stack = StackTransfer.nameAt(cloudy.client(), name);
     cloudy.print(
-        transfer.upload(cloudy.client(), file, stack, takeOver),
+        transfer.upload(cloudy.client(), file, stack, takeOver, answers.values),
         "The app runs as the stack " + stack + ".");
   }
 
@@ -258,6 +326,7 @@ final class HostingCommand implements Runnable {
           String login,
       @Option(names = "--name", paramLabel = "NAME", description = NAME) Optional<String> name,
       @Option(names = "--take-over", description = TAKE_OVER) boolean takeOver,
+      @Mixin Answers answers,
       @Mixin PasswordSource password)
       throws IOException {
     ApiClient target =
@@ -274,7 +343,7 @@ final class HostingCommand implements Runnable {
     try {
       String there = StackTransfer.nameAt(target, name.orElse(stack));
       cloudy.print(
-          new StackTransfer(cloudy).move(stack, target, there, takeOver),
+          new StackTransfer(cloudy).move(stack, target, there, takeOver, answers.values),
           "It runs there as %s, and is down here. Once you have checked it: cloudy stack rm %s --data"
               .formatted(there, stack));
     } finally {

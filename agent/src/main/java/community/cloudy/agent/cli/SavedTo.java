@@ -18,6 +18,15 @@ import java.util.Optional;
 record SavedTo(Cloudy cloudy, Path file) {
   /** Writes what is at {@code path} of the API. */
   void download(String path) {
+    write(out -> cloudy.client().download(path, out));
+  }
+
+  /** Writes a file's content. */
+  interface Content {
+    void writeTo(OutputStream out) throws IOException;
+  }
+
+  void write(Content content) {
     try {
       Files.createFile(
           file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
@@ -29,7 +38,7 @@ record SavedTo(Cloudy cloudy, Path file) {
     }
     boolean whole = false;
     try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file))) {
-      cloudy.client().download(path, out);
+      content.writeTo(out);
       out.flush();
       whole = true;
     } catch (UncheckedIOException e) {

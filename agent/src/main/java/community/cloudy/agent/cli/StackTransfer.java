@@ -1,6 +1,7 @@
 package community.cloudy.agent.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.base.Message;
 import community.cloudy.base.SafeFile;
 import community.cloudy.services.spi.cli.CliException;
@@ -12,6 +13,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.Map;
 
 /**
  * Carries a stack between nodes as an exported backup, so that neither node needs to trust the
@@ -43,7 +45,8 @@ record StackTransfer(Cloudy cloudy) {
     new SavedTo(cloudy, file).download(new RequestPath("/v1/backups").at(id) + "/archive");
   }
 
-  JsonNode upload(ApiClient target, Path file, String stack, boolean takeOver) {
+  JsonNode upload(
+      ApiClient target, Path file, String stack, boolean takeOver, Map<String, String> values) {
     try (InputStream in = Files.newInputStream(file)) {
       long offset = 0;
       for (byte[] piece = in.readNBytes(PIECE); piece.length > 0; piece = in.readNBytes(PIECE)) {
@@ -57,20 +60,58 @@ record StackTransfer(Cloudy cloudy) {
     } catch (IOException e) {
       throw new CliException(Cloudy.FAILED, Message.of("not-read", file, e).toString());
     }
-    // Older nodes refuse the field.
-    JsonNode body = takeOver ? Json.object().put("take_over", true) : Json.object();
-    return job(target, path(stack) + "/import", body);
+    // Older nodes refuse these fields.
+    ObjectNode body = takeOver ? Json.object().put("take_over", true) : Json.object();
+    values.forEach((field, value) -> body.withObject("/values").put(field, value));
+    JsonNode job = job(target, path(stack) + "/import", body);
+    StackCommand.printNotes(cloudy, job);
+    return job;
+  }
+
+  /** Throws what the target would refuse the stack for, as far as it can tell without the data. */
+  private void ask(String stack, JsonNode app, ApiClient target, String name, boolean takeOver) {
+    ObjectNode body = Json.object().put("take_over", takeOver);
+    if (app instanceof ObjectNode known) {
+      body.set("app", known.retain("catalogue", "id", "version"));
+    }
+    body.put(
+        "size",
+        cloudy
+            .client()
+            .get(path(stack) + "/data")
+            .path("data")
+            .valueStream()
+            .filter(it -> it.path("saved").asBoolean())
+            .mapToLong(it -> Math.max(0, it.path("size").asLong()))
+            .sum());
+    try {
+      for (JsonNode tenant : cloudy.client().get("/v1/hosting").path("tenants")) {
+        if (tenant.path("stacks").valueStream().anyMatch(it -> it.asText().equals(stack))) {
+          body.set("tenant", tenant.path("login"));
+        }
+      }
+      target.post(path(name) + "/import/check", body);
+    } catch (CliException e) {
+      // An older node lacks the route, and refuses only after the upload.
+      if (!e.is("not-found")) {
+        throw e;
+      }
+    }
   }
 
   /** The stack is down first, so that no write is lost; after a failure it runs here again. */
-  JsonNode move(String stack, ApiClient target, String name, boolean takeOver) throws IOException {
+  JsonNode move(
+      String stack, ApiClient target, String name, boolean takeOver, Map<String, String> values)
+      throws IOException {
     ApiClient source = cloudy.client();
-    boolean wasUp = source.get(path(stack)).path("desired").asText().equals("up");
+    JsonNode shown = source.get(path(stack));
+    ask(stack, shown.path("app"), target, name, takeOver);
+    boolean wasUp = shown.path("desired").asText().equals("up");
     Path folder = Files.createTempDirectory("cloudy-move");
     try {
       job(source, path(stack) + "/down", Json.object());
       download(stack, folder.resolve("app.zip"));
-      return upload(target, folder.resolve("app.zip"), name, takeOver);
+      return upload(target, folder.resolve("app.zip"), name, takeOver, values);
     } catch (CliException e) {
       if (wasUp) {
         startAgain(stack);

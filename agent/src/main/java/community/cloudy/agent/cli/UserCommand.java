@@ -251,6 +251,9 @@ final class UserCommand implements Runnable {
     JsonNode all = cloudy.client().get(ACCOUNTS);
     JsonNode user = cloudy.client().delete(path(name));
     cloudy.print(user, login(user) + " is gone." + namesakes(all, user));
+    if (user.has("hosting")) {
+      cloudy.say(user.path("hosting").asText());
+    }
   }
 
   @Command(

@@ -20,6 +20,7 @@ import community.cloudy.containers.apps.Reach;
 import community.cloudy.containers.apps.RunningApps;
 import community.cloudy.containers.apps.ShippedApps;
 import community.cloudy.containers.apps.StickApps;
+import community.cloudy.containers.apps.TenantApps;
 import community.cloudy.containers.apps.WebSource;
 import community.cloudy.containers.backup.Backups;
 import community.cloudy.containers.backup.DiskFloor;
@@ -68,6 +69,7 @@ public final class AppsHost implements AutoCloseable {
   private final Map<String, Issue> staleStores = new ConcurrentSkipListMap<>();
   private final StickApps sticks;
   private final AppShelf shelf;
+  private final TenantApps tenantApps;
   private final AppInstaller installer;
   private final RunningApps running;
   private final Stacks stacks;
@@ -81,6 +83,7 @@ public final class AppsHost implements AutoCloseable {
 
   private AppsHost(
       AppsConfig config,
+      long defaultMemory,
       Engine engine,
       Stacks stacks,
       Path state,
@@ -105,6 +108,7 @@ public final class AppsHost implements AutoCloseable {
                     .map(disk -> Path.of(disk.folder()))
                     .toList());
     shelf = new AppShelf(ShippedApps::all, catalogues, stores.and(sticks), clock);
+    tenantApps = new TenantApps(shelf, defaultMemory);
     floor = new DiskFloor(config.keepFree());
     this.stacks = stacks;
     running = new RunningApps(engine, this::door, () -> address.get().getHostAddress());
@@ -155,7 +159,9 @@ public final class AppsHost implements AutoCloseable {
       Supplier<InetAddress> address,
       InstantSource clock,
       RandomGenerator random) {
-    AppsHost host = new AppsHost(config.apps(), engine, stacks, state, address, clock, random);
+    AppsHost host =
+        new AppsHost(
+            config.apps(), config.limits().memory(), engine, stacks, state, address, clock, random);
     host.schedules.followOperations();
     var unused =
         Recurring.begin(
@@ -239,6 +245,11 @@ public final class AppsHost implements AutoCloseable {
   /** Returns what can be installed. */
   public AppShelf shelf() {
     return shelf;
+  }
+
+  /** Returns what of it tenants can run. */
+  public TenantApps forTenants() {
+    return tenantApps;
   }
 
   /** Returns the signed catalogues. */

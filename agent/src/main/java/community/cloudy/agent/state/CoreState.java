@@ -80,6 +80,7 @@ final class CoreState {
           cache("images.json", JSON),
           cache("stacks/.state/backups.evicted", JSON),
           cache("stacks/.state/backups.images", JSON),
+          cache("stacks/.state/tenants.images", JSON),
           cache("stacks/.state/no.env", UNCHECKED),
           cache(Inventory.WORK, UNCHECKED).notSaved(),
           data("backups"),

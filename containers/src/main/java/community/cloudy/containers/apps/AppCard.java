@@ -59,6 +59,23 @@ public record AppCard(
     return List.of(plain(text).strip().split("\\s+")).stream().allMatch(known::contains);
   }
 
+  /** Returns it with another figure for its memory. */
+  public AppCard withMemory(long bytes) {
+    return new AppCard(
+        catalogue,
+        id,
+        version,
+        title,
+        tagline,
+        category,
+        architectures,
+        bytes,
+        disk,
+        multiInstance,
+        icon,
+        asks);
+  }
+
   private static String plain(String text) {
     return Identifiers.plain(text).toLowerCase(Locale.ROOT);
   }

@@ -113,15 +113,7 @@ record AppChanges(
       // A step migrates the data only by running.
       throw new StackException(Code.CONFLICT, Message.of("app-not-running", stack));
     }
-    return steps.stream()
-        .map(
-            step ->
-                new AppShelf.Offer(
-                    offer.catalogue(),
-                    offer.folder().at(step),
-                    offer.app().atStep(step.version()),
-                    offer.notes()))
-        .toList();
+    return steps.stream().map(offer::at).toList();
   }
 
   /**

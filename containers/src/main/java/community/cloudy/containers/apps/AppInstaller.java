@@ -72,6 +72,11 @@ public final class AppInstaller {
     upgrades = new AppUpgrades(changes, shelf);
   }
 
+  /** Returns what runs the data of {@code app} with {@code template}. */
+  public AppImport importing(String stack, ImportedApp app, AppShelf.Offer template) {
+    return new AppImport(changes, upgrades, stack, app, template);
+  }
+
   /** Returns what looks after updates of several steps. */
   public AppUpgrades upgrades() {
     return upgrades;

@@ -51,6 +51,10 @@ public final class AppShelf {
       notes = List.copyOf(notes);
     }
 
+    Offer at(AppContract.Step step) {
+      return new Offer(catalogue, folder.at(step), app.atStep(step.version()), notes);
+    }
+
     /** Returns one of our own format. */
     public static Offer of(String catalogue, AppFolder folder) {
       return new Offer(catalogue, folder, folder.app(), List.of());

@@ -5,6 +5,7 @@ import community.cloudy.base.RefusedException.Code;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.access.AccessRule;
 import community.cloudy.containers.access.StackAccess;
+import community.cloudy.containers.apps.ImportedApp;
 import community.cloudy.containers.backup.archive.Archive;
 import community.cloudy.containers.backup.restore.Restoring;
 import community.cloudy.containers.data.Place;
@@ -14,16 +15,21 @@ import community.cloudy.containers.stacks.Stacks;
 import community.cloudy.containers.stacks.Uploads;
 import community.cloudy.containers.tenants.Tenant;
 import community.cloudy.settings.Identifiers;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
 
 /**
  * Makes a new stack of a backup that was exported on another node, and is uploaded in pieces.
@@ -35,15 +41,68 @@ public record ArchiveImport(Engine engine, Stacks stacks, DiskFloor floor) {
   /** Once an upload is renamed, no piece may change what was verified. */
   private static final Object WRITING = new Object();
 
+  /**
+   * How an export is fitted to this node.
+   *
+   * @param template gives the files that replace the export's own, if any do
+   * @param rule gives a site's rule here for the one that it had
+   */
+  public record Adaptation(
+      Function<StackFiles, Optional<StackFiles>> template, UnaryOperator<AccessRule> rule) {}
+
+  /** Refuses a name that is taken, or more bytes than its tenant's disk has. */
+  public void check(String stack, long bytes) {
+    if (stacks.list().stream().anyMatch(it -> it.name().equals(stack))) {
+      throw new BackupException(Code.EXISTS, Message.of("stack-exists", stack));
+    }
+    stacks.tenancy().owner(stack).ifPresent(it -> requireFit(it, bytes));
+  }
+
+  /**
+   * Returns the stack's files, unverified, if an export begins with all of them in {@code head}.
+   */
+  public static Optional<Map<String, byte[]>> filesIn(byte[] head) {
+    Map<String, byte[]> files = new TreeMap<>();
+    int left = StackFiles.MAX_FILE;
+    try (ZipInputStream zip = new ZipInputStream(new ByteArrayInputStream(head))) {
+      for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+        if (!entry.getName().startsWith(Manifest.FILES)) {
+          return Optional.of(files).filter(it -> !it.isEmpty());
+        }
+        byte[] content = zip.readNBytes(left);
+        left -= content.length + 1024;
+        if (left <= 0) {
+          break;
+        }
+        files.put(entry.getName().substring(Manifest.FILES.length()), content);
+      }
+      return Optional.empty();
+    } catch (IOException | IllegalArgumentException e) {
+      // The whole upload is checked later.
+      return Optional.empty();
+    }
+  }
+
   /** A tenant has one upload at a time, so that their quota bounds it. */
   private Path upload(String stack) {
-    String key =
-        stacks
-            .tenancy()
-            .owner(stack)
-            .map(it -> "tenant." + it.number())
-            .orElseGet(() -> Identifiers.of(stack, 40));
-    return stacks.work().resolve(key + ".import.upload");
+    return stacks
+        .tenancy()
+        .owner(stack)
+        .map(this::upload)
+        .orElseGet(() -> stacks.work().resolve(Identifiers.of(stack, 40) + ".import.upload"));
+  }
+
+  private Path upload(Tenant tenant) {
+    return stacks.work().resolve("tenant." + tenant.number() + ".import.upload");
+  }
+
+  /** Deletes an upload that a tenant has not finished. */
+  public void discard(Tenant tenant) {
+    try {
+      Files.deleteIfExists(upload(tenant));
+    } catch (IOException e) {
+      throw Shelf.failed(Message.of("action-remove-partial-backups"), e);
+    }
   }
 
   /** Takes a piece in place of all from {@code offset} on, and returns how many bytes have come. */
@@ -67,7 +126,8 @@ public record ArchiveImport(Engine engine, Stacks stacks, DiskFloor floor) {
    *
    * @param takeOver whether an admin makes a tenant's export a stack of the node's own
    */
-  public void restore(String stack, boolean takeOver, String by, Progress progress) {
+  public void restore(
+      String stack, boolean takeOver, Adaptation adaptation, String by, Progress progress) {
     stacks.tenancy().requireCreator(stack, by);
     Path file = stacks.work().resolve(UUID.randomUUID() + ".upload");
     try {
@@ -79,7 +139,7 @@ public record ArchiveImport(Engine engine, Stacks stacks, DiskFloor floor) {
         if (stacks.tenancy().owner(stack).isEmpty()) {
           new Ownership(stacks).check(uploaded.manifest(), stack, takeOver);
         }
-        restore(uploaded.describedBy(adapted(uploaded.manifest(), stack)), stack, by, progress);
+        restore(uploaded, stack, adaptation, by, progress);
       } finally {
         Files.deleteIfExists(file);
       }
@@ -90,28 +150,33 @@ public record ArchiveImport(Engine engine, Stacks stacks, DiskFloor floor) {
     }
   }
 
-  private void restore(Archive archive, String stack, String by, Progress progress)
+  private void restore(
+      Archive uploaded, String stack, Adaptation adaptation, String by, Progress progress)
       throws IOException {
+    Archive archive = uploaded.describedBy(adapted(uploaded.manifest(), stack, adaptation.rule()));
+    check(stack, 0);
     Optional<Tenant> tenant = stacks.tenancy().owner(stack);
+    tenant.ifPresent(it -> checkContent(it, archive.manifest()));
+    archive.verify(progress);
+    Restoring restoring = new Restoring(engine, stacks, floor, archive, stack, true, progress);
     if (tenant.isPresent()) {
-      check(tenant.get(), archive);
+      Optional<StackFiles> template = adaptation.template().apply(archive.files());
+      if (template.isPresent() && !archive.manifest().composeFile().equals(StackFiles.COMPOSE)) {
+        throw ImportedApp.notInCatalogue();
+      }
+      template.ifPresent(restoring::runWith);
     }
     boolean unused =
         stacks.alone(
             stack,
             () -> {
-              if (stacks.list().stream().anyMatch(it -> it.name().equals(stack))) {
-                throw new BackupException(Code.EXISTS, Message.of("stack-exists", stack));
-              }
-              archive.verify(progress);
-              new Restoring(engine, stacks, floor, archive, stack, true, progress)
-                  .create(false, by, left -> Optional.empty());
+              check(stack, 0);
+              restoring.create(false, by, left -> Optional.empty());
               return true;
             });
   }
 
-  private void check(Tenant tenant, Archive archive) throws IOException {
-    Manifest manifest = archive.manifest();
+  private static void checkContent(Tenant tenant, Manifest manifest) {
     manifest.parts().forEach(it -> requireFit(tenant, it.size()));
     requireFit(tenant, manifest.size());
     if (manifest.files().stream().mapToLong(Manifest.Part::size).sum() > MAX_FILES_BYTES
@@ -119,24 +184,17 @@ public record ArchiveImport(Engine engine, Stacks stacks, DiskFloor floor) {
             .anyMatch(it -> !it.shared().isEmpty() || it.volume().equals(Place.STACK_FOLDER))) {
       throw new BackupException(Code.UNFIT, Message.of("tenant-import-folders"));
     }
-    if (!stacks.tenancy().offer().compose()) {
-      Map<String, byte[]> files = archive.files().content();
-      Map<String, byte[]> original = stacks.tenancy().host().catalogue().apply(files);
-      if (!manifest.composeFile().equals(StackFiles.COMPOSE)
-          || original.isEmpty()
-          || !original.entrySet().stream()
-              .allMatch(it -> Arrays.equals(it.getValue(), files.get(it.getKey())))) {
-        throw new BackupException(Code.FORBIDDEN, Message.of("tenant-import-catalogue"));
-      }
-    }
   }
 
   /**
    * Nothing in a stranger's manifest may refer to a stack, a volume or a disk here, nor in a
    * tenant's name an image.
    */
-  private Manifest adapted(Manifest from, String stack) {
-    StackAccess access = from.access().orElseGet(() -> StackAccess.of(AccessRule.CLOSED));
+  private Manifest adapted(Manifest from, String stack, UnaryOperator<AccessRule> rule) {
+    StackAccess access =
+        from.access()
+            .orElseGet(() -> StackAccess.of(AccessRule.CLOSED))
+            .map((service, site) -> site.with(rule.apply(site.rule())));
     return new Manifest(
         stack,
         from.made(),

@@ -75,6 +75,7 @@ public final class Backups {
   private final Coverage coverage;
   private final Integrity integrity;
   private final UpdateUndo undo;
+  private final TenantBackups tenants;
   private final Engine engine;
   private final Stacks stacks;
   private final DiskFloor floor;
@@ -105,6 +106,7 @@ public final class Backups {
     integrity = new Integrity(folder, repository, shelf);
     disk = new BackupDisk(folder, stacks.work().resolveSibling("backups.disk"));
     undo = new UpdateUndo(this, engine, stacks);
+    tenants = new TenantBackups(this, repository, stacks);
     stacks.forBackups().undoBy(undo);
   }
 
@@ -151,6 +153,11 @@ public final class Backups {
   /** Returns what makes stacks of uploaded archives. */
   public ArchiveImport imports() {
     return new ArchiveImport(engine, stacks, floor);
+  }
+
+  /** Returns what limits the backups of tenants. */
+  public TenantBackups tenants() {
+    return tenants;
   }
 
   public Opened open(String id) {
@@ -208,11 +215,14 @@ public final class Backups {
    * @throws BackupException if it cannot be; then there is no new archive, and the stack goes on
    */
   public SavedStack create(String stack, String reason, Progress progress) {
-    return stacks
-        .forBackups()
-        .backUp(
-            stack,
-            () -> saveSurveyed(stack, reason, stacks.files(stack), List.of(), true, progress));
+    SavedStack made =
+        stacks
+            .forBackups()
+            .backUp(
+                stack,
+                () -> saveSurveyed(stack, reason, stacks.files(stack), List.of(), true, progress));
+    tenants.trim(made, progress);
+    return made;
   }
 
   /**
@@ -688,6 +698,7 @@ public final class Backups {
    * @throws BackupException if it cannot be read; part of it may be written by then
    */
   public void export(String id, OutputStream out, Progress progress) throws IOException {
+    Runnable end = tenants.beginExport(id);
     try (Opened backup = shelf.open(id)) {
       if (backup instanceof Night night) {
         ZipParts zip = new ZipParts(out);
@@ -695,6 +706,8 @@ public final class Backups {
       } else {
         Files.copy(shelf.path(id), out);
       }
+    } finally {
+      end.run();
     }
   }
 

@@ -1,9 +1,15 @@
 package community.cloudy.containers.backup;
 
 import community.cloudy.base.SafeFile;
+import community.cloudy.containers.Progress;
+import community.cloudy.containers.backup.archive.ZipParts;
+import community.cloudy.containers.backup.repository.Laid;
+import community.cloudy.containers.backup.repository.Night;
 import community.cloudy.containers.backup.repository.Origin;
 import community.cloudy.containers.backup.repository.Repository;
+import community.cloudy.containers.engine.Engine;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributeView;
@@ -104,6 +110,18 @@ public final class FetchedBackups {
     own(like, tree(restic.resolveSibling("notes")));
     own(like, Stream.of(restic.resolveSibling("reading.json")).filter(Files::exists).toList());
     return saved;
+  }
+
+  /**
+   * Writes a backup that was taken into a folder of its own as an archive; the engine unpacks it
+   * there.
+   */
+  public void export(String id, Engine engine, OutputStream out) throws IOException {
+    Repository repository = repository(folder.resolve(REPOSITORY));
+    try (Night night = new Night(repository, repository.find(id).orElseThrow())) {
+      ZipParts zip = new ZipParts(out);
+      zip.end(new Laid(night, repository, floor, engine, folder).write(zip, Progress.NONE));
+    }
   }
 
   private static List<Path> tree(Path root) throws IOException {

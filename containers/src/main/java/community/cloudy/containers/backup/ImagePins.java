@@ -48,14 +48,14 @@ public record ImagePins(Engine engine, Stacks stacks) {
    * no way to their data.
    */
   public List<ImagePin> obtain(
-      Manifest backup, OwnImages.Loaded loaded, boolean trial, Progress progress) {
+      String stack, Manifest backup, OwnImages.Loaded loaded, boolean trial, Progress progress) {
     ImageApi images = engine.images();
     List<ImagePin> pins = new ArrayList<>();
     for (ImagePin pin : backup.pins()) {
       try {
         Optional.ofNullable(loaded.ids().get(pin.id()))
             .map(id -> pin.at(images, id))
-            .or(() -> pin.obtain(images, progress))
+            .or(() -> stacks.pinnedImages().obtain(stack, pin, progress))
             .ifPresent(pins::add);
       } catch (StackException e) {
         // Its owner has to make such an image for each architecture.

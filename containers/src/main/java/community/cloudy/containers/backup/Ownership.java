@@ -7,6 +7,7 @@ import community.cloudy.containers.access.StackAccess;
 import community.cloudy.containers.stacks.Stacks;
 import community.cloudy.containers.tenants.Tenancy;
 import community.cloudy.containers.tenants.Tenant;
+import community.cloudy.settings.Identifiers;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -39,10 +40,14 @@ public record Ownership(Tenancy tenancy, Predicate<String> keeps) {
    */
   public void check(Manifest backup, String stack, boolean takeOver) {
     String target = tenant(stack);
-    if (takeOver || backup.reason().equals(Manifest.REPLICA)) {
+    // A replica's name is another node's, so only its manifest can tell.
+    if (takeOver
+        || (backup.reason().equals(Manifest.REPLICA) && backup.tenant().orElse("").isEmpty())) {
       tenancy.requireOwn(stack);
     } else if (!target.isEmpty()) {
-      if (!target.equals(tenant(backup.stack())) || !target.equals(named(backup))) {
+      if (!target.equals(tenant(backup.stack()))
+          || !tenancy.get(target).isOrWas(named(backup))
+          || backup.reason().equals(Manifest.REPLICA)) {
         tenancy.requireOwn(stack);
       }
     } else if (mayBeTenants(backup)) {
@@ -52,6 +57,17 @@ public record Ownership(Tenancy tenancy, Predicate<String> keeps) {
               ? Message.of("tenant-backup-doubt", backup.stack())
               : Message.of("tenant-backup", backup.stack(), Printable.of(named(backup))));
     }
+  }
+
+  /**
+   * Returns the id under which another node's replica is kept: a tenant reads all backups under
+   * their names.
+   */
+  public String idOfReplica(String id) {
+    return SavedStack.stackOf(id)
+        .filter(stack -> tenancy.owner(stack).isPresent())
+        .map(stack -> Identifiers.of("cloudy-" + stack, 40) + id.substring(stack.length()))
+        .orElse(id);
   }
 
   /** Tells whether a backup is a tenant's, or is too old to say and looks like one. */

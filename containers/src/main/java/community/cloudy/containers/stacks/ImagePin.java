@@ -9,6 +9,7 @@ import community.cloudy.containers.engine.ImageApi;
 import community.cloudy.containers.engine.ImageReference;
 import community.cloudy.containers.stacks.deploy.StackImages;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -77,12 +78,17 @@ public record ImagePin(
    * @throws StackException if nobody has it for this machine
    */
   public Optional<ImagePin> obtain(ImageApi images, Progress progress) {
+    return obtainBy(images, wanted -> StackImages.get(images, wanted, progress));
+  }
+
+  /** Does the same with {@code get}, which finds or pulls an image by its name. */
+  public Optional<ImagePin> obtainBy(ImageApi images, Function<String, Image> get) {
     if (!isForeign(images) && images.isHere(id)) {
       return Optional.of(this);
     } else if (built) {
       return Optional.empty();
     }
-    Image got = fetch(images, progress);
+    Image got = fetch(get);
     if (isForeign(images)
         ? digest.isEmpty() || !got.architecture().equals(images.machine())
         : digest.isEmpty() && !got.id().equals(id)) {
@@ -94,9 +100,9 @@ public record ImagePin(
     return Optional.of(at(images, got.id()));
   }
 
-  private Image fetch(ImageApi images, Progress progress) {
+  private Image fetch(Function<String, Image> get) {
     try {
-      return StackImages.get(images, source().orElse(name), progress);
+      return get.apply(source().orElse(name));
     } catch (EngineException e) {
       if (StackImages.isRegistrys(e)) {
         throw new StackException(Code.FAILED, Message.from(e), e);

@@ -54,7 +54,7 @@ public final class PinnedImages {
     for (String name : store.names()) {
       StackStore.ifReadable(() -> store.journal(name))
           .filter(it -> !it.up() && it.applied() != 0)
-          .flatMap(it -> StackStore.ifReadable(() -> ids(name, it.applied())))
+          .flatMap(it -> StackStore.ifReadable(() -> ids(store, name, it.applied())))
           .filter(Set::isEmpty)
           .ifPresent(any -> stacks.controllers().of(name).ifFree(versions(name)::adopt));
     }
@@ -62,30 +62,40 @@ public final class PinnedImages {
 
   /** Returns the ids that must stay: of applied versions, of updates, and of the images before. */
   public Set<String> needed() {
+    return neededIn(store);
+  }
+
+  /** Returns the same for the stacks of {@code store}. */
+  public static Set<String> neededIn(StackStore store) {
     Set<String> ids = new HashSet<>();
     store
         .names()
-        .forEach(name -> store.unlessGone(name, () -> needed(name)).ifPresent(ids::addAll));
+        .forEach(name -> store.unlessGone(name, () -> needed(store, name)).ifPresent(ids::addAll));
     return ids;
   }
 
-  private Set<String> needed(String name) {
+  private static Set<String> needed(StackStore store, String name) {
     StackRecord record = store.journal(name).state();
-    Set<String> ids = ids(name, record.applied());
+    Set<String> ids = ids(store, name, record.applied());
     store.versions(name).list().stream()
         .filter(it -> it.outcome().equals("applied"))
-        .map(it -> ids(name, it.number()))
+        .map(it -> ids(store, name, it.number()))
         .filter(it -> !ids.containsAll(it))
         .reduce((older, newer) -> newer)
         .ifPresent(ids::addAll);
-    ids.addAll(ids(name, record.intended()));
+    ids.addAll(ids(store, name, record.intended()));
     return ids;
   }
 
-  private Set<String> ids(String name, int version) {
+  private static Set<String> ids(StackStore store, String name, int version) {
     return store.versions(name).images(version).stream()
         .map(ImagePin::id)
         .collect(Collectors.toCollection(HashSet::new));
+  }
+
+  /** Gets a pinned image for a stack, which need not exist yet. */
+  public Optional<ImagePin> obtain(String name, ImagePin pin, Progress progress) {
+    return versions(name).pulls().obtain(pin, progress);
   }
 
   /** Pulls a stack's tags again; its version keeps its images. */
@@ -98,7 +108,7 @@ public final class PinnedImages {
           versions.adopt();
           for (String image :
               StackImages.of(versions.model(AppliedStacks.applied(name, store.journal(name))))) {
-            Image unused = StackImages.pull(versions.images(), image, progress);
+            Image unused = versions.pulls().pull(image, progress);
             versions.keepDisplaced();
           }
         });
@@ -162,7 +172,7 @@ public final class PinnedImages {
     ImageApi images = versions(name).images();
     Instant created = images.inspect(other.id()).created();
     return store.versions(name).numbers().stream()
-            .noneMatch(it -> ids(name, it).contains(other.id()))
+            .noneMatch(it -> ids(store, name, it).contains(other.id()))
         && images.find(pin.id()).filter(it -> !it.created().isAfter(created)).isPresent();
   }
 

@@ -22,4 +22,14 @@ public record Quota(long memory, long millicpus, long disk) {
         0,
         Math.min(memory / share.memory, Math.min(millicpus / share.millicpus, disk / share.disk)));
   }
+
+  /** Returns the bytes that a tenant's backups may take on the owner's disk. */
+  public long backupLimit() {
+    return 3 * disk;
+  }
+
+  /** Returns the same for images: an update needs the last, the present and the next version. */
+  public long imageLimit() {
+    return Math.max(2L << 30, 3 * disk);
+  }
 }

@@ -5,6 +5,7 @@ import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException.Code;
 import community.cloudy.base.state.StateFile;
 import community.cloudy.base.state.StateFormat;
+import community.cloudy.containers.engine.Engine;
 import community.cloudy.settings.Identifiers;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -242,6 +243,31 @@ public final class Tenancy {
   public synchronized void remove(String login) {
     host().isolation().remove(get(login).number());
     change(login, it -> it.with(it.quota(), Tenant.State.REMOVED, "", it.note()));
+  }
+
+  /** Gives a tenant's stacks, backups, disk and terms to a login that never had a place here. */
+  public synchronized void handOver(String login, String to) {
+    if (find(to).isPresent()) {
+      throw new TenantException(Code.CONFLICT, Message.of("tenant-has-place", to));
+    }
+    put(get(login).handedTo(to));
+  }
+
+  /** Returns what limits the images that are pulled for a tenant. */
+  public TenantImages images(Engine engine, Tenant tenant) {
+    return new TenantImages(
+        engine,
+        file.path().resolveSibling("tenants.images"),
+        tenant.number(),
+        tenant.quota().imageLimit());
+  }
+
+  /** Tells whether a stack's tenant is suspended or past their notice, and still has their disk. */
+  public boolean isSuspended(String stack) {
+    return owner(stack)
+        .filter(it -> it.state() != Tenant.State.REMOVED)
+        .flatMap(it -> it.hold(today()))
+        .isPresent();
   }
 
   /** Changes a tenant; refuses to promise more than is offered in all. */

@@ -1,10 +1,14 @@
 package community.cloudy.containers.tenants;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import community.cloudy.base.Message;
 import java.time.LocalDate;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A person who runs stacks on this node.
@@ -16,6 +20,7 @@ import java.util.Optional;
  * @param note from the owner
  * @param stacks every name that they have used, with the node-wide number of its ports and bridge.
  *     A name is never released, because a backup or a waiting job may still refer to it.
+ * @param former the logins that had this hosting before it was handed over; backups name them
  */
 public record Tenant(
     int number,
@@ -25,7 +30,8 @@ public record Tenant(
     State state,
     String until,
     String note,
-    Map<String, Integer> stacks) {
+    Map<String, Integer> stacks,
+    @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> former) {
   /** Whether their stacks may run. */
   public enum State {
     /** They may. */
@@ -36,14 +42,38 @@ public record Tenant(
     REMOVED
   }
 
-  /** Copies the map. */
+  /** Copies the collections. */
   public Tenant {
     stacks = Map.copyOf(stacks);
+    former = List.copyOf(former);
+  }
+
+  /** Makes one whose hosting was never handed over. */
+  public Tenant(
+      int number,
+      String login,
+      String prefix,
+      Quota quota,
+      State state,
+      String until,
+      String note,
+      Map<String, Integer> stacks) {
+    this(number, login, prefix, quota, state, until, note, stacks, List.of());
+  }
+
+  Tenant handedTo(String next) {
+    List<String> before = Stream.concat(former.stream(), Stream.of(login)).distinct().toList();
+    return new Tenant(number, next, prefix, quota, state, until, note, stacks, before);
+  }
+
+  /** Tells whether this hosting is or was that login's. */
+  public boolean isOrWas(String other) {
+    return login.equals(other) || former.contains(other);
   }
 
   /** Returns them with other terms. */
   public Tenant with(Quota share, State next, String lastDay, String words) {
-    return new Tenant(number, login, prefix, share, next, lastDay, words, stacks);
+    return new Tenant(number, login, prefix, share, next, lastDay, words, stacks, former);
   }
 
   /** Returns them in another state. */
@@ -54,7 +84,7 @@ public record Tenant(
   Tenant withStack(String name, int slot) {
     Map<String, Integer> more = new HashMap<>(stacks);
     more.put(name, slot);
-    return new Tenant(number, login, prefix, quota, state, until, note, more);
+    return new Tenant(number, login, prefix, quota, state, until, note, more, former);
   }
 
   /** Tells whether the day of their notice has come. */
@@ -67,6 +97,10 @@ public record Tenant(
     if (hasEnded(today)) {
       return Optional.of(Message.of("tenant-ended", until));
     }
-    return state == State.ACTIVE ? Optional.empty() : Optional.of(Message.of("tenant-suspended"));
+    return switch (state) {
+      case ACTIVE -> Optional.empty();
+      case SUSPENDED -> Optional.of(Message.of("tenant-suspended"));
+      case REMOVED -> Optional.of(Message.of("tenant-removed"));
+    };
   }
 }

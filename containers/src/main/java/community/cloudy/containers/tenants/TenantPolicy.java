@@ -76,9 +76,16 @@ public record TenantPolicy(Tenant tenant, String stack, Yaml.Fields model) {
     return names().stream().mapToLong(it -> memory(service(it))).sum();
   }
 
-  /** Docker takes 0 for no limit. */
   private static long memory(Yaml.Fields service) {
-    return Math.max(MIN_MEMORY, Quantity.bytes(service.text("mem_limit").orElse("")).orElse(0));
+    return memoryOf(service.text("mem_limit").orElse(""));
+  }
+
+  /**
+   * Returns the bytes that a container with that {@code mem_limit} gets; Docker takes 0 for no
+   * limit.
+   */
+  public static long memoryOf(String limit) {
+    return Math.max(MIN_MEMORY, Quantity.bytes(limit).orElse(0));
   }
 
   /** Returns what a tenant may not have. */

@@ -93,7 +93,8 @@ public record TenantSandbox(Engine engine, Tenancy tenancy, Tenant tenant, Strin
     return container.hostConfig().get(name) instanceof Number number ? number.longValue() : 0;
   }
 
-  private void requireRoom(long wanted) {
+  /** Refuses unless the stack may have so many bytes of memory beside the tenant's others. */
+  public void requireRoom(long wanted) {
     Map<String, Long> others = memory(engine, tenant);
     others.remove(stack);
     long left = tenant.quota().memory() - others.values().stream().mapToLong(Long::longValue).sum();

@@ -98,6 +98,32 @@ final class OwnershipTest {
   }
 
   @Test
+  void backupsFollowAHandOver() {
+    host.tenancy().handOver("pau", "neus");
+    host.check(named("pau-wiki", "pau"), "pau-wiki", false);
+    assertThatThrownBy(() -> host.check(named("pau-wiki", "joan"), "pau-wiki", false))
+        .hasMessageContaining("belongs to a tenant");
+  }
+
+  @Test
+  void aReplicaThatNamesATenantRunsNowhere() {
+    String text = new String(named("pau-wiki", "pau").write(), StandardCharsets.UTF_8);
+    Manifest replica =
+        Manifest.read(text.replace("asked", Manifest.REPLICA).getBytes(StandardCharsets.UTF_8));
+    for (Ownership node : List.of(host, newBox)) {
+      assertThatThrownBy(() -> node.check(replica, "pau-wiki", false))
+          .hasMessageContaining("tenant");
+    }
+  }
+
+  @Test
+  void aNeighboursReplicaIsNotKeptUnderATenantsName() {
+    String id = "pau-wiki_20270110T030000Z";
+    assertThat(host.idOfReplica(id)).isEqualTo("cloudy-" + id);
+    assertThat(newBox.idOfReplica(id)).isEqualTo(id);
+  }
+
+  @Test
   void anOlderBackupIsKnownByItsDiskOrElseByItsPorts() {
     String volume = "/cloudy-data/joan-wiki.0/joan-wiki_data";
     assertThat(newBox.mayBeTenants(older("joan-wiki", 0, "/var/lib/cloudy-tenants/2" + volume)))

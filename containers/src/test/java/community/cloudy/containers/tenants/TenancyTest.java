@@ -112,4 +112,16 @@ final class TenancyTest {
     assertThat(tenancy.hold("maria-wiki").map(Message::code)).contains("tenant-ended");
     assertThat(tenancy.hold("wiki")).isEmpty();
   }
+
+  @Test
+  void aPlaceIsHandedOnlyToSomebodyWithoutOne() {
+    List.of("maria", "joan").forEach(it -> tenancy.enrol(it, Set.of()));
+    tenancy.claim("maria", "maria-wiki", Set.of());
+    assertThatThrownBy(() -> tenancy.handOver("maria", "joan")).hasMessageContaining("had a place");
+    tenancy.handOver("maria", "neus");
+    Tenancy read = new Tenancy(folder.resolve("tenants.json"));
+    assertThat(read.owner("maria-wiki").map(Tenant::login)).contains("neus");
+    assertThat(read.get("neus").former()).containsExactly("maria");
+    assertThat(read.find("maria")).isEmpty();
+  }
 }

@@ -4,6 +4,7 @@ import community.cloudy.agent.api.call.ApiException;
 import community.cloudy.agent.api.call.DashboardUrl;
 import community.cloudy.agent.api.call.Node;
 import community.cloudy.agent.api.call.ProblemCode;
+import community.cloudy.agent.api.tenants.TenantView;
 import community.cloudy.agent.community.HostingOffers;
 import community.cloudy.agent.containers.ContainerHost;
 import community.cloudy.agent.timing.Recurring;
@@ -169,6 +170,24 @@ public record Hosting(Node node, ContainerHost host) {
         : 0;
   }
 
+  /** Tells whether somebody can log in as that tenant. */
+  boolean hasAccount(String login) {
+    return new TenantView(node, login).hasTenantAccount();
+  }
+
+  /** Says so if a login has a place here that nobody can use. */
+  public Optional<Message> orphaned(String login) {
+    return tenancy()
+        .find(login)
+        .filter(it -> it.state() != Tenant.State.REMOVED && !hasAccount(login))
+        .map(
+            it ->
+                Message.of(
+                    "tenant-orphaned",
+                    login,
+                    stacks(it).isEmpty() ? "0" : String.join(", ", stacks(it))));
+  }
+
   /** Returns what the owner must act on. */
   public List<Issue> issues() {
     Instant now = node.clock().instant();
@@ -183,6 +202,9 @@ public record Hosting(Node node, ContainerHost host) {
                 "tenant " + tenant.login(),
                 Message.of("tenant-removable", tenant.until(), tenant.login()),
                 now));
+      } else {
+        orphaned(tenant.login())
+            .ifPresent(why -> issues.add(Issue.warning("tenant " + tenant.login(), why, now)));
       }
     }
     return issues;

@@ -1,9 +1,11 @@
 package community.cloudy.agent.api.hosting;
 
+import community.cloudy.agent.api.call.ApiException;
 import community.cloudy.agent.api.call.Blocking;
 import community.cloudy.agent.api.call.Call;
 import community.cloudy.agent.api.call.Caller;
 import community.cloudy.agent.api.call.Node;
+import community.cloudy.agent.api.call.ProblemCode;
 import community.cloudy.agent.api.call.Reply;
 import community.cloudy.agent.api.call.Route;
 import community.cloudy.agent.api.containers.EngineCalls;
@@ -15,6 +17,9 @@ import community.cloudy.auth.AccountNames;
 import community.cloudy.auth.Role;
 import community.cloudy.base.Message;
 import community.cloudy.containers.Progress;
+import community.cloudy.containers.apps.AppCard;
+import community.cloudy.containers.apps.Language;
+import community.cloudy.containers.apps.TenantApps;
 import community.cloudy.containers.tenants.HostingOffer;
 import community.cloudy.containers.tenants.Quota;
 import community.cloudy.containers.tenants.Tenancy;
@@ -24,6 +29,7 @@ import community.cloudy.services.spi.json.Flat;
 import community.cloudy.services.spi.json.Sentence;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -43,6 +49,10 @@ public record HostingEndpoint(Node node, Blocking blocking, Jobs jobs) {
       Quota quota,
       @Doc("Bytes that their containers may use together.") long memoryUsed,
       @Doc("Bytes.") long diskUsed,
+      @Doc("Bytes of the images that were pulled for them.") long imagesUsed,
+      @Doc("Bytes.") long imageLimit,
+      @Doc("Bytes.") long backupLimit,
+      @Doc("Whether their account is removed or locked.") boolean orphaned,
       boolean suspended,
       @Doc("The day on which hosting ends.") Optional<String> until,
       @Doc("From the owner.") String note,
@@ -53,6 +63,25 @@ public record HostingEndpoint(Node node, Blocking blocking, Jobs jobs) {
       Optional<QuotaChange> total,
       @Doc("What each new tenant gets.") Optional<QuotaChange> each,
       @Doc("Whether tenants may run their own Compose files.") Optional<Boolean> compose) {}
+
+  record OfferedAppsAsked(@Doc("In which language; English by default.") Optional<Language> lang) {}
+
+  record OfferedApps(List<OfferedApp> apps) {}
+
+  record OfferedApp(
+      String id,
+      String catalogue,
+      String title,
+      @Doc("Bytes: the sum of its containers' limits.") long memory,
+      @Doc("Bytes that its images and first data need.") long disk,
+      @Doc("Whether it fits what a new tenant gets.") boolean fits) {}
+
+  record TenantHandOver(
+      @Doc("The login of an account that may be hosted, and never had a place here.") String to) {}
+
+  record TenantLeave(
+      @Doc("Whether their backups are deleted; without it they must have none.")
+          boolean deleteBackups) {}
 
   record OfferedHosts(@Doc("The nearest first.") List<HostingOffers.OfferedHost> hosts) {}
 
@@ -87,6 +116,19 @@ public record HostingEndpoint(Node node, Blocking blocking, Jobs jobs) {
             tenant,
             new Route.Deed("hosting.change", "suspended"),
             this::change),
+        Route.get("hostingApps", Role.VIEWER, "/v1/hosting/apps", Set.of("lang"), this::apps),
+        Route.post(
+            "leaveHosting",
+            Role.TENANT,
+            "/v1/hosting/leave",
+            Route.Deed.of("hosting.leave"),
+            this::leave),
+        Route.post(
+            "handOverTenant",
+            Role.ADMIN,
+            tenant + "/hand-over",
+            new Route.Deed("hosting.hand-over", "to"),
+            this::handOver),
         Route.delete(
             "removeTenant", Role.ADMIN, tenant, Route.Deed.of("hosting.remove"), this::remove));
   }
@@ -107,6 +149,18 @@ public record HostingEndpoint(Node node, Blocking blocking, Jobs jobs) {
         .more("For other roles it changes nothing, and lists no tenants.");
     api.does("changeTenant", "Suspends or resumes a tenant, gives notice, or changes their quota.")
         .asks(TenantTerms.TenantChange.class);
+    api.tells(
+            "hostingApps",
+            "Lists the apps that tenants can run, and which fit the offer.",
+            OfferedApps.class)
+        .asks(OfferedAppsAsked.class);
+    api.tells(
+            "leaveHosting",
+            "Gives up the caller's place, once they have removed their apps.",
+            HostingStatus.class)
+        .asks(TenantLeave.class);
+    api.does("handOverTenant", "Gives a tenant's apps, backups and quota to another account.")
+        .asks(TenantHandOver.class);
     api.does(
         "removeTenant",
         "Deletes a tenant's stacks, backups and disk, from the day of their notice.");
@@ -141,6 +195,10 @@ public record HostingEndpoint(Node node, Blocking blocking, Jobs jobs) {
                         it.quota(),
                         hosting.memoryUsed(it),
                         hosting.diskUsed(it),
+                        tenancy.images(hosting.host().engine(), it).used(),
+                        it.quota().imageLimit(),
+                        it.quota().backupLimit(),
+                        !hosting.hasAccount(it.login()),
                         it.state() == Tenant.State.SUSPENDED,
                         Optional.of(it.until()).filter(day -> !day.isEmpty()),
                         it.note(),
@@ -179,6 +237,44 @@ public record HostingEndpoint(Node node, Blocking blocking, Jobs jobs) {
   private CompletableFuture<Reply> change(Call call) {
     TenantTerms.TenantChange asked = call.body().as(TenantTerms.TenantChange.class);
     return job(call, "hosting.change", (terms, progress) -> terms.change(asked, progress));
+  }
+
+  private CompletableFuture<Reply> apps(Call call) {
+    Language language = call.query().as(OfferedAppsAsked.class).lang().orElse(Language.EN);
+    return blocking.run(
+        () -> {
+          Quota each = hosting().tenancy().offer().each();
+          Function<AppCard, OfferedApp> shown =
+              it ->
+                  new OfferedApp(
+                      it.id().value(),
+                      it.catalogue(),
+                      it.title().in(language),
+                      it.memory(),
+                      it.disk(),
+                      TenantApps.fits(it, each));
+          return Reply.json(
+              new OfferedApps(
+                  hosting().host().apps().forTenants().all().stream().map(shown).toList()));
+        });
+  }
+
+  private CompletableFuture<Reply> leave(Call call) {
+    TenantLeave asked = call.body().as(TenantLeave.class);
+    String login = call.caller().known().login();
+    return answer(
+        hosting -> {
+          if (!call.caller().isTenant() || !hosting.hasAccount(login)) {
+            throw new ApiException(ProblemCode.CONFLICT, Message.of("tenant-leave-as-tenant"));
+          }
+          new TenantTerms(hosting, jobs, login).leave(asked.deleteBackups());
+          return status(hosting, call.caller());
+        });
+  }
+
+  private CompletableFuture<Reply> handOver(Call call) {
+    String to = call.body().as(TenantHandOver.class).to();
+    return job(call, "hosting.change", (terms, progress) -> terms.handOver(to));
   }
 
   private CompletableFuture<Reply> remove(Call call) {

@@ -5,7 +5,9 @@ import community.cloudy.agent.api.call.ProblemCode;
 import community.cloudy.agent.api.jobs.Jobs;
 import community.cloudy.agent.api.tenants.TenantView;
 import community.cloudy.agent.containers.AppsHost;
+import community.cloudy.auth.Account;
 import community.cloudy.base.Message;
+import community.cloudy.base.Printable;
 import community.cloudy.base.RefusedException;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.backup.SavedStack;
@@ -19,7 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What an admin does to one tenant. Methods block. */
+/** Changes or ends the hosting of one tenant. Methods block. */
 record TenantTerms(Hosting hosting, Jobs jobs, String login) {
   record TenantChange(
       @Doc("Whether their apps are stopped. They can still download them.")
@@ -90,8 +92,7 @@ record TenantTerms(Hosting hosting, Jobs jobs, String login) {
   private void follow(Progress progress) {
     Tenant tenant = hosting.tenancy().get(login);
     if (tenant.hold(hosting.tenancy().today()).isPresent()) {
-      TenantView view = new TenantView(hosting.node(), login);
-      jobs.cancelAll(job -> view.ownsJob(job.action(), job.object()));
+      cancelJobs();
     }
     List<RefusedException> failures = new ArrayList<>();
     for (String stack : hosting.stacks(tenant)) {
@@ -107,6 +108,49 @@ record TenantTerms(Hosting hosting, Jobs jobs, String login) {
     }
   }
 
+  private void cancelJobs() {
+    TenantView view = new TenantView(hosting.node(), login);
+    jobs.cancelAll(job -> view.ownsJob(job.action(), job.object()));
+  }
+
+  void handOver(String typed) {
+    String to =
+        hosting
+            .node()
+            .people()
+            .accounts()
+            .names()
+            .resolve(typed)
+            .map(Account::login)
+            .filter(hosting::hasAccount)
+            .orElseThrow(
+                () ->
+                    new ApiException(
+                        ProblemCode.CONFLICT,
+                        Message.of("tenant-no-account", Printable.of(typed))));
+    hosting.tenancy().handOver(login, to);
+    TenantView view = new TenantView(hosting.node(), to);
+    jobs.cancelAll(job -> job.by().equals(login) && view.ownsJob(job.action(), job.object()));
+    hosting.host().stacks().access().enforce();
+  }
+
+  /**
+   * Frees their place at their own wish. They remove each app first, so that none is lost by
+   * mistake.
+   */
+  void leave(boolean deleteBackups) {
+    Tenant tenant = hosting.tenancy().get(login);
+    hosting.host().apps().backups().disk().check(Message.of("action-list-backups"));
+    if (!hosting.stacks(tenant).isEmpty()) {
+      throw new ApiException(
+          ProblemCode.CONFLICT,
+          Message.of("tenant-leave-apps", String.join(", ", hosting.stacks(tenant))));
+    } else if (!deleteBackups && !backups(tenant).isEmpty()) {
+      throw new ApiException(ProblemCode.CONFLICT, Message.of("tenant-leave-backups"));
+    }
+    delete(tenant, Progress.NONE);
+  }
+
   /** Deletes their stacks, backups and disk. Repeating it finishes one that was cut short. */
   void remove(Progress progress) {
     Tenancy tenancy = hosting.tenancy();
@@ -117,18 +161,26 @@ record TenantTerms(Hosting hosting, Jobs jobs, String login) {
         && !(hosting.stacks(tenant).isEmpty() && backups(tenant).isEmpty())) {
       throw new ApiException(ProblemCode.CONFLICT, Message.of("tenant-needs-notice", login));
     }
+    delete(tenant, progress);
+  }
+
+  private void delete(Tenant tenant, Progress progress) {
+    Tenancy tenancy = hosting.tenancy();
+    AppsHost apps = hosting.host().apps();
     tenancy.change(
         login, it -> it.state() == Tenant.State.ACTIVE ? it.with(Tenant.State.SUSPENDED) : it);
     follow(progress);
     hosting.stacks(tenant).forEach(stack -> hosting.host().stacks().remove(stack, false, progress));
     backups(tenant).forEach(it -> apps.backups().delete(it.id()));
+    tenancy
+        .images(hosting.host().engine(), tenant)
+        .prune(hosting.host().stacks().pinnedImages().needed());
+    apps.backups().imports().discard(tenant);
     tenancy.remove(login);
     hosting.publish();
   }
 
   private List<SavedStack> backups(Tenant tenant) {
-    return hosting.host().apps().backups().list().stream()
-        .filter(it -> tenant.stacks().containsKey(it.stack()))
-        .toList();
+    return hosting.host().apps().backups().tenants().of(tenant);
   }
 }

@@ -82,7 +82,11 @@ public final class PeopleRoutes {
         Route.get("users", ADMIN, "/v1/users", users::list),
         Route.post("addUser", ADMIN, "/v1/users", new Deed("user.add", "name"), users::add),
         Route.delete(
-            "removeUser", ADMIN, "/v1/users/{name}", Deed.of("user.remove"), users::remove),
+            "removeUser",
+            ADMIN,
+            "/v1/users/{name}",
+            Deed.of("user.remove"),
+            call -> users.remove(call, node)),
         Route.put(
             "setPassword",
             ADMIN,

@@ -96,7 +96,7 @@ public final class PeopleWords {
     api.tells(
             "removeUser",
             "Removes a user with all that they hold or have issued.",
-            UsersEndpoint.UserName.class)
+            UsersEndpoint.UserRemoved.class)
         .more("An LDAP account stays, locked.");
     api.tells(
             "setPassword",

@@ -2,15 +2,20 @@ package community.cloudy.agent.api.people;
 
 import community.cloudy.agent.api.call.Blocking;
 import community.cloudy.agent.api.call.Call;
+import community.cloudy.agent.api.call.Node;
 import community.cloudy.agent.api.call.Reply;
+import community.cloudy.agent.api.hosting.Hosting;
 import community.cloudy.agent.people.FirstAdmin;
 import community.cloudy.agent.people.People;
 import community.cloudy.auth.Account;
 import community.cloudy.auth.LocalUsers.LocalUser;
 import community.cloudy.auth.Role;
 import community.cloudy.auth.Secret;
+import community.cloudy.base.Message;
 import community.cloudy.services.spi.json.Doc;
+import community.cloudy.services.spi.json.Sentence;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Manages accounts, local and from LDAP. Who is changed is logged out. */
@@ -30,6 +35,10 @@ final class UsersEndpoint {
   record Locked(Boolean locked) {}
 
   record UserName(String name) {}
+
+  record UserRemoved(
+      String name,
+      @Doc("What they leave behind as a tenant.") @Sentence Optional<Message> hosting) {}
 
   record UserRole(Role role) {}
 
@@ -104,13 +113,15 @@ final class UsersEndpoint {
         () -> user(locked ? people.accounts().lock(name) : people.accounts().unlock(name)));
   }
 
-  CompletableFuture<Reply> remove(Call call) {
+  CompletableFuture<Reply> remove(Call call, Node node) {
     String name = call.at("name");
     return blocking.run(
         () -> {
           String login = people.accounts().remove(name).login();
           FirstAdmin.forget(people, login);
-          return Reply.json(new UserName(login));
+          return Reply.json(
+              new UserRemoved(
+                  login, node.containers().flatMap(it -> new Hosting(node, it).orphaned(login))));
         });
   }
 

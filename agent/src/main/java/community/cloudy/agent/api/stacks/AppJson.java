@@ -36,8 +36,9 @@ record AppJson(
                 + " own; there only if the app could ask the node.")
         Optional<Boolean> nodeLogin,
     List<AppWarning> warnings) {
-  static AppJson of(AppShelf.Offer offer, Language language, AppsHost apps) {
+  static AppJson of(AppShelf.Offer offer, Language language, AppsHost apps, boolean forTenant) {
     App app = offer.app();
+    AppCard card = AppCard.of(offer.catalogue(), offer.folder(), app);
     FrontDoor door = apps.door();
     List<Message> warnings = new ArrayList<>(apps.warnings(app, app));
     if (!app.contract().support().featured()) {
@@ -46,7 +47,8 @@ record AppJson(
     warnings.addAll(apps.installer().warnings(offer));
     boolean asksNode = app.openid().isPresent() || app.contract().needs().contains(Need.SSO);
     return new AppJson(
-        AppSummary.of(AppCard.of(offer.catalogue(), offer.folder(), app), language),
+        AppSummary.of(
+            forTenant ? card.withMemory(apps.forTenants().memory(offer)) : card, language),
         app.description().in(language),
         app.licence(),
         app.homepage(),

@@ -11,6 +11,7 @@ import community.cloudy.agent.api.containers.RootGrantGuard;
 import community.cloudy.agent.api.jobs.Jobs;
 import community.cloudy.agent.api.stacks.AppJson.AppSummary;
 import community.cloudy.agent.containers.AppsHost;
+import community.cloudy.agent.containers.ContainerHost;
 import community.cloudy.agent.modules.HostPeople;
 import community.cloudy.agent.updates.Updates;
 import community.cloudy.auth.Person;
@@ -27,6 +28,8 @@ import community.cloudy.containers.backup.Schedule;
 import community.cloudy.containers.policy.Grant;
 import community.cloudy.containers.stacks.Saving;
 import community.cloudy.containers.stores.KeptStore;
+import community.cloudy.containers.tenants.Tenancy;
+import community.cloudy.containers.tenants.Tenant;
 import community.cloudy.services.spi.json.Doc;
 import community.cloudy.services.spi.json.Flat;
 import community.cloudy.settings.Values;
@@ -142,11 +145,10 @@ final class AppsEndpoint {
     return calls.answer(
         host -> {
           List<AppCard> found =
-              host.apps().shelf().list().stream()
+              offered(host, call.caller()).stream()
                   .filter(card -> asked.q().map(card::has).orElse(true))
                   .filter(card -> category.map(card.category()::equals).orElse(true))
                   .filter(card -> asked.catalogue().map(card.catalogue()::equals).orElse(true))
-                  .filter(card -> !call.caller().isTenant() || mayHaveSite(host.apps(), card))
                   .toList();
           return new Apps(
               found.size(),
@@ -159,11 +161,15 @@ final class AppsEndpoint {
         });
   }
 
-  /** Tenants can only install web apps. A store's hundreds are not opened to find that out. */
-  private static boolean mayHaveSite(AppsHost apps, AppCard card) {
-    return apps.stores().get(card.catalogue()).isPresent()
-        || apps.shelf().get(card.catalogue(), card.id()).app().announces().stream()
-            .anyMatch(it -> it.path().isPresent());
+  private static List<AppCard> offered(ContainerHost host, Caller caller) {
+    if (!caller.isTenant()) {
+      return host.apps().shelf().list();
+    }
+    Tenancy tenancy = host.stacks().tenancy();
+    return host.apps()
+        .forTenants()
+        .within(
+            tenancy.find(caller.known().login()).map(Tenant::quota).orElse(tenancy.offer().each()));
   }
 
   private static String category(String text) {
@@ -178,7 +184,8 @@ final class AppsEndpoint {
             AppJson.of(
                 host.apps().shelf().get(asked.place().catalogue(), id(call)),
                 language,
-                host.apps()));
+                host.apps(),
+                call.caller().isTenant()));
   }
 
   /** Answers with the icon, which a stranger drew: a page made of it may do nothing. */
@@ -219,7 +226,10 @@ final class AppsEndpoint {
           String stack =
               apps.installer()
                   .install(
-                      order, by, account(call.caller()), StacksEndpoint.noting(progress, notes));
+                      order,
+                      by,
+                      account(people, call.caller()),
+                      StacksEndpoint.noting(progress, notes));
           return new InstalledApp(
               stack,
               apps.schedules().cover(stack).map(Schedule::at),
@@ -229,7 +239,7 @@ final class AppsEndpoint {
   }
 
   /** A user of the socket is no account, whatever their name. */
-  private List<String> account(Caller caller) {
+  static List<String> account(HostPeople people, Caller caller) {
     return caller
         .person()
         .filter(it -> it.means() != Person.Means.SOCKET)

@@ -10,6 +10,7 @@ import community.cloudy.agent.api.call.Route.Deed;
 import community.cloudy.agent.api.containers.ContainerStreams;
 import community.cloudy.agent.api.containers.EngineCalls;
 import community.cloudy.agent.api.jobs.Jobs;
+import community.cloudy.agent.modules.HostPeople;
 import community.cloudy.agent.modules.ModuleHost;
 import community.cloudy.services.spi.carry.Mover;
 import java.util.List;
@@ -21,10 +22,14 @@ public final class StackRoutes {
   private StackRoutes() {}
 
   public static List<Route> of(
-      EngineCalls engine, Jobs jobs, ContainerStreams streams, ModuleHost modules) {
+      EngineCalls engine,
+      Jobs jobs,
+      ContainerStreams streams,
+      ModuleHost modules,
+      HostPeople people) {
     StacksEndpoint endpoint = new StacksEndpoint(engine, jobs);
     StackLogsEndpoint logs = new StackLogsEndpoint(engine, streams);
-    StackImportEndpoint imports = new StackImportEndpoint(engine, jobs);
+    StackImportEndpoint imports = new StackImportEndpoint(engine, jobs, people);
     String one = "/v1/stacks/{name}";
     return List.of(
         Route.get("stacks", VIEWER, "/v1/stacks", endpoint::list),
@@ -73,6 +78,12 @@ public final class StackRoutes {
             Optional.empty(),
             StacksEndpoint.MAX_BODY,
             imports::add),
+        Route.post(
+            "checkImport",
+            OPERATOR,
+            one + "/import/check",
+            Deed.of("stack.check-import"),
+            imports::check),
         Route.post(
             "importStack", OPERATOR, one + "/import", Deed.of("backup.restore"), imports::restore),
         Route.post("upStack", OPERATOR, one + "/up", Deed.of("stack.up"), endpoint::up),

@@ -53,6 +53,11 @@ public final class StackWords {
             "Takes a piece of a backup that was exported on another node.",
             StackUploadEndpoint.StackUploaded.class)
         .asks(StackUploadEndpoint.StackPiece.class);
+    api.tells(
+            "checkImport",
+            "Refuses an import that cannot succeed, before the app is stopped on its old node.",
+            StackImportEndpoint.ImportChecked.class)
+        .asks(StackImportEndpoint.ImportCheck.class);
     api.does("importStack", "Makes a new stack, with its data, of that upload.")
         .asks(StackImportEndpoint.StackImport.class);
     api.does("upStack", "Brings a stack up, and keeps it so; newer images make that an update.")

@@ -9,7 +9,6 @@ import community.cloudy.agent.api.jobs.Job;
 import community.cloudy.agent.api.jobs.Jobs;
 import community.cloudy.agent.containers.ContainerHost;
 import community.cloudy.base.Message;
-import community.cloudy.containers.backup.SavedStack;
 import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.containers.engine.Container;
 import community.cloudy.containers.tenants.Tenancy;
@@ -24,8 +23,6 @@ import java.util.Set;
 /** The checks of one request of a tenant. They block. */
 record TenantRequest(ContainerHost host, TenantView view, Route route, Call call) {
   private static final int MAX_RULE_CHARACTERS = 2000;
-  private static final int MAX_BACKUPS = 200;
-  private static final int BACKUPS_PER_DISK = 3;
 
   /** Returns the call as the endpoint gets it, or refuses. */
   Call admitted(TenantRules.Subject subject, Jobs jobs) {
@@ -120,17 +117,7 @@ record TenantRequest(ContainerHost host, TenantView view, Route route, Call call
       throw new ApiException(ProblemCode.CONFLICT, Message.of("tenant-remove-data"));
     }
     if (TenantRules.BACKS_UP.contains(route.id())) {
-      tenant.ifPresent(this::checkBackups);
-    }
-  }
-
-  private void checkBackups(Tenant tenant) {
-    List<SavedStack> own =
-        host.apps().backups().list().stream().filter(it -> view.ownsStack(it.stack())).toList();
-    long most = BACKUPS_PER_DISK * tenant.quota().disk();
-    if (own.size() >= MAX_BACKUPS || own.stream().mapToLong(SavedStack::size).sum() > most) {
-      throw new ApiException(
-          ProblemCode.FULL, Message.of("tenant-backups", MAX_BACKUPS, most >> 20));
+      tenant.ifPresent(host.apps().backups().tenants()::requireSpace);
     }
   }
 

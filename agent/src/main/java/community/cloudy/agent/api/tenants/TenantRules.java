@@ -41,7 +41,9 @@ public final class TenantRules {
         Subject.STACK,
         "restartStack rollbackStack updateApp appLogin appSettings changeAppSettings runAppAction openApp createBackup");
     open(Subject.STACK, "startStackEmpty chooseStackDisposable");
-    open(Subject.NEW_STACK, "installApp createStack validateStack uploadImport importStack");
+    open(
+        Subject.NEW_STACK,
+        "installApp createStack validateStack checkImport uploadImport importStack");
     open(Subject.CONTAINER, "container containerLogs containerStats containerTop");
     open(
         Subject.BACKUP,
@@ -56,7 +58,7 @@ public final class TenantRules {
   /** These lead to backups that no retention removes. */
   static final Set<String> BACKS_UP =
       Set.of(
-          "createBackup",
+          "checkImport",
           "restoreBackup",
           "installApp",
           "createStack",

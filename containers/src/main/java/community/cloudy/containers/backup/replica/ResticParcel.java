@@ -12,6 +12,7 @@ import community.cloudy.containers.backup.Form;
 import community.cloudy.containers.backup.ImagePins;
 import community.cloudy.containers.backup.Keeping;
 import community.cloudy.containers.backup.Manifest;
+import community.cloudy.containers.backup.Ownership;
 import community.cloudy.containers.backup.Parcel;
 import community.cloudy.containers.backup.Parcel.Copy;
 import community.cloudy.containers.backup.Parcel.Piece;
@@ -97,6 +98,7 @@ public final class ResticParcel implements Parcel {
 
   @Override
   public Copy pack(String stack, Progress progress) {
+    stacks.tenancy().requireOwn(stack);
     return stacks
         .forBackups()
         .backUp(
@@ -304,8 +306,9 @@ public final class ResticParcel implements Parcel {
   @Override
   public String keep(Copy copy) {
     try (Night night = new Night(repository, find(copy.id()))) {
-      backups.takeIn(copy.id(), new Laid(night, repository, floor, engine, stacks.work()));
-      return copy.id();
+      String id = new Ownership(stacks).idOfReplica(copy.id());
+      backups.takeIn(id, new Laid(night, repository, floor, engine, stacks.work()));
+      return id;
     } catch (IOException e) {
       throw Shelf.failed(Message.of("action-keep-named-copy", copy.id()), e);
     }

@@ -60,6 +60,7 @@ public final class Restoring {
   private boolean overwrite;
   private boolean trial;
   private boolean replaces;
+  private Optional<StackFiles> otherFiles = Optional.empty();
   private Optional<List<String>> damaged = Optional.empty();
   private Optional<RestoreTargets> targets = Optional.empty();
   private OwnImages.Loaded loaded = OwnImages.Loaded.NONE;
@@ -94,6 +95,11 @@ public final class Restoring {
     this.stack = stack;
     this.copy = copy;
     this.progress = progress;
+  }
+
+  /** Has the data run with these files in place of the backup's. */
+  public void runWith(StackFiles files) {
+    otherFiles = Optional.of(files);
   }
 
   /** Has shared places replaced too, even if they have files. */
@@ -247,7 +253,7 @@ public final class Restoring {
 
   private StackFiles files() {
     try {
-      return archive.files();
+      return otherFiles.isPresent() ? otherFiles.get() : archive.files();
     } catch (IOException e) {
       throw failed(e);
     }
@@ -330,7 +336,8 @@ public final class Restoring {
         } catch (IOException e) {
           throw failed(e);
         }
-        return new ImagePins(engine, stacks).obtain(archive.manifest(), loaded, trial, progress);
+        return new ImagePins(engine, stacks)
+            .obtain(stack, archive.manifest(), loaded, trial, progress);
       }
 
       @Override

@@ -24,8 +24,8 @@ import org.slf4j.LoggerFactory;
 
 /** Makes the backups that are due, and removes those that may go for them. */
 public final class Saver {
-  static final String ASKED = "asked";
-  private static final String SCHEDULED = "scheduled";
+  public static final String ASKED = "asked";
+  public static final String SCHEDULED = "scheduled";
   private static final Logger LOG = LoggerFactory.getLogger(Saver.class);
 
   private final Backups backups;

@@ -320,4 +320,9 @@ public final class AppliedStacks {
         ? inSwarm(name)
         : new Projects(engine).containers(name);
   }
+
+  /** Returns what pulls a stack's images. */
+  public ImagePulls pulls(String name) {
+    return new ImagePulls(name, store, engine);
+  }
 }

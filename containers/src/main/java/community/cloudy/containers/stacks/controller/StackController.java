@@ -237,15 +237,21 @@ public final class StackController {
 
   void up(Progress progress) {
     requireNoHold(Action.APPLY, true);
-    request(
-        it ->
-            it.withUp(true)
-                .withProblem("")
-                .withHold(Hold.Kind.AWAITS_DATA, Optional.empty())
-                .owing(Action.RESUME, false)
-                .owing(Action.RECREATE, true),
-        Saving.NONE,
-        progress);
+    request(StackController::wantedUp, Saving.NONE, progress);
+  }
+
+  /** Has it brought up once its hold has ended. */
+  void upAfterHold() {
+    owe(StackController::wantedUp);
+  }
+
+  private static StackRecord wantedUp(StackRecord record) {
+    return record
+        .withUp(true)
+        .withProblem("")
+        .withHold(Hold.Kind.AWAITS_DATA, Optional.empty())
+        .owing(Action.RESUME, false)
+        .owing(Action.RECREATE, true);
   }
 
   /** Takes it down at once. An unfinished operation goes on afterwards. */

@@ -203,7 +203,7 @@ public final class Updates {
   /** Pulls the missing images of files that the policy allows; nothing else is changed. */
   public void fetch(String name, StackFiles files, Progress progress) {
     StackImages.of(Deployment.model(newVersions.resolve(name, store.journal(name), files).text()))
-        .forEach(image -> StackImages.get(engine.images(), image, progress));
+        .forEach(image -> stacks.pulls(name).prefetch(image, progress));
   }
 
   /** Brings the applied files up with other images, as a new version. */
@@ -233,9 +233,10 @@ public final class Updates {
       Saving saving,
       Progress progress) {
     Operation.Kind restore = journal.trial() ? Operation.Kind.RESTORE_TEST : Operation.Kind.RESTORE;
+    boolean staysStopped = saving.restores() && store.tenancy().isSuspended(name);
     Operation operation =
         Operation.of(saving.restores() ? restore : Operation.Kind.UPDATE, version)
-            .with(Flag.BRINGS_UP, journal.up())
+            .with(Flag.BRINGS_UP, journal.up() && !staysStopped)
             .with(Flag.CREATES, !store.exists(name));
     if (operation.has(Flag.CREATES)) {
       store.write(name, journal.with(StackRecord.NEW.with(operation)));
@@ -244,6 +245,10 @@ public final class Updates {
     boolean updates = operation.kind() == Operation.Kind.UPDATE && journal.applied() != 0;
     Runnable keep = () -> keepLateWrites(name, journal.applied(), version, given, progress);
     controllers.of(name).run(operation, updates ? new AfterBackup(saving, keep) : saving, progress);
+    if (staysStopped) {
+      controllers.of(name).upAfterHold();
+      progress.note(Message.of("tenant-restored-stopped", name).toString());
+    }
     if (operation.kind() == Operation.Kind.UPDATE) {
       warnIfTied(name, progress);
       warnIfDataStayBehind(name, mounted, progress);

@@ -42,6 +42,10 @@ public record VersionImages(
     return store.versions(stack);
   }
 
+  public ImagePulls pulls() {
+    return applied.pulls(stack);
+  }
+
   public Yaml.Fields model(int version) {
     return Deployment.model(versions().runText(version));
   }
@@ -113,6 +117,7 @@ public record VersionImages(
   /** Returns the images of a new version; if it is to run, they are fetched and built now. */
   List<ImagePin> choose(
       Journal journal, Yaml.Fields model, StackFiles files, Saving saving, Progress progress) {
+    pulls().prune();
     Map<String, ImagePin> pins = new TreeMap<>();
     List<ImagePin> before = versions().images(journal.applied());
     Stream.concat(
@@ -170,7 +175,7 @@ public record VersionImages(
 
   private Optional<ImagePin> obtain(ImagePin pin, Progress progress) {
     try {
-      Optional<ImagePin> here = pin.obtain(images, progress);
+      Optional<ImagePin> here = pulls().obtain(pin, progress);
       if (here.isEmpty() && hasData()) {
         // Its base image or its sources may have changed, so a new build is an update.
         throw new StackException(Code.FAILED, Message.of("image-built-gone", pin.name()));
@@ -222,7 +227,7 @@ public record VersionImages(
     boolean isHere = images.nameOf(name).isPresent();
     try {
       if (!isHere || (swarm && !name.contains("@") && !images.inspect(name).digests().isEmpty())) {
-        Image unused = StackImages.pull(images, name, progress);
+        Image unused = pulls().pull(name, progress);
       }
     } catch (EngineException e) {
       if (!isHere || !StackImages.isRegistrys(e)) {
