@@ -32,9 +32,11 @@ export function Form({
   return (
     <form ref={form} onSubmit={(event) => event.preventDefault()}>
       {children}
-      <Button kind="primary" type="submit" onClick={submit}>
-        {action}
-      </Button>
+      <div>
+        <Button kind="primary" type="submit" onClick={submit}>
+          {action}
+        </Button>
+      </div>
     </form>
   );
 }
