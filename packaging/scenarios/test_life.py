@@ -31,7 +31,7 @@ def test_life(begin: Begin, plan: Plan, pytestconfig: pytest.Config) -> None:
         story = begin(plan)
         faults = story.faults
         story.tell("install", *(pytestconfig.option.steps or list(STEPS)[1:]))
-        if not pytestconfig.option.steps:
+        if not (pytestconfig.option.steps and pytestconfig.option.package):
             # A node backup has undeclared files too, so the restored box also shows those of the lost one.
             found = json.loads(story.home.attic.sh("cloudy state check -o json 2>/dev/null || true"))
             for how in ("undeclared", "damaged"):
