@@ -3,6 +3,7 @@ package community.cloudy.agent.health;
 import community.cloudy.agent.alerts.Outcome;
 import community.cloudy.base.Message;
 import community.cloudy.services.spi.Issue;
+import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.peer.Agreement;
 import java.time.Instant;
 import java.util.List;
@@ -16,10 +17,21 @@ record LostAgreements(Supplier<List<Agreement>> agreements) {
   private static final String NAME = "agreements";
 
   Check check(Instant now) {
+    List<Finding> found;
+    try {
+      found = findings(now);
+    } catch (ServiceException e) {
+      // The checks of the state folder and of the peer port report an unreadable store.
+      return Check.run(
+          NAME,
+          now,
+          List::of,
+          it -> Check.nameIn(it, NAME).isPresent() ? Outcome.UNRESOLVED : Outcome.PASSES);
+    }
     return Check.run(
         NAME,
         now,
-        () -> findings(now),
+        () -> found,
         subject -> Check.nameIn(subject, NAME).map(this::outcome).orElse(Outcome.PASSES));
   }
 
