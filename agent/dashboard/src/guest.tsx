@@ -7,6 +7,7 @@ import { useLive } from './live';
 import { webAddress } from './pages/myapps';
 import { Me } from './pages/people';
 import { people } from './pages/people.lang';
+import { MailMissing } from './pages/profile';
 import { TenantPages } from './pages/tenant';
 import { plain } from './plain';
 import { usePlace } from './router';
@@ -50,7 +51,10 @@ export const GuestFrame: typeof Frame = ({ changeLanguage, leave }) => {
         {isTenant && !isAccount ? (
           <TenantPages parts={parts} sites={<Sites />} />
         ) : (
-          <Page title={isAccount ? t.me : t.myApps}>{isAccount ? <Me /> : <Sites />}</Page>
+          <Page title={isAccount ? t.me : t.myApps}>
+            {isAccount ? <Me /> : <Sites />}
+            {!isAccount && <MailMissing />}
+          </Page>
         )}
       </main>
       <footer class="choices">

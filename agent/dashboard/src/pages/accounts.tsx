@@ -12,6 +12,8 @@ import { PasswordField } from '../ui/password';
 import { FactorRules } from './factors';
 import { invite, Invited, InviteUser } from './inviteuser';
 import { people } from './people.lang';
+import { ProfileForm } from './profile';
+import { profile } from './profile.lang';
 
 /** A directory may have thousands of people. */
 const SHOWN = 100;
@@ -150,6 +152,7 @@ function UserActions({ user, reload }: { user: Account; reload: () => Promise<vo
   const t = people();
   const [open, setOpen] = useState(false);
   const [choosing, setChoosing] = useState(false);
+  const [naming, setNaming] = useState(false);
   const [invited, setInvited] = useState<UserInvited>();
   const password = useRef<HTMLInputElement>(null);
   const change = async () => {
@@ -170,8 +173,23 @@ function UserActions({ user, reload }: { user: Account; reload: () => Promise<vo
     }
   };
   const lockButton = <Button onClick={lock}>{user.locked ? t.unlock : t.lock}</Button>;
+  const profileButton = <Button onClick={() => setNaming(true)}>{profile().title}</Button>;
+  if (naming)
+    return (
+      <ProfileForm
+        at={path`/v1/users/${user.name}/profile`}
+        ldap={user.ldap}
+        close={() => setNaming(false)}
+      />
+    );
   // The directory decides everything else about its people.
-  if (user.ldap) return <div class="row">{lockButton}</div>;
+  if (user.ldap)
+    return (
+      <div class="row">
+        {profileButton}
+        {lockButton}
+      </div>
+    );
   if (choosing)
     return <RoleForm user={user} close={() => reload().then(() => setChoosing(false))} />;
   return (
@@ -191,6 +209,7 @@ function UserActions({ user, reload }: { user: Account; reload: () => Promise<vo
             {t.forgotten}
           </Button>
           <Button onClick={() => setChoosing(true)}>{t.changeRole}</Button>
+          {profileButton}
           {lockButton}
           <Button kind="danger" onClick={remove}>
             {t.remove}

@@ -27,6 +27,7 @@ import { Devices } from './devices';
 import { Factors } from './factors';
 import { Users } from './accounts';
 import { people } from './people.lang';
+import { OwnProfile } from './profile';
 
 export function People({ place }: { place: Place }) {
   const t = people();
@@ -69,6 +70,7 @@ export function Me() {
           <Button onClick={everywhere}>{t.everywhere}</Button>
         </div>
       </Card>
+      <OwnProfile />
       <Password />
       <Factors />
       <Devices />

@@ -203,7 +203,7 @@ final class Agent implements AutoCloseable {
         host -> {
           host.engine().listen(new EngineEvents(events));
           host.apps().doorBy(() -> modules.atWork(FrontDoor.class).orElse(FrontDoor.NONE));
-          parts.add(AppSupply.start(host, community, courier, clock));
+          parts.add(AppSupply.start(host, community, courier, people.accounts(), clock));
         });
     Updates updates =
         parts.add(

@@ -256,6 +256,9 @@ final class AppContractIT {
     assertThat(node.mail()).contains("MAIL FROM:<box@example.org>", "\n..Adéu\r\n");
     assertThat(node.exec("own", "web", send.formatted("nobody"))).contains("451", "no such user");
     assertThat(node.tries("doctor").output()).contains("The last mail of own was not sent");
+    assertThat(node.exec("own", "web", send.replace("%s@example.org", "nobody@" + AppNode.NAME)))
+        .doesNotContain("451");
+    assertThat(node.mail()).doesNotContain("nobody@" + AppNode.NAME);
     assertThat(
             node.engine.docker(
                 "run",

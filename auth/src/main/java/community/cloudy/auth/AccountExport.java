@@ -4,6 +4,7 @@ import community.cloudy.base.Message;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * Some local accounts with what verifies their passwords, second factors and device passwords, for
@@ -15,18 +16,39 @@ public record AccountExport(
     List<List<String>> users,
     List<List<String>> accounts,
     List<List<String>> factors,
-    List<List<String>> devices) {
-  /** Copies the lists. */
+    List<List<String>> devices,
+    List<List<String>> profiles) {
+  /** Copies the lists; older releases send no profiles. */
   public AccountExport {
     users = List.copyOf(users);
     accounts = List.copyOf(accounts);
     factors = List.copyOf(factors);
     devices = List.copyOf(devices);
+    profiles = List.copyOf(Objects.requireNonNullElse(profiles, List.of()));
   }
 
-  /** Replaces the four files in a folder; they are validated when they are opened. */
+  /** Makes one without profiles. */
+  public AccountExport(
+      List<List<String>> users,
+      List<List<String>> accounts,
+      List<List<String>> factors,
+      List<List<String>> devices) {
+    this(users, accounts, factors, devices, List.of());
+  }
+
+  /** Replaces the files in a folder; they are validated when they are opened. */
   public void write(Path folder) {
-    Map.of("users", users, "accounts", accounts, "factors", factors, "devices", devices)
+    Map.of(
+            "users",
+            users,
+            "accounts",
+            accounts,
+            "factors",
+            factors,
+            "devices",
+            devices,
+            "profiles",
+            profiles)
         .forEach(
             (name, rows) ->
                 new LineFile(

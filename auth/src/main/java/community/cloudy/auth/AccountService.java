@@ -31,6 +31,7 @@ public final class AccountService implements AutoCloseable {
   private final AccountCredentials credentials;
   private final Optional<LdapAccounts> ldap;
   private final AccountNames names;
+  private final Profiles profiles;
   private final ScheduledExecutorService timer =
       Executors.newSingleThreadScheduledExecutor(
           work -> {
@@ -45,6 +46,7 @@ public final class AccountService implements AutoCloseable {
     registry = new AccountRegistry(path, users);
     ldap = directory.map(found -> new LdapAccounts(found, registry, credentials));
     names = new AccountNames(registry, ldap);
+    profiles = new Profiles(path.resolveSibling("profiles"));
   }
 
   /**
@@ -104,6 +106,11 @@ public final class AccountService implements AutoCloseable {
         .toList();
   }
 
+  /** Returns people's display names and mail addresses. */
+  public Profiles profiles() {
+    return profiles;
+  }
+
   /** Returns the lookup by name and id. */
   public AccountNames names() {
     return names;
@@ -155,7 +162,7 @@ public final class AccountService implements AutoCloseable {
                       : UnixUsers.exists(person.login()));
     }
     Role role = account.role().includes(person.role()) ? person.role() : account.role();
-    return Optional.of(new Person(account.login(), person.display(), role, person.means()))
+    return Optional.of(new Person(account.login(), profiles.display(person), role, person.means()))
         .filter(
             any ->
                 account.state() == Account.State.ACTIVE
@@ -168,6 +175,7 @@ public final class AccountService implements AutoCloseable {
     Account account =
         ldap.orElseThrow().link(accepted.entry(), Optional.of(person.role()), accepted.tenant());
     registry.saveIfPossible();
+    profiles.fromLdap(account.login(), person.display(), accepted.entry().mail());
     return current(new Person(account.login(), person.display(), person.role(), person.means()));
   }
 
@@ -184,7 +192,8 @@ public final class AccountService implements AutoCloseable {
         users.export(logins, login -> rules.isRequired() && rules.factors().of(login).isEmpty()),
         chosen.stream().map(AccountRegistry::fields).toList(),
         rules.factors().export(logins),
-        credentials.signIn().devices().export(logins));
+        credentials.signIn().devices().export(logins),
+        profiles.export(list(), ids));
   }
 
   /**
@@ -242,7 +251,9 @@ public final class AccountService implements AutoCloseable {
       throw new AuthException(Code.EXISTS, Message.of("account-name-taken", login));
     }
     credentials.invites().accept(code, login, password, role -> create(login, role, password));
-    if (!isNew) {
+    if (isNew) {
+      profiles.begin(localLogin(login), typed, "");
+    } else {
       passwordChanged(login);
     }
     return localLogin(login);
@@ -363,6 +374,7 @@ public final class AccountService implements AutoCloseable {
     }
     credentials.revoke(account);
     credentials.signIn().rules().forget(account.login());
+    profiles.forget(account.login());
     registry.save();
     return account;
   }

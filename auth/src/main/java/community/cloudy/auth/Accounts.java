@@ -274,7 +274,7 @@ final class Accounts {
 
   String[] attributes() {
     return Stream.concat(
-            Stream.of(config.users().attribute(), "uid", "cn", "displayName", "memberOf"),
+            Stream.of(config.users().attribute(), "uid", "cn", "displayName", "memberOf", "mail"),
             LdapEntry.UUID_ATTRIBUTES.stream())
         .toArray(String[]::new);
   }

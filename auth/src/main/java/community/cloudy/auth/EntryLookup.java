@@ -118,7 +118,13 @@ final class EntryLookup {
         }
       }
     }
-    return new LdapEntry(login, typed.text(), logins, LdapEntry.uuidsOf(entry), visible);
+    return new LdapEntry(
+        login,
+        typed.text(),
+        logins,
+        LdapEntry.uuidsOf(entry),
+        visible,
+        Accounts.values(entry, "mail").findFirst().orElse(""));
   }
 
   /** Tells whether an entry that its owner has just read can be read without their password. */

@@ -132,7 +132,8 @@ final class LdapAccounts {
     boolean locked = from.state() == Account.State.LOCKED || into.state() == Account.State.LOCKED;
     Account merged =
         into.linked(
-                new LdapEntry(from.login(), from.typed(), Set.of(), from.uuids(), from.visible()),
+                new LdapEntry(
+                    from.login(), from.typed(), Set.of(), from.uuids(), from.visible(), ""),
                 from.names())
             .with(
                 locked ? Account.State.LOCKED : Account.State.ACTIVE,

@@ -16,9 +16,15 @@ import java.util.Set;
  * @param logins all names that find this entry and no other, with {@code login}
  * @param uuids each as a search filter; empty if the directory shows none
  * @param visible whether it can be read without its owner's password
+ * @param mail its first address, which identifies nobody; empty if none shows
  */
 record LdapEntry(
-    String login, String typed, Set<String> logins, Set<String> uuids, boolean visible) {
+    String login,
+    String typed,
+    Set<String> logins,
+    Set<String> uuids,
+    boolean visible,
+    String mail) {
   /** RFC 4530's attribute, then those of Active Directory and of 389 Directory Server. */
   static final List<String> UUID_ATTRIBUTES = List.of("entryUUID", "objectGUID", "nsUniqueId");
 
@@ -26,7 +32,7 @@ record LdapEntry(
 
   /** Returns an entry of which only the login is known. */
   static LdapEntry named(String login) {
-    return new LdapEntry(login, login, Set.of(login), Set.of(), false);
+    return new LdapEntry(login, login, Set.of(login), Set.of(), false, "");
   }
 
   static Set<String> uuidsOf(SearchResultEntry entry) {

@@ -26,7 +26,7 @@ import picocli.CommandLine.Spec;
     name = "user",
     description = "Manages accounts: local users, and people from the LDAP directory.",
     synopsisSubcommandLabel =
-        "list|add|invite|link|passwd|role|tenant|lock|unlock|remove|relink|reset-factors|require-factors")
+        "list|add|invite|link|passwd|profile|role|tenant|lock|unlock|remove|relink|reset-factors|require-factors")
 final class UserCommand implements Runnable {
   private static final String PATH = "/v1/users";
   private static final String ACCOUNTS = "/v1/accounts";
@@ -165,6 +165,32 @@ final class UserCommand implements Runnable {
         login(user)
             + " has another password, and is logged out everywhere."
             + remaining(item -> item.path("owner").asText().equals(login(user))));
+  }
+
+  @Command(
+      name = "profile",
+      description = "Shows or changes a user's display name and mail address.")
+  void profile(
+      @Parameters(paramLabel = "NAME", description = "The user's login.") String name,
+      @Option(names = "--display", paramLabel = "TEXT", description = "Their full name.")
+          Optional<String> display,
+      @Option(
+              names = "--mail",
+              paramLabel = "ADDRESS",
+              description = "Where mail from apps goes; empty removes it.")
+          Optional<String> mail) {
+    ObjectNode body = Json.object();
+    display.ifPresent(it -> body.put("display", it));
+    mail.ifPresent(it -> body.put("mail", it));
+    String path = path(name) + "/profile";
+    JsonNode user = body.isEmpty() ? cloudy.client().get(path) : cloudy.client().put(path, body);
+    Table table = cloudy.table(user, "NAME", "DISPLAY", "MAIL", "LDAP MAIL");
+    table.add(
+        user.path("login").asText(),
+        user.path("display").asText(),
+        user.path("mail").asText(),
+        user.path("ldap_mail").asText());
+    table.print();
   }
 
   /** Names the tokens and device passwords that a change has not ended. */

@@ -3,6 +3,7 @@ package community.cloudy.agent.containers;
 import community.cloudy.agent.alerts.Courier;
 import community.cloudy.agent.community.Community;
 import community.cloudy.agent.timing.Recurring;
+import community.cloudy.auth.AccountService;
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
 import community.cloudy.containers.apps.AppClaim;
@@ -49,18 +50,27 @@ public final class AppSupply implements AutoCloseable {
   private final ScheduledThreadPoolExecutor timer =
       new ScheduledThreadPoolExecutor(2, new DaemonThreads("apps"));
 
-  private AppSupply(ContainerHost host, Community community, Courier courier, InstantSource clock) {
+  private AppSupply(
+      ContainerHost host,
+      Community community,
+      Courier courier,
+      AccountService accounts,
+      InstantSource clock) {
     this.host = host;
     this.community = community;
     this.clock = clock;
-    mail = new MailRelay(host.engine(), host.stacks(), courier);
+    mail = new MailRelay(host.engine(), host.stacks(), courier, host.apps()::door, accounts);
     watch = new AppWatch(host.stacks(), host.apps().running());
   }
 
   /** Begins; the modules must have started, or apps would lose their names for a moment. */
   public static AppSupply start(
-      ContainerHost host, Community community, Courier courier, InstantSource clock) {
-    AppSupply supply = new AppSupply(host, community, courier, clock);
+      ContainerHost host,
+      Community community,
+      Courier courier,
+      AccountService accounts,
+      InstantSource clock) {
+    AppSupply supply = new AppSupply(host, community, courier, accounts, clock);
     host.stacks().hooks().supplyBy(new NodeValues(supply::facts));
     host.apps().issuesBy(supply::issues);
     var unused =

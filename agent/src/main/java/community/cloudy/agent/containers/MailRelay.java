@@ -1,7 +1,9 @@
 package community.cloudy.agent.containers;
 
 import community.cloudy.agent.alerts.Courier;
+import community.cloudy.auth.AccountService;
 import community.cloudy.base.Message;
+import community.cloudy.containers.apps.FrontDoor;
 import community.cloudy.containers.apps.NodeValues;
 import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.containers.engine.Engine;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,13 +44,22 @@ final class MailRelay implements AutoCloseable {
   private final Engine engine;
   private final Stacks stacks;
   private final Courier courier;
+  private final Supplier<FrontDoor> door;
+  private final AccountService accounts;
   private final Map<String, Integer> sent = new HashMap<>();
   private long hour;
   private volatile Optional<ServerSocket> server = Optional.empty();
   private boolean closed;
   private volatile Optional<Message> problem = Optional.empty();
 
-  MailRelay(Engine engine, Stacks stacks, Courier courier) {
+  MailRelay(
+      Engine engine,
+      Stacks stacks,
+      Courier courier,
+      Supplier<FrontDoor> door,
+      AccountService accounts) {
+    this.door = door;
+    this.accounts = accounts;
     this.engine = engine;
     this.stacks = stacks;
     this.courier = courier;
@@ -127,12 +139,16 @@ final class MailRelay implements AutoCloseable {
   }
 
   private boolean usesMail(String stack) {
+    return env(stack).contains("CLOUDY_SMTP_HOST=");
+  }
+
+  private String env(String stack) {
     try {
       byte[] variables = stacks.files(stack).content().getOrDefault(StackFiles.ENV, new byte[0]);
-      return new String(variables, StandardCharsets.UTF_8).contains("CLOUDY_SMTP_HOST=");
+      return new String(variables, StandardCharsets.UTF_8);
     } catch (StackException e) {
       // It is being removed, or its own check reports it.
-      return false;
+      return "";
     }
   }
 
@@ -155,9 +171,19 @@ final class MailRelay implements AutoCloseable {
   private void send(String stack, List<String> to, String text) throws IOException {
     try {
       count(stack, to.size());
-      courier.relay(to, text);
-      problem = Optional.empty();
-      log.info("Sent mail stack={} recipients={}", stack, to.size());
+      MailAliases aliases = MailAliases.of(stack, env(stack), door.get(), accounts);
+      List<String> real =
+          to.stream().flatMap(it -> aliases.resolve(it).stream()).distinct().toList();
+      if (!real.isEmpty()) {
+        courier.relay(real, aliases.rewrite(text, courier.sender().orElse("")));
+      }
+      // Not refused: Vaultwarden sets no master password unless its mail is accepted.
+      problem =
+          to.stream()
+              .filter(it -> aliases.resolve(it).isEmpty())
+              .findFirst()
+              .map(it -> Message.of("app-mail-no-mailbox", stack, it));
+      log.info("Sent mail stack={} recipients={}", stack, real.size());
     } catch (IOException e) {
       problem = Optional.of(Message.of("app-mail-failed", stack, e));
       throw e;

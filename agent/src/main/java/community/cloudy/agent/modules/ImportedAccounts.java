@@ -16,6 +16,7 @@ import community.cloudy.services.spi.carry.PortableAccounts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -68,6 +69,13 @@ final class ImportedAccounts implements PortableAccounts.Imported {
   @Override
   public synchronized List<People.Visitor> accounts() {
     return accounts;
+  }
+
+  @Override
+  public synchronized Map<String, String> mailboxes() {
+    return open.map(it -> it.people().accounts())
+        .map(it -> it.profiles().mailboxes(it.list()))
+        .orElse(Map.of());
   }
 
   @Override

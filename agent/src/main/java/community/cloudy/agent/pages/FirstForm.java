@@ -33,6 +33,8 @@ final class FirstForm {
       </fieldset>
       <div class="fresh">
       <label>{name}<small>{name.help}</small><input name="name" value="{=name}" required maxlength="63"></label>
+      <label>{display}<input name="display" value="{=display}" maxlength="128" autocomplete="name"></label>
+      <label>{mail}<input name="mail" type="email" value="{=mail}" autocomplete="email"></label>
       <label>{password}<small>{password.help}</small><input name="password" type="password" minlength="10" required autocomplete="new-password" autocapitalize="none" spellcheck="false"></label>
       <label class="choice"><input type="checkbox" id="show">{show}</label>
       <label class="choice"><input type="checkbox" name="guests" value="yes"{checked.guests}>{guests}</label>

@@ -16,6 +16,7 @@ import community.cloudy.agent.setup.Trial;
 import community.cloudy.auth.AuthException;
 import community.cloudy.auth.GuessablePasswords;
 import community.cloudy.auth.LoginResult;
+import community.cloudy.auth.Profiles;
 import community.cloudy.auth.Secret;
 import community.cloudy.base.Printable;
 import community.cloudy.settings.Identifiers;
@@ -103,6 +104,11 @@ public record FirstSetup(String node, People people, StateFolder state, ConfigFi
     if (name.isEmpty() || !Trial.problems(Map.of("node.name", name)).isEmpty()) {
       problems.add(words.text("first.wrong.name"));
     }
+    try {
+      Profiles.check(form.text("display"), form.text("mail"));
+    } catch (AuthException e) {
+      problems.add(words.text("first.wrong.profile"));
+    }
     return problems;
   }
 
@@ -152,6 +158,7 @@ public record FirstSetup(String node, People people, StateFolder state, ConfigFi
       throw e;
     }
     FirstAdmin.forget(people, ADMIN);
+    people.accounts().profiles().begin(ADMIN, form.text("display"), form.text("mail"));
     if (!name(form).equals(form.text("name"))) {
       new NodeDropIn(files)
           .set(

@@ -56,6 +56,7 @@ final class CoreState {
           decision("tokens", LINES).asRequired(),
           decision("devices", LINES).asRequired(),
           decision("invites", LINES).asRequired(),
+          decision("profiles", LINES),
           decision("audit.jsonl*", UNCHECKED),
           decision("first-admin-password", UNCHECKED),
           decision("setup-code", UNCHECKED),

@@ -184,6 +184,28 @@ final class PeopleApiTest {
   }
 
   @Test
+  void aProfileIsChangedByItsOwnerOrAnAdmin() throws IOException {
+    add("maria");
+    String cookie = cookie("maria", "correct horse");
+    String csrf =
+        "X-Cloudy-Csrf: " + rig.tcp().get("/v1/whoami", cookie).json().path("csrf").asText();
+    String name = "{\"display\":\"Maria Puig\"}";
+    String hers = "/v1/users/maria/profile";
+
+    rig.tcp().send("PUT", "/v1/whoami/profile", name, JSON, cookie, csrf);
+    admin.send("PUT", hers, "{\"mail\":\"m@example.org\"}", JSON);
+
+    assertThat(rig.tcp().get("/v1/whoami", cookie).body()).contains("Maria Puig");
+    assertThat(admin.send("PUT", hers, "{\"mail\":\"a@b.c>\\r\\nDATA\"}", JSON).status())
+        .isEqualTo(400);
+    assertThat(admin.get(hers).body()).contains("Maria Puig", "m@example.org");
+    assertThat(rig.tcp().send("PUT", "/v1/users/root/profile", name, JSON, cookie, csrf).status())
+        .isEqualTo(403);
+    assertThat(rig.tcp(Role.VIEWER).send("PUT", "/v1/whoami/profile", name, JSON).status())
+        .isEqualTo(409);
+  }
+
+  @Test
   void aSignInLinkIsMadeOnlyOnTheSocketAndAudited() throws IOException {
     assertThat(makeLink(rig.unix()).status()).isEqualTo(404);
     add("maria");

@@ -103,6 +103,19 @@ final class LdapAccountsIT {
   }
 
   @Test
+  void mailGoesToTheEntrysAddressUntilTheAccountIsLocked() throws Exception {
+    root.modify(MARIA, new Modification(ModificationType.REPLACE, "mail", "m@example.org"));
+    String id = node.visitor("maria").account().id();
+    restart("");
+
+    assertThat(node.accounts.profiles().mailboxes(node.accounts.list()))
+        .containsEntry("maria", "m@example.org");
+    assertThat(node.door.export(Set.of(id))).contains("m@example.org");
+    node.accounts.lock("maria");
+    assertThat(node.accounts.profiles().mailboxes(node.accounts.list())).containsEntry("maria", "");
+  }
+
+  @Test
   void aLoginThatTwoEntriesHaveNamesNeitherAsAnAlias() throws Exception {
     add("uid=joan," + BASE, "uid", "maria");
     assertThat(node.visitor("joan").isNamedBy("maria")).isFalse();

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
@@ -70,6 +71,19 @@ final class PortableAccountsTest {
     assertThat(cellar.door.enter("maria", PASSWORD, "")).isInstanceOf(Refused.class);
     assertThat(cellar.door.visitor(session)).isEmpty();
     assertThat(cellar.door.device(device)).isEmpty();
+  }
+
+  @Test
+  void profilesGoAlongAndOlderNodesSendNone() throws IOException {
+    attic.accounts.profiles().begin("maria", "Maria Puig", "m@example.org");
+    attic.accounts.profiles().begin("joan", "", "j@example.org");
+    send();
+
+    assertThat(there.mailboxes()).isEqualTo(Map.of("maria", "m@example.org"));
+    assertThat(there.people().visitor(session(PASSWORD)).orElseThrow().name())
+        .isEqualTo("Maria Puig");
+    there.replace(attic.door.export(maria).replaceFirst(",\"profiles\".*", "}"));
+    assertThat(there.mailboxes()).isEqualTo(Map.of("maria", ""));
   }
 
   @Test

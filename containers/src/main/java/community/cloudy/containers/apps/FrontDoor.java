@@ -4,6 +4,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The node's front door, where it has one: apps stand there by name, and ask who people are. May be
@@ -102,6 +103,22 @@ public interface FrontDoor {
 
   /** Returns the single sign-on of another node's app here, which keeps that node's issuer. */
   default Optional<Login> foreignLogin(String stack) {
+    return Optional.empty();
+  }
+
+  /**
+   * Returns the domains of the addresses, such as {@code maria@attic.cloudy.internal}, by which a
+   * stack may know people.
+   */
+  default Set<String> aliasDomains(String stack) {
+    return Set.of();
+  }
+
+  /**
+   * Returns the real addresses, by login, of the people of another node's app; empty for an app of
+   * this node.
+   */
+  default Optional<Map<String, String>> foreignMailboxes(String stack) {
     return Optional.empty();
   }
 }

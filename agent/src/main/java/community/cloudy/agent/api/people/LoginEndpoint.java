@@ -257,6 +257,11 @@ final class LoginEndpoint {
         person.means() != Person.Means.SOCKET
             && new TenantView(node, person.login()).hasTenantAccount();
     return new PersonJson(
-        person.login(), person.display(), person.role(), person.means(), csrf, tenant);
+        person.login(),
+        people.accounts().profiles().display(person),
+        person.role(),
+        person.means(),
+        csrf,
+        tenant);
   }
 }

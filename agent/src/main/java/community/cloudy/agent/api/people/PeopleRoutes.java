@@ -23,6 +23,7 @@ public final class PeopleRoutes {
     InvitesEndpoint invites = new InvitesEndpoint(people.invites(), people.accounts());
     FactorsEndpoint factors =
         new FactorsEndpoint(people, node.community().localMember().name(), blocking);
+    ProfileEndpoint profiles = new ProfileEndpoint(people.accounts(), blocking);
     DevicesEndpoint devices = new DevicesEndpoint(people);
     AuditEndpoint audit = new AuditEndpoint(people.audit(), blocking);
     LdapEndpoint ldap = new LdapEndpoint(people.directory(), blocking);
@@ -42,6 +43,20 @@ public final class PeopleRoutes {
             "/v1/whoami/password",
             Deed.of("password.change"),
             login::password),
+        Route.get("ownProfile", GUEST, "/v1/whoami/profile", profiles::showOwn),
+        Route.put(
+            "setOwnProfile",
+            GUEST,
+            "/v1/whoami/profile",
+            Deed.of("profile.change"),
+            profiles::changeOwn),
+        Route.get("profile", ADMIN, "/v1/users/{name}/profile", profiles::show),
+        Route.put(
+            "setProfile",
+            ADMIN,
+            "/v1/users/{name}/profile",
+            Deed.of("user.profile"),
+            profiles::change),
         Route.get("sessions", ADMIN, "/v1/sessions", sessions::list),
         Route.delete(
             "endSessions", ADMIN, "/v1/sessions/{login}", Deed.of("session.end"), sessions::end),

@@ -24,6 +24,7 @@ public final class PeopleWords {
         LoginEndpoint.PasskeyChallenge.class);
     factors(api);
     links(api);
+    ProfileEndpoint.describe(api);
     api.tells(
             "acceptInvitation",
             "Lets somebody in who was invited, with the login and the password that they choose.",

@@ -26,6 +26,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -293,8 +294,10 @@ final class StandbyLogins implements AutoCloseable {
         .filter(admitted)
         .limit(RuleTranslator.MAX_SENT)
         .forEach(it -> directory.put(it.account().id(), it.login()));
+    Set<String> all = new HashSet<>(ids);
+    all.addAll(directory.keySet());
     return new Doorway.Logins(
-        context.find(PortableAccounts.class).map(it -> it.export(ids)).orElse(""),
+        context.find(PortableAccounts.class).map(it -> it.export(all)).orElse(""),
         directory,
         issuer,
         redirects);

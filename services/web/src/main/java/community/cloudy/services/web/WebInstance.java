@@ -36,9 +36,11 @@ import java.security.PublicKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -458,6 +460,26 @@ public final class WebInstance
   }
 
   @Override
+  public Set<String> aliasDomains(String stack) {
+    Set<String> domains = new HashSet<>();
+    made.door().bases().forEach(it -> domains.add(it.name()));
+    settings.publicCertificate().zone().ifPresent(it -> domains.add(label + "." + it.text()));
+    plan.issuers().host(stack).ifPresent(domains::add);
+    lodger(stack).ifPresent(it -> domains.add(Lodgers.base(it, settings.zone().text())));
+    return domains;
+  }
+
+  @Override
+  public Optional<Map<String, String>> foreignMailboxes(String stack) {
+    return lodger(stack)
+        .map(it -> standby.of(it).map(login -> login.accounts().mailboxes()).orElse(Map.of()));
+  }
+
+  private Optional<Lodger> lodger(String stack) {
+    return plan.lodgers().all().stream().filter(it -> it.stack().equals(stack)).findFirst();
+  }
+
+  @Override
   public Logins logins(String stack, List<Doorway.Site> sites, Logins before) {
     List<String> redirects =
         made.asking().getOrDefault(stack, sites(stack).isEmpty() ? before.redirects() : List.of());
@@ -485,12 +507,7 @@ public final class WebInstance
   }
 
   private StandbyVisit standbyVisit(String stack) {
-    Lodger lodger =
-        plan.lodgers().all().stream()
-            .filter(it -> it.stack().equals(stack))
-            .findFirst()
-            .orElseThrow();
-    return new StandbyVisit(this, standby, lodger, doorkeeper.healthPass());
+    return new StandbyVisit(this, standby, lodger(stack).orElseThrow(), doorkeeper.healthPass());
   }
 
   PublicCertificate.PublicCertificateState publicCertificate() {

@@ -4,6 +4,7 @@ import community.cloudy.services.spi.People;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -14,7 +15,10 @@ public interface PortableAccounts {
   /** Returns the active local accounts. Their only group is their role. */
   List<People.Visitor> localAccounts();
 
-  /** Returns the active local accounts with these ids, with their verifiers. To be kept secret. */
+  /**
+   * Returns the active local accounts with these ids, with their verifiers, and the profiles of
+   * those and of such LDAP accounts. To be kept secret.
+   */
   String export(Set<String> ids);
 
   /** Returns an empty set of another node's accounts, which keeps its files in {@code folder}. */
@@ -34,6 +38,11 @@ public interface PortableAccounts {
 
     /** Returns them. */
     List<People.Visitor> accounts();
+
+    /** Returns where their mail goes, by login; empty for those who have no address. */
+    default Map<String, String> mailboxes() {
+      return Map.of();
+    }
 
     /** Tells whether one of them logs in by typing that name. */
     boolean has(String typed);

@@ -28,9 +28,16 @@ public record Known(Visitor who, String node) {
     }
   }
 
-  /** Returns what tells them apart in apps that want an address; no mail arrives there. */
+  /**
+   * Returns what tells them apart in apps that want an address; the node's mail relay forwards to
+   * their real one. That is never told, because apps hand an account to whoever comes with its
+   * address.
+   */
   public String email() {
-    return isOwnEmail() ? who.login().replace(' ', '.') + "@" + node : who.login();
+    // An LDAP login may be an address that its owner chose, such as somebody else's alias.
+    boolean isAlias =
+        isOwnEmail() || (node.endsWith(".internal") && who.login().endsWith("@" + node));
+    return isAlias ? who.login().replace(' ', '.').replace('@', '=') + "@" + node : who.login();
   }
 
   /** Tells whether the node made that address, so that nobody else has it. */
