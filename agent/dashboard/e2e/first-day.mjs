@@ -77,6 +77,7 @@ async function setUp(name) {
   await press(button(page, 'Set up'));
   await page.getByText(t.start.lead).waitFor();
   await link(name).waitFor();
+  await page.getByText(t.forgotten.keep).waitFor();
 }
 
 /** Her own password opens the app at its name. */

@@ -8,7 +8,9 @@ export const app = texts(
     signInTitle: 'Welcome back',
     welcome: 'Welcome',
     signInLead: 'One account for everything on this box. Its owner signs in as admin.',
-    forgotten: 'Forgot your password? Ask the owner of this box for an invitation.',
+    haveCode: 'I have a recovery code',
+    forgotten:
+      'Forgot your password? Ask the owner of this box for an invitation. The owner uses a recovery code.',
     ended: 'Your session has ended',
     endedLead: 'Sign in again. What you typed is still there.',
     notMe: 'Leave',
@@ -78,7 +80,9 @@ export const app = texts(
     signInTitle: 'Us donem la benvinguda',
     welcome: 'Us donem la benvinguda',
     signInLead: 'Un sol compte per a tot aquest equip. El propietari hi entra com a admin.',
-    forgotten: 'Heu oblidat la contrasenya? Demaneu una invitació a qui porta aquest equip.',
+    haveCode: 'Tinc un codi de recuperació',
+    forgotten:
+      'Heu oblidat la contrasenya? Demaneu una invitació a qui porta aquest equip. Si sou vós, useu el codi de recuperació.',
     ended: 'La sessió s’ha acabat',
     endedLead: 'Torneu a entrar. El que heu escrit no s’ha perdut.',
     notMe: 'Surt',
@@ -151,7 +155,9 @@ export const app = texts(
     signInTitle: 'Le damos la bienvenida',
     welcome: 'Le damos la bienvenida',
     signInLead: 'Una sola cuenta para todo este equipo. Su propietario entra como admin.',
-    forgotten: '¿Ha olvidado la contraseña? Pida una invitación a quien lleva este equipo.',
+    haveCode: 'Tengo un código de recuperación',
+    forgotten:
+      '¿Ha olvidado la contraseña? Pida una invitación a quien lleva este equipo. Si es usted, use el código de recuperación.',
     ended: 'Su sesión ha terminado',
     endedLead: 'Vuelva a entrar. Lo que ha escrito no se ha perdido.',
     notMe: 'Salir',

@@ -6,6 +6,7 @@ import { call } from './api';
 import { app } from './app.lang';
 import { LanguageChoice } from './choices';
 import type { Language } from './i18n';
+import { Forgotten } from './pages/forgotten';
 import { usePlace } from './router';
 import { askedBy, PasskeyButton, Second } from './second';
 import type { Person } from './session';
@@ -29,11 +30,20 @@ export function Login({
   const { parts } = usePlace();
   const [wants, setWants] = useState<boolean>();
   const [begun, begin] = useState(refusal);
+  const [forgot, setForgot] = useState(false);
   return (
     <div class="door-page">
       <Wall name={location.hostname} tile={120} />
       <main class="login">
-        {(wants ?? parts[0] === 'welcome') ? (
+        {forgot ? (
+          <Forgotten
+            enter={enter}
+            back={(asked) => {
+              setForgot(false);
+              begin(asked);
+            }}
+          />
+        ) : (wants ?? parts[0] === 'welcome') ? (
           <Welcome
             code={parts[1] ?? ''}
             login={parts[2] ?? ''}
@@ -50,6 +60,9 @@ export function Login({
               {t.haveInvitation}
             </button>
             <p class="dim">{t.forgotten}</p>
+            <button type="button" class="button" onClick={() => setForgot(true)}>
+              {t.haveCode}
+            </button>
             <LanguageChoice change={changeLanguage} />
           </SignIn>
         )}

@@ -65,6 +65,36 @@ describe('users of this node', () => {
     await closed(second, /401/);
   });
 
+  it('keep a name and an address, and an admin recovers a forgotten password', async () => {
+    const t = words('ca');
+    await stage.attic.call('POST', '/v1/users', { name: 'roser', role: 'admin', password: FIRST });
+    const { code } = await stage.attic.call('POST', '/v1/recovery-code', { login: 'roser' });
+    const page = await openSignedOut({ locale: 'ca', size: 'phone' });
+    await button(page, t.app.haveCode).click();
+    await page.getByLabel(t.forgotten.code).fill('wrong');
+    await page.fill('[name=login]', 'roser');
+    await page.fill('[name=password]', SECOND);
+    await button(page, t.app.signIn).click();
+    await page.getByRole('alert').getByText('Aquest no és el codi').waitFor();
+    await looked(page, 'forgotten', 'phone');
+    await page.getByLabel(t.forgotten.code).fill(code);
+    await button(page, t.app.signIn).click();
+
+    const next = card(page, t.forgotten.title);
+    await button(next, t.forgotten.create).click();
+    await next.getByLabel(t.people.current).fill(SECOND);
+    await button(next, t.forgotten.create).click();
+    await next.getByText(t.forgotten.keep).waitFor();
+    await page.getByLabel(t.profile.display).fill('Roser Martí');
+    await page.getByLabel(t.profile.mail).fill('roser@example.org');
+    await button(card(page, t.profile.title), t.common.save).click();
+    await page.getByRole('status').getByText(t.profile.saved).waitFor();
+    await looked(page, 'recovered', 'phone');
+    assert.equal((await stage.attic.call('GET', '/v1/users/roser/profile')).display, 'Roser Martí');
+    await closed(page, /401/);
+    await stage.attic.call('DELETE', '/v1/users/roser');
+  });
+
   it('with too short a password are refused, with the reason', async () => {
     const t = words('en').people;
     const page = await open();

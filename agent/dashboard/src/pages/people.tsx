@@ -28,6 +28,7 @@ import { Factors } from './factors';
 import { Users } from './accounts';
 import { people } from './people.lang';
 import { OwnProfile } from './profile';
+import { RecoveryCodeCard } from './recoverycode';
 
 export function People({ place }: { place: Place }) {
   const t = people();
@@ -50,6 +51,8 @@ export function People({ place }: { place: Place }) {
 export function Me() {
   const t = people();
   const person = usePerson();
+  // A new password ends the recovery code.
+  const [passwords, setPasswords] = useState(0);
   const everywhere = async () => {
     if (await ask(t.everywhere, t.everywhereLoses, t.everywhere)) {
       await call('POST', '/v1/logout', { everywhere: true });
@@ -71,7 +74,8 @@ export function Me() {
         </div>
       </Card>
       <OwnProfile />
-      <Password />
+      <Password changed={() => setPasswords(passwords + 1)} />
+      <RecoveryCodeCard key={passwords} />
       <Factors />
       <Devices />
       {(person.role !== 'guest' || person.tenant) && <Tokens />}
@@ -80,7 +84,7 @@ export function Me() {
 }
 
 /** Changes one's own password; whoever knows the current one stays signed in here. */
-function Password() {
+function Password({ changed }: { changed: () => void }) {
   const t = people();
   const { means } = usePerson();
   const form = useRef<HTMLFormElement>(null);
@@ -98,6 +102,7 @@ function Password() {
     }
     form.current?.reset();
     toast(t.changed);
+    changed();
   };
   return (
     <Card title={t.change}>

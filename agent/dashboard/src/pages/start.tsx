@@ -18,6 +18,7 @@ import { Entrance, useInstalled } from './myapps';
 import { Reachability } from './neighbours';
 import { GUIDE } from './overview';
 import { SheetCard, useVerdicts } from './recovery';
+import { RecoveryCodeCard } from './recoverycode';
 import { start } from './start.lang';
 
 export function Start() {
@@ -55,6 +56,7 @@ function Guide({ modules }: { modules: Module[] }) {
   useEffect(() => void (left.length === 0 && dismiss()), [left.length]);
   return (
     <Page title={left.length === 0 ? t.ready : t.title} lead={t.lead}>
+      <RecoveryCodeCard inGuide />
       <Unreachable />
       <div class="card wide guide">
         {steps.map((step, index) => (

@@ -32,6 +32,7 @@ public final class AccountService implements AutoCloseable {
   private final Optional<LdapAccounts> ldap;
   private final AccountNames names;
   private final Profiles profiles;
+  private final PasswordRecovery recovery;
   private final ScheduledExecutorService timer =
       Executors.newSingleThreadScheduledExecutor(
           work -> {
@@ -47,6 +48,7 @@ public final class AccountService implements AutoCloseable {
     ldap = directory.map(found -> new LdapAccounts(found, registry, credentials));
     names = new AccountNames(registry, ldap);
     profiles = new Profiles(path.resolveSibling("profiles"));
+    recovery = new PasswordRecovery(this, credentials.invites(), credentials.signIn());
   }
 
   /**
@@ -109,6 +111,11 @@ public final class AccountService implements AutoCloseable {
   /** Returns people's display names and mail addresses. */
   public Profiles profiles() {
     return profiles;
+  }
+
+  /** Returns the admins' recovery codes. */
+  public PasswordRecovery recovery() {
+    return recovery;
   }
 
   /** Returns the lookup by name and id. */

@@ -26,13 +26,16 @@ import org.slf4j.LoggerFactory;
  * 5f0c...:viewer::20261124T101500Z:20261201T101500Z:maria
  * </pre>
  *
- * <p>Thread-safe.
+ * <p>A line that never expires is a code of {@link PasswordRecovery}. It ends with the other reset
+ * codes of its account, but is neither listed nor accepted as an invitation. Thread-safe.
  */
 public final class Invites {
   private static final Logger log = LoggerFactory.getLogger(Invites.class);
 
   private static final int LENGTH = 12;
   private static final int GROUP = 4;
+  private static final int RECOVERY_LENGTH = 20;
+  private static final Instant NEVER = Instant.parse("9999-01-01T00:00:00Z");
   private static final int ID = 12;
   private static final int MOST = 100;
   private static final Duration USUAL_LIFE = Duration.ofDays(7);
@@ -63,6 +66,10 @@ public final class Invites {
       String id, Role role, Optional<String> login, Instant created, Instant expires) {}
 
   private record Entry(String digest, UserInvitation invite, String issuer) {
+    boolean recovers(String login) {
+      return invite.expires().equals(NEVER) && invite.login().equals(Optional.of(login));
+    }
+
     List<String> fields() {
       return List.of(
           digest,
@@ -174,6 +181,36 @@ public final class Invites {
     return new Made(made.invite(), secret);
   }
 
+  /** Replaces a user's recovery code with one of 99 random bits. */
+  synchronized Secret renewRecovery(String login) {
+    Secret code = Opaque.spelled(RECOVERY_LENGTH, GROUP, random);
+    Instant now = Instant.ofEpochSecond(clock.instant().getEpochSecond());
+    List<Entry> next = new ArrayList<>(entries);
+    next.removeIf(old -> old.recovers(login));
+    next.add(
+        entry(
+            Opaque.digestOfSpelled(code),
+            users.get(login).role(),
+            Optional.of(login),
+            now,
+            NEVER,
+            login));
+    replace(next);
+    return code;
+  }
+
+  synchronized Optional<Instant> recoveryCreated(String login) {
+    return entries.stream()
+        .filter(it -> it.recovers(login))
+        .map(it -> it.invite().created())
+        .findFirst();
+  }
+
+  synchronized boolean recovers(String login, Secret code) {
+    String digest = Opaque.digestOfSpelled(code);
+    return entries.stream().anyMatch(it -> it.recovers(login) && it.digest().equals(digest));
+  }
+
   private void replace(List<Entry> next) {
     file.write(next.stream().map(Entry::fields).toList());
     entries = next;
@@ -184,7 +221,7 @@ public final class Invites {
     Instant now = clock.instant();
     return entries.stream()
         .map(Entry::invite)
-        .filter(invite -> now.isBefore(invite.expires()))
+        .filter(invite -> now.isBefore(invite.expires()) && !invite.expires().equals(NEVER))
         .toList();
   }
 
@@ -227,7 +264,8 @@ public final class Invites {
     return entries.stream()
         .filter(entry -> entry.digest().equals(digest))
         .map(Entry::invite)
-        .filter(known -> clock.instant().isBefore(known.expires()))
+        .filter(
+            known -> clock.instant().isBefore(known.expires()) && !known.expires().equals(NEVER))
         .findFirst()
         .orElseThrow(() -> new AuthException(Code.NOT_FOUND, Message.of("invitation-not-known")));
   }

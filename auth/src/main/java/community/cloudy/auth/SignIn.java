@@ -91,6 +91,15 @@ public final class SignIn {
     return login;
   }
 
+  InstantSource running() {
+    return running;
+  }
+
+  /** Goes on as after a local user's right password. */
+  LoginResult afterRecovery(String name) {
+    return local(name).map(this::afterFirstFactor).orElseGet(LoginResult.Rejected::new);
+  }
+
   FactorRules rules() {
     return rules;
   }

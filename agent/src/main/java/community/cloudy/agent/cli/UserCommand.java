@@ -26,7 +26,7 @@ import picocli.CommandLine.Spec;
     name = "user",
     description = "Manages accounts: local users, and people from the LDAP directory.",
     synopsisSubcommandLabel =
-        "list|add|invite|link|passwd|profile|role|tenant|lock|unlock|remove|relink|reset-factors|require-factors")
+        "list|add|invite|link|passwd|profile|recovery-code|role|tenant|lock|unlock|remove|relink|reset-factors|require-factors")
 final class UserCommand implements Runnable {
   private static final String PATH = "/v1/users";
   private static final String ACCOUNTS = "/v1/accounts";
@@ -191,6 +191,18 @@ final class UserCommand implements Runnable {
         user.path("mail").asText(),
         user.path("ldap_mail").asText());
     table.print();
+  }
+
+  @Command(
+      name = "recovery-code",
+      description = "Prints a new code with which an admin can reset a forgotten password once.")
+  void recoveryCode(
+      @Parameters(paramLabel = "NAME", description = "A local admin's login.") String name) {
+    JsonNode made = cloudy.client().post("/v1/recovery-code", Json.object().put("login", name));
+    cloudy.print(
+        made,
+        "Code: %s. Type it under \"I have a recovery code\" on the dashboard's login page."
+            .formatted(made.path("code").asText()));
   }
 
   /** Names the tokens and device passwords that a change has not ended. */

@@ -20,6 +20,7 @@ public final class Subjects {
   private static Message ofKind(String kind) {
     return switch (kind) {
       case "access" -> Message.of("subject-access");
+      case "account" -> Message.of("subject-account");
       case "address" -> Message.of("subject-address");
       case "agreement" -> Message.of("subject-agreement");
       case "app" -> Message.of("subject-app");

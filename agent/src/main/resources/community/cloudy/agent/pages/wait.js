@@ -2,14 +2,18 @@
 const form = document.querySelector('form');
 const parsed = async (response) => new DOMParser().parseFromString(await response.text(), 'text/html');
 
+async function post(path, body, more = {}) {
+  const headers = { 'Content-Type': 'application/json', ...more };
+  return (await fetch(path, { method: 'POST', headers, body: JSON.stringify(body) })).json();
+}
+
 async function signIn(password) {
   // The dashboard looks for a session, and links to the guide, only where these are set.
   for (const key of ['cloudy.signed-in', 'cloudy.guide']) localStorage.setItem(key, 'yes');
-  await fetch('/v1/login', {
-    method: 'POST',
-    headers: { 'Content-Type': 'application/json' },
-    body: JSON.stringify({ login: 'admin', password }),
-  });
+  const { csrf } = await post('/v1/login', { login: 'admin', password });
+  // The guide shows it, or else offers to create one.
+  const { code } = await post('/v1/recovery-code', { password }, { 'X-Cloudy-Csrf': csrf });
+  if (code) sessionStorage.setItem('cloudy.recovery-code', code);
   location.hash = '#/start';
 }
 
@@ -57,6 +61,9 @@ async function readSheet({ target: { files } }) {
 if (form) {
   form.onsubmit = send;
   form.elements.show.onchange = ({ target }) => (form.elements.password.type = target.checked ? 'text' : 'password');
+  form.querySelector('#show').onchange = ({ target }) => {
+    form.elements.password.type = target.checked ? 'text' : 'password';
+  };
   form.querySelector('[type=file]').onchange = readSheet;
   form.querySelector('.problem')?.scrollIntoView();
 } else {

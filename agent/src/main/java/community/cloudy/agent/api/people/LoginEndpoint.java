@@ -192,7 +192,7 @@ final class LoginEndpoint {
         : result;
   }
 
-  private Reply answer(LoginResult result, Caller caller) {
+  Reply answer(LoginResult result, Caller caller) {
     if (result instanceof LoginResult.Accepted accepted) {
       Sessions.Opened opened =
           people

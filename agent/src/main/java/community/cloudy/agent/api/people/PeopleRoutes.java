@@ -24,6 +24,7 @@ public final class PeopleRoutes {
     FactorsEndpoint factors =
         new FactorsEndpoint(people, node.community().localMember().name(), blocking);
     ProfileEndpoint profiles = new ProfileEndpoint(people.accounts(), blocking);
+    RecoveryCodeEndpoint recovery = new RecoveryCodeEndpoint(node, login, blocking);
     DevicesEndpoint devices = new DevicesEndpoint(people);
     AuditEndpoint audit = new AuditEndpoint(people.audit(), blocking);
     LdapEndpoint ldap = new LdapEndpoint(people.directory(), blocking);
@@ -57,6 +58,14 @@ public final class PeopleRoutes {
             "/v1/users/{name}/profile",
             Deed.of("user.profile"),
             profiles::change),
+        Route.open("recoverPassword", "POST", "/v1/login/recovery", recovery::recover),
+        Route.get("recoveryCode", ADMIN, "/v1/recovery-code", recovery::show),
+        Route.post(
+            "createRecoveryCode",
+            ADMIN,
+            "/v1/recovery-code",
+            new Deed("user.recovery-code", "login"),
+            recovery::create),
         Route.get("sessions", ADMIN, "/v1/sessions", sessions::list),
         Route.delete(
             "endSessions", ADMIN, "/v1/sessions/{login}", Deed.of("session.end"), sessions::end),

@@ -24,6 +24,7 @@ public final class PeopleWords {
         LoginEndpoint.PasskeyChallenge.class);
     factors(api);
     links(api);
+    RecoveryCodeEndpoint.describe(api);
     ProfileEndpoint.describe(api);
     api.tells(
             "acceptInvitation",
