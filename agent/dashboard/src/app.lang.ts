@@ -7,7 +7,8 @@ export const app = texts(
     signInAs: 'You will sign in as',
     signInTitle: 'Welcome back',
     welcome: 'Welcome',
-    signInLead: 'One account for everything on this box. Its owner signs in as admin.',
+    signInLead:
+      'Use your account on this box; its owner’s is admin. Apps marked “Separate account” have their own.',
     haveCode: 'I have a recovery code',
     forgotten:
       'Forgot your password? Ask the owner of this box for an invitation. The owner uses a recovery code.',
@@ -79,7 +80,8 @@ export const app = texts(
     signInAs: 'Entrareu com a',
     signInTitle: 'Us donem la benvinguda',
     welcome: 'Us donem la benvinguda',
-    signInLead: 'Un sol compte per a tot aquest equip. El propietari hi entra com a admin.',
+    signInLead:
+      'Useu el vostre compte d’aquest equip; el del propietari és admin. Les aplicacions amb «Compte a part» en tenen un de propi.',
     haveCode: 'Tinc un codi de recuperació',
     forgotten:
       'Heu oblidat la contrasenya? Demaneu una invitació a qui porta aquest equip. Si sou vós, useu el codi de recuperació.',
@@ -154,7 +156,8 @@ export const app = texts(
     signInAs: 'Entrará como',
     signInTitle: 'Le damos la bienvenida',
     welcome: 'Le damos la bienvenida',
-    signInLead: 'Una sola cuenta para todo este equipo. Su propietario entra como admin.',
+    signInLead:
+      'Use su cuenta de este equipo; la del propietario es admin. Las aplicaciones con «Cuenta aparte» tienen la suya.',
     haveCode: 'Tengo un código de recuperación',
     forgotten:
       '¿Ha olvidado la contraseña? Pida una invitación a quien lleva este equipo. Si es usted, use el código de recuperación.',

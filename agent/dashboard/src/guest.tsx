@@ -5,6 +5,7 @@ import type { Frame } from './frame';
 import { Jobs } from './jobs';
 import { useLive } from './live';
 import { webAddress } from './pages/myapps';
+import { overview } from './pages/overview.lang';
 import { Me } from './pages/people';
 import { people } from './pages/people.lang';
 import { MailMissing } from './pages/profile';
@@ -75,11 +76,12 @@ function Sites() {
           <Empty title={t.noApps}>{t.noAppsHow}</Empty>
         ) : (
           <ul class="apps">
-            {sites.map(({ title, url }) => (
+            {sites.map(({ title, url, own_account }) => (
               <li key={url}>
                 <a href={webAddress(url)?.href} target="_blank" rel="noopener noreferrer">
                   <Picture name={title} title={plain(title)} />
                   {plain(title)}
+                  {own_account && <small>{overview().ownAccount}</small>}
                 </a>
               </li>
             ))}

@@ -66,6 +66,7 @@ function App({ app }: { app: Installed }) {
         <Picture name={app.name} title={title} src={app.icon} />
         {title}
         {app.state !== 'ok' && <small>{wordOf(app.state)}</small>}
+        {app.state === 'ok' && app.own_account && <small>{overview().ownAccount}</small>}
         {app.state === 'ok' && needsSetup && <small>{overview().setUpDevice}</small>}
         {app.state === 'ok' && app.address && <Address text={hostAndPort(app.address)} />}
       </a>

@@ -3,6 +3,7 @@ import { plural, texts } from '../i18n';
 export const overview = texts(
   {
     title: 'Your apps',
+    ownAccount: 'Separate account',
     setUpDevice: 'Set up this device',
     guide: 'Continue the setup',
     manage: 'Manage',
@@ -71,6 +72,7 @@ export const overview = texts(
   },
   {
     title: 'Les vostres aplicacions',
+    ownAccount: 'Compte a part',
     setUpDevice: 'Configura aquest dispositiu',
     guide: 'Continua la configuració',
     manage: 'Gestiona',
@@ -140,6 +142,7 @@ export const overview = texts(
   },
   {
     title: 'Sus aplicaciones',
+    ownAccount: 'Cuenta aparte',
     setUpDevice: 'Configurar este dispositivo',
     guide: 'Continuar la configuración',
     manage: 'Gestionar',

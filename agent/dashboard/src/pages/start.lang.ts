@@ -16,6 +16,7 @@ export const start = texts(
     family: 'Your family',
     familyHow:
       'Each person gets a link and chooses a password. They see only the apps that they may open.',
+    separate: 'That account does not sign in to these apps, which have accounts of their own:',
     invite: 'Invite somebody',
     sheet: 'Keep the recovery sheet safe',
   },
@@ -35,6 +36,7 @@ export const start = texts(
     family: 'La família',
     familyHow:
       'Cada persona rep un enllaç i tria una contrasenya. Només veurà les aplicacions que pot obrir.',
+    separate: 'Aquest compte no serveix dins d’aquestes aplicacions, que tenen comptes propis:',
     invite: 'Convida algú',
     sheet: 'Guardeu el full de recuperació',
   },
@@ -54,6 +56,7 @@ export const start = texts(
     family: 'La familia',
     familyHow:
       'Cada persona recibe un enlace y elige una contraseña. Solo verá las aplicaciones que puede abrir.',
+    separate: 'Esa cuenta no sirve dentro de estas aplicaciones, que tienen cuentas propias:',
     invite: 'Invitar a alguien',
     sheet: 'Guarde la hoja de recuperación',
   },

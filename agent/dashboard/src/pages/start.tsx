@@ -125,6 +125,7 @@ function useFamily(modules: Module[]): Step {
       ? `http://${new URL(own!).host}/.cloudy/visit`
       : undefined;
   usePoll(invited, live.reload);
+  const separate = useInstalled().value?.installed.filter((one) => one.own_account) ?? [];
   return {
     order: 40,
     title: t.family,
@@ -132,6 +133,11 @@ function useFamily(modules: Module[]): Step {
     body: (
       <>
         <p>{t.familyHow}</p>
+        {separate.length > 0 && (
+          <p>
+            {t.separate} {separate.map((one) => plain(one.title)).join(', ')}.
+          </p>
+        )}
         {invited && <Invited invited={invited} page={page} />}
         <Button onClick={async () => setInvited(await invite({ role: 'guest' }))}>
           {t.invite}

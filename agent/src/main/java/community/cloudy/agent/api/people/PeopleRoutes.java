@@ -37,7 +37,8 @@ public final class PeopleRoutes {
         Route.open("acceptInvitation", "POST", "/v1/welcome", login::welcome),
         Route.post("logout", GUEST, Route.LOGOUT, Deed.of("logout"), login::logout),
         Route.get("whoami", GUEST, "/v1/whoami", login::whoami),
-        Route.get("ownSites", GUEST, "/v1/whoami/sites", new OwnSitesEndpoint(node)::list),
+        Route.get(
+            "ownSites", GUEST, "/v1/whoami/sites", new OwnSitesEndpoint(node, blocking)::list),
         Route.put(
             "setOwnPassword",
             GUEST,

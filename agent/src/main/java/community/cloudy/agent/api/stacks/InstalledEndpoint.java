@@ -15,13 +15,17 @@ import community.cloudy.containers.apps.Field;
 import community.cloudy.containers.apps.FieldKind;
 import community.cloudy.containers.apps.InstalledApp;
 import community.cloudy.containers.apps.Language;
+import community.cloudy.containers.apps.OpenId;
 import community.cloudy.containers.backup.Schedules;
+import community.cloudy.containers.compose.EnvFile;
 import community.cloudy.containers.engine.Container;
 import community.cloudy.containers.engine.Protocol;
 import community.cloudy.containers.engine.PublishedPort;
 import community.cloudy.containers.stacks.ServiceState;
 import community.cloudy.containers.stacks.Stack;
 import community.cloudy.containers.stacks.StackException;
+import community.cloudy.containers.stacks.StackFiles;
+import community.cloudy.containers.stacks.StackHooks;
 import community.cloudy.gossip.discovery.ServiceSpec;
 import community.cloudy.services.spi.json.Doc;
 import community.cloudy.services.spi.json.Flat;
@@ -52,6 +56,10 @@ public final class InstalledEndpoint {
   static final String BY_NAME =
       "Where a browser finds it by name, if it can look up the names of this node's front door.";
 
+  /** What the API says of the field {@code own_account}. */
+  public static final String OWN_ACCOUNT =
+      "Whether the app has accounts of its own, and does not take those of the node.";
+
   private static final String LABEL = "cloudy.service.";
   private static final Set<Integer> SECURE = Set.of(443, 8443);
 
@@ -71,6 +79,7 @@ public final class InstalledEndpoint {
       String title,
       @Doc("The path of its icon.") Optional<String> icon,
       @Doc("Whether a name and password are known.") boolean login,
+      @Doc(OWN_ACCOUNT) boolean ownAccount,
       @Doc("Where a browser finds it: by its port, or else only by name.") Optional<String> url,
       @Doc(BY_NAME) Optional<String> byName,
       @Doc("Where other programs find it, if browsers do not: `udp://HOST:PORT`.")
@@ -159,6 +168,8 @@ public final class InstalledEndpoint {
         Printable.of(title),
         app.flatMap(one -> icon(host, one)),
         app.filter(one -> !signingIn(one.app()).isEmpty()).isPresent(),
+        app.isPresent()
+            && hasOwnAccounts(app.get().app(), host.stacks().appliedFiles(stack.name())),
         url,
         byName,
         url.or(() -> url(containers, Protocol.UDP))
@@ -281,6 +292,39 @@ public final class InstalledEndpoint {
                     field.label().in(language),
                     Printable.of(value),
                     field.isSecret()));
+  }
+
+  /**
+   * Tells whether a stack with these files is an app that people sign in to, without single sign-on
+   * now.
+   */
+  private static boolean hasOwnAccounts(App app, StackFiles files) {
+    String issuer = app.openid().map(OpenId::issuer).orElse(StackHooks.ISSUER);
+    return (app.contract().claim() || !signingIn(app).isEmpty())
+        && EnvFile.read(files.env()).getOrDefault(issuer, "").isEmpty();
+  }
+
+  /** Returns the URLs by name of the apps that have accounts of their own. Reads the disk. */
+  public static Set<String> withOwnAccounts(ContainerHost host) {
+    Map<String, String> sites = host.apps().door().sites();
+    return host.stacks().names().stream()
+        .flatMap(stack -> ownAccountSites(host, stack))
+        .flatMap(id -> Stream.ofNullable(sites.get(id)))
+        .collect(Collectors.toSet());
+  }
+
+  private static Stream<String> ownAccountSites(ContainerHost host, String stack) {
+    try {
+      StackFiles files = host.stacks().appliedFiles(stack);
+      return InstalledApp.among(files.content())
+          .filter(it -> hasOwnAccounts(it.app(), files))
+          .stream()
+          .flatMap(it -> it.app().announces().stream())
+          .map(it -> ServiceSpec.idOf("container", stack + "-" + it.service()));
+    } catch (RefusedException e) {
+      // It is being removed, or its own check reports it.
+      return Stream.empty();
+    }
   }
 
   /** Returns the passwords that people type, and the names that go with them. */

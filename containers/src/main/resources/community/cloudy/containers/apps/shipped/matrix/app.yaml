@@ -1,5 +1,5 @@
 id: matrix
-version: "1.165.0-1"
+version: "1.165.0-2"
 released: "2026-12-27"
 title:
   ca: "Matrix (Synapse)"
@@ -10,9 +10,9 @@ tagline:
   es: "Chat de la comunidad, con salas y cifrado"
   en: "Community chat, with rooms and encryption"
 description:
-  ca: "Un servidor Matrix: converses i sales de la comunitat, amb qualsevol client de Matrix. S'hi entra amb el compte del node, o s'afegeixen usuaris a la pàgina de l'aplicació. El nom del servidor no es pot canviar després."
-  es: "Un servidor Matrix: conversaciones y salas de la comunidad, con cualquier cliente de Matrix. Se entra con la cuenta del nodo, o se añaden usuarios en la página de la aplicación. El nombre del servidor no se puede cambiar después."
-  en: "A Matrix server: talks and rooms that belong to the community, with any Matrix client. People sign in with their account of the node, or are added on the app's page. The server's name cannot be changed later."
+  ca: "Un servidor Matrix: converses i sales de la comunitat. Element Web, Element Desktop, Element Classic i FluffyChat hi entren amb el compte del node. Element X necessita un usuari amb contrasenya, afegit a la pàgina de l'aplicació. El nom del servidor no es pot canviar després."
+  es: "Un servidor Matrix: conversaciones y salas de la comunidad. Element Web, Element Desktop, Element Classic y FluffyChat entran con la cuenta del nodo. Element X necesita un usuario con contraseña, añadido en la página de la aplicación. El nombre del servidor no se puede cambiar después."
+  en: "A Matrix server: talks and rooms that belong to the community. Element Web, Element Desktop, Element Classic and FluffyChat sign in with the node's account. Element X needs a user with a password, added on the app's page. The server's name cannot be changed later."
 icon: icon.svg
 category: chat
 licence: AGPL-3.0-or-later

@@ -1,5 +1,5 @@
 id: paperless
-version: "3.3.4-1"
+version: "3.3.4-2"
 released: "2026-12-27"
 title:
   ca: "Paperless-ngx"

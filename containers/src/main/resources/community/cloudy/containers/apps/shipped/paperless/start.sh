@@ -9,6 +9,19 @@ admin = User.objects.get(username=os.environ["PAPERLESS_ADMIN_USER"])
 admin.set_password(os.environ["PASSWORD"])
 admin.save()'
 fi
+if [ "${1:-}" = default-group ]; then
+  # Made once, so that the owner's changes stay. Earlier users are not added: they would gain access unasked.
+  PAPERLESS_SECRET_KEY=$(cat /run/secrets/secret_key)
+  export PAPERLESS_SECRET_KEY
+  exec runuser -u paperless -- python3 /usr/src/paperless/src/manage.py shell -c 'from django.db import transaction
+from django.contrib.auth.models import Group, Permission
+everyday = "^(add|change|delete|view)_(document|note|tag|correspondent|documenttype|savedview|uisettings)$"
+everyday += "|^view_(storagepath|customfield|paperlesstask)$"
+with transaction.atomic():
+    group, new = Group.objects.get_or_create(name="Cloudy")
+    if new:
+        group.permissions.set(Permission.objects.filter(content_type__app_label="documents", codename__regex=everyday))'
+fi
 cat /etc/ssl/certs/ca-certificates.crt /run/secrets/cloudy_ca >/tmp/trusted.crt
 export REQUESTS_CA_BUNDLE=/tmp/trusted.crt
 [ -z "$CLOUDY_SMTP_HOST" ] || export PAPERLESS_EMAIL_HOST="$CLOUDY_SMTP_HOST" \
@@ -21,6 +34,11 @@ if [ -n "$CLOUDY_OIDC_ISSUER" ]; then
     printf '"token_auth_method": "client_secret_basic"}}]}}'
   )
   export PAPERLESS_SOCIALACCOUNT_PROVIDERS PAPERLESS_SOCIAL_AUTO_SIGNUP=true \
-    PAPERLESS_APPS=allauth.socialaccount.providers.openid_connect PAPERLESS_ACCOUNT_EMAIL_VERIFICATION=none
+    PAPERLESS_APPS=allauth.socialaccount.providers.openid_connect PAPERLESS_ACCOUNT_EMAIL_VERIFICATION=none \
+    PAPERLESS_SOCIAL_ACCOUNT_DEFAULT_GROUPS=Cloudy
+  # The image runs these after its migrations and before its web server, if root owns them.
+  mkdir -p /custom-cont-init.d
+  echo '/cloudy/start.sh default-group' >/custom-cont-init.d/cloudy
+  chmod 755 /custom-cont-init.d /custom-cont-init.d/cloudy
 fi
 exec /init
