@@ -762,6 +762,8 @@ export interface InstalledStack {
   icon?: string;
   /** Whether a name and password are known. */
   login: boolean;
+  /** Whether the app has accounts of its own, and does not take those of the node. */
+  own_account: boolean;
   /** Where a browser finds it: by its port, or else only by name. */
   url?: string;
   /** Where a browser finds it by name, if it can look up the names of this node's front door. */
@@ -1037,6 +1039,16 @@ export interface Quota {
   disk: number;
 }
 
+export interface RecoveryCode {
+  /** It is shown this once. */
+  code: string;
+}
+
+export interface RecoveryCodeState {
+  /** None if the caller has no code. */
+  created?: string;
+}
+
 export interface Refusal {
   key: string;
   file?: string;
@@ -1197,6 +1209,8 @@ export interface Sessions {
 export interface SiteLink {
   title: string;
   url: string;
+  /** Whether the app has accounts of its own, and does not take those of the node. */
+  own_account: boolean;
 }
 
 export interface Space {
@@ -1444,6 +1458,16 @@ export interface UserInvited {
   expires: string;
   /** What they type or are sent. It is shown this once. */
   code: string;
+}
+
+export interface UserProfile {
+  login: string;
+  /** Their full name; comes from outside, so escape it. May be empty. */
+  display: string;
+  /** As it was typed, and not verified. May be empty. */
+  mail: string;
+  /** That of their LDAP entry, which is used while `mail` is empty. */
+  ldap_mail: string;
 }
 
 export interface UserRemoved {

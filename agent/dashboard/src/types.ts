@@ -85,5 +85,8 @@ export type {
   UserInvitation,
   UserInvited,
   UserRemoved,
+  UserProfile,
+  RecoveryCode,
+  RecoveryCodeState,
   Volume,
 } from './answers';

@@ -1,6 +1,6 @@
 /** An account's display name and mail address. */
 import { useRef } from 'preact/hooks';
-import type { UserProfile } from '../answers';
+import type { UserProfile } from '../types';
 import { call } from '../api';
 import { common } from '../common.lang';
 import { useLive } from '../live';

@@ -1,6 +1,6 @@
 /** A local admin's code for a forgotten password. */
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type { RecoveryCode, RecoveryCodeState } from '../answers';
+import type { RecoveryCode, RecoveryCodeState } from '../types';
 import { call } from '../api';
 import { useLive } from '../live';
 import { usePerson } from '../session';
