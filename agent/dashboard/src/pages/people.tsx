@@ -73,9 +73,9 @@ export function Me() {
           <Button onClick={everywhere}>{t.everywhere}</Button>
         </div>
       </Card>
+      <RecoveryCodeCard key={passwords} />
       <OwnProfile />
       <Password changed={() => setPasswords(passwords + 1)} />
-      <RecoveryCodeCard key={passwords} />
       <Factors />
       <Devices />
       {(person.role !== 'guest' || person.tenant) && <Tokens />}

@@ -57,7 +57,7 @@ export function ProfileForm({
             <input name="mail" type="email" defaultValue={now.mail} placeholder={now.ldap_mail} />
           </Field>
           <div class="row">
-            <Button kind="primary" type="submit" onClick={save}>
+            <Button type="submit" onClick={save}>
               {common().save}
             </Button>
             {close && <Button onClick={close}>{common().cancel}</Button>}

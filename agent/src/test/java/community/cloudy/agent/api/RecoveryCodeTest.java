@@ -10,6 +10,7 @@ import community.cloudy.auth.Person;
 import community.cloudy.auth.Role;
 import community.cloudy.auth.Secret;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -34,7 +35,7 @@ final class RecoveryCodeTest {
 
   @BeforeEach
   void start(@TempDir Path folder) throws IOException {
-    webhook = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 1);
+    webhook = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 1);
     webhook.createContext(
         "/",
         exchange -> {
