@@ -32,8 +32,7 @@ export function Welcome({
     setState({ busy: true });
     const typed = Object.fromEntries(new FormData(form.current!)) as Record<string, string>;
     try {
-      const name = username(typed['login']!);
-      const person = await call<Person>('POST', '/v1/welcome', { ...typed, login: name });
+      const person = await call<Person>('POST', '/v1/welcome', typed);
       location.hash = '';
       enter(person);
     } catch (error) {

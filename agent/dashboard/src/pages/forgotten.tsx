@@ -6,6 +6,7 @@ import { common } from '../common.lang';
 import { askedBy } from '../second';
 import type { Person } from '../session';
 import { Failure, Field } from '../ui';
+import { PasswordField } from '../ui/password';
 import { forgotten } from './forgotten.lang';
 
 /** `back` is given the node's request for a second factor, if there is one. */
@@ -50,15 +51,12 @@ export function Forgotten({
       <Field label={t.code}>
         <input name="code" autocomplete="off" autocapitalize="none" required />
       </Field>
-      <Field label={app().chosen} hint={app().chosenHint}>
-        <input
-          name="password"
-          type="password"
-          minLength={10}
-          autocomplete="new-password"
-          required
-        />
-      </Field>
+      <PasswordField
+        label={app().chosen}
+        hint={app().chosenHint}
+        minLength={10}
+        autocomplete="new-password"
+      />
       <button type="submit" class="button primary" disabled={state.busy}>
         {app().signIn}
       </button>

@@ -4,7 +4,8 @@ import type { RecoveryCode, RecoveryCodeState } from '../types';
 import { call } from '../api';
 import { useLive } from '../live';
 import { usePerson } from '../session';
-import { Button, Card, Copy, Failure, Field } from '../ui';
+import { Button, Card, Copy, Failure } from '../ui';
+import { PasswordField } from '../ui/password';
 import { forgotten } from './forgotten.lang';
 import { people } from './people.lang';
 
@@ -47,12 +48,14 @@ export function RecoveryCodeCard({ inGuide = false }: { inGuide?: boolean }) {
           <Button onClick={() => show(null)}>{t.kept}</Button>
         </>
       ) : (
-        <form onSubmit={(event) => event.preventDefault()}>
+        <form class="flow" onSubmit={(event) => event.preventDefault()}>
           <p>{live.value.created ? t.has : t.none}</p>
           {asking && (
-            <Field label={people().current}>
-              <input ref={password} type="password" required autocomplete="current-password" />
-            </Field>
+            <PasswordField
+              label={people().current}
+              input={password}
+              autocomplete="current-password"
+            />
           )}
           {error !== undefined && <Failure error={error} />}
           <Button type="submit" onClick={create}>

@@ -221,7 +221,9 @@ public final class AccountService implements AutoCloseable {
     if (LocalUsers.isName(name)) {
       ldap.ifPresent(accounts -> accounts.findIfReachable(new LoginName(name)));
     }
-    return create(name, role, password);
+    Account account = create(name, role, password);
+    profiles.begin(account.login(), typed.equals(name) ? "" : typed, "");
+    return account;
   }
 
   private Account create(String name, Role role, Secret password) {

@@ -61,9 +61,6 @@ async function readSheet({ target: { files } }) {
 if (form) {
   form.onsubmit = send;
   form.elements.show.onchange = ({ target }) => (form.elements.password.type = target.checked ? 'text' : 'password');
-  form.querySelector('#show').onchange = ({ target }) => {
-    form.elements.password.type = target.checked ? 'text' : 'password';
-  };
   form.querySelector('[type=file]').onchange = readSheet;
   form.querySelector('.problem')?.scrollIntoView();
 } else {

@@ -184,6 +184,15 @@ final class PeopleApiTest {
   }
 
   @Test
+  void theNameOfAnInvitationIsKeptAsTyped() throws IOException {
+    String code = admin.post("/v1/user-invitations", "{}").json().path("code").asText();
+    String body = "{\"code\":\"%s\",\"login\":\"N\\u00faria Puig\",\"password\":\"correct horse\"}";
+
+    assertThat(rig.tcp().post("/v1/welcome", body.formatted(code)).json().path("display").asText())
+        .isEqualTo("Núria Puig");
+  }
+
+  @Test
   void aProfileIsChangedByItsOwnerOrAnAdmin() throws IOException {
     add("maria");
     String cookie = cookie("maria", "correct horse");

@@ -3,6 +3,7 @@ package community.cloudy.services.spi;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -84,7 +85,8 @@ public final class TestPeople implements People {
   }
 
   @Override
-  public Login welcome(String code, String name, String password, String from) {
+  public Login welcome(String code, String typed, String password, String from) {
+    String name = typed.toLowerCase(Locale.ROOT);
     if (!codes.contains(code)) {
       return new Unwelcome(Unwelcome.Part.CODE);
     } else if (passwords.containsKey(name)) {

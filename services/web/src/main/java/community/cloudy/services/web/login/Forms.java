@@ -145,7 +145,7 @@ final class Forms {
     People.Login came =
         people.welcome(
             asked.field("code"),
-            asked.field("login").strip().toLowerCase(Locale.ROOT),
+            asked.field("login").strip(),
             asked.field("password"),
             asked.from());
     if (came instanceof People.Entered in) {
