@@ -9,6 +9,10 @@ export const app = texts(
     welcome: 'Welcome',
     signInLead:
       'Use your account on this box; its owner’s is admin. Apps marked “Separate account” have their own.',
+    recoveryCode: 'Recovery code',
+    reset: 'Choose a new password',
+    resetLead:
+      'The owner got a recovery code when setting up the box. To get another, type this on the box itself:',
     haveCode: 'I have a recovery code',
     forgotten:
       'Forgot your password? Ask the owner of this box for an invitation. The owner uses a recovery code.',
@@ -82,6 +86,10 @@ export const app = texts(
     welcome: 'Us donem la benvinguda',
     signInLead:
       'Useu el vostre compte d’aquest equip; el del propietari és admin. Les aplicacions amb «Compte a part» en tenen un de propi.',
+    recoveryCode: 'Codi de recuperació',
+    reset: 'Trieu una contrasenya nova',
+    resetLead:
+      'El propietari va rebre un codi de recuperació en configurar l’equip. Per obtenir-ne un altre, escriviu això al mateix equip:',
     haveCode: 'Tinc un codi de recuperació',
     forgotten:
       'Heu oblidat la contrasenya? Demaneu una invitació a qui porta aquest equip. Si sou vós, useu el codi de recuperació.',
@@ -158,6 +166,10 @@ export const app = texts(
     welcome: 'Le damos la bienvenida',
     signInLead:
       'Use su cuenta de este equipo; la del propietario es admin. Las aplicaciones con «Cuenta aparte» tienen la suya.',
+    recoveryCode: 'Código de recuperación',
+    reset: 'Elija una contraseña nueva',
+    resetLead:
+      'El propietario recibió un código de recuperación al configurar el equipo. Para obtener otro, escriba esto en el propio equipo:',
     haveCode: 'Tengo un código de recuperación',
     forgotten:
       '¿Ha olvidado la contraseña? Pida una invitación a quien lleva este equipo. Si es usted, use el código de recuperación.',

@@ -71,13 +71,13 @@ describe('users of this node', () => {
     const { code } = await stage.attic.call('POST', '/v1/recovery-code', { login: 'roser' });
     const page = await openSignedOut({ locale: 'ca', size: 'phone' });
     await button(page, t.app.haveCode).click();
-    await page.getByLabel(t.forgotten.code).fill('wrong');
+    await page.getByLabel(t.app.recoveryCode).fill('wrong');
     await page.fill('[name=login]', 'roser');
     await page.fill('[name=password]', SECOND);
     await button(page, t.app.signIn).click();
     await page.getByRole('alert').getByText('Aquest no és el codi').waitFor();
     await looked(page, 'forgotten', 'phone');
-    await page.getByLabel(t.forgotten.code).fill(code);
+    await page.getByLabel(t.app.recoveryCode).fill(code);
     await button(page, t.app.signIn).click();
 
     const next = card(page, t.forgotten.title);

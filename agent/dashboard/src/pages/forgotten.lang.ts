@@ -2,36 +2,27 @@ import { texts } from '../i18n';
 
 export const forgotten = texts(
   {
-    code: 'Recovery code',
     title: 'If you forget your password',
     none: 'You have no recovery code. Without one, a forgotten password takes a keyboard at the box, or another admin.',
     has: 'You have a recovery code. It ends when you create another or change your password.',
     keep: 'Write this recovery code down and keep it safe: whoever has it can choose a new password. It is shown only now.',
     kept: 'I have written it down',
     create: 'Create a recovery code',
-    reset: 'Choose a new password',
-    lead: 'The owner got a recovery code when setting up the box. To get another, type this on the box itself:',
   },
   {
-    code: 'Codi de recuperació',
     title: 'Si oblideu la contrasenya',
     none: 'No teniu cap codi de recuperació. Sense codi, si oblideu la contrasenya caldrà un teclat a l’equip, o un altre administrador.',
     has: 'Teniu un codi de recuperació. Deixa de valer si en creeu un altre o canvieu la contrasenya.',
     keep: 'Apunteu aquest codi de recuperació i guardeu-lo bé: qui el tingui pot triar una contrasenya nova. Només es mostra ara.',
     kept: 'Ja l’he apuntat',
     create: 'Crea un codi de recuperació',
-    reset: 'Trieu una contrasenya nova',
-    lead: 'El propietari va rebre un codi de recuperació en configurar l’equip. Per obtenir-ne un altre, escriviu això al mateix equip:',
   },
   {
-    code: 'Código de recuperación',
     title: 'Si olvida la contraseña',
     none: 'No tiene código de recuperación. Sin él, si olvida la contraseña hará falta un teclado en el equipo, u otro administrador.',
     has: 'Tiene un código de recuperación. Deja de valer si crea otro o cambia la contraseña.',
     keep: 'Apunte este código de recuperación y guárdelo bien: quien lo tenga puede elegir una contraseña nueva. Solo se muestra ahora.',
     kept: 'Ya lo he apuntado',
     create: 'Crear un código de recuperación',
-    reset: 'Elija una contraseña nueva',
-    lead: 'El propietario recibió un código de recuperación al configurar el equipo. Para obtener otro, escriba esto en el propio equipo:',
   },
 );

@@ -7,7 +7,6 @@ import { askedBy } from '../second';
 import type { Person } from '../session';
 import { Failure, Field } from '../ui';
 import { PasswordField } from '../ui/password';
-import { forgotten } from './forgotten.lang';
 
 /** `back` is given the node's request for a second factor, if there is one. */
 export function Forgotten({
@@ -17,7 +16,7 @@ export function Forgotten({
   enter: (person: Person) => void;
   back: (asked?: unknown) => void;
 }) {
-  const t = forgotten();
+  const t = app();
   const [state, setState] = useState<{ busy: boolean; error?: unknown }>({ busy: false });
   const submit = async (event: Event) => {
     event.preventDefault();
@@ -36,10 +35,10 @@ export function Forgotten({
     <form onSubmit={(event) => void submit(event)}>
       <h1>{t.reset}</h1>
       <p>
-        {t.lead} <code>sudo cloudy user recovery-code admin</code>
+        {t.resetLead} <code>sudo cloudy user recovery-code admin</code>
       </p>
       {state.error !== undefined && <Failure error={state.error} />}
-      <Field label={app().login}>
+      <Field label={t.login}>
         <input
           name="login"
           defaultValue="admin"
@@ -48,17 +47,17 @@ export function Forgotten({
           required
         />
       </Field>
-      <Field label={t.code}>
+      <Field label={t.recoveryCode}>
         <input name="code" autocomplete="off" autocapitalize="none" required />
       </Field>
       <PasswordField
-        label={app().chosen}
-        hint={app().chosenHint}
+        label={t.chosen}
+        hint={t.chosenHint}
         minLength={10}
         autocomplete="new-password"
       />
       <button type="submit" class="button primary" disabled={state.busy}>
-        {app().signIn}
+        {t.signIn}
       </button>
       <button type="button" class="button" onClick={() => back()}>
         {common().cancel}
