@@ -22,11 +22,12 @@ public final class Subjects {
       case "access" -> Message.of("subject-access");
       case "account" -> Message.of("subject-account");
       case "address" -> Message.of("subject-address");
-      case "agreement" -> Message.of("subject-agreement");
+      case "agreement", "agreements" -> Message.of("subject-agreement");
       case "app" -> Message.of("subject-app");
       case "backup" -> Message.of("subject-backup");
       case "box" -> Message.of("subject-box");
       case "box-address" -> Message.of("subject-box-address");
+      case "catalogue" -> Message.of("subject-catalogue");
       case "certificate" -> Message.of("subject-certificate");
       case "clock" -> Message.of("subject-clock");
       case "compose" -> Message.of("subject-compose");
