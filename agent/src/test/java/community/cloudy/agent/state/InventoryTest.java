@@ -67,7 +67,7 @@ final class InventoryTest {
     boolean isSeen =
         damage == Damage.DELETED
             ? entry.required()
-            : damage == Damage.ZEROED || entry.form() != Form.TEXT;
+            : damage == Damage.ZEROED || entry.form() != Form.TEXT || entry.kind() != Kind.CACHE;
     if (!isSeen || entry.kind() == Kind.CACHE) {
       StateMonitor.open(inventory()).close();
       assertThat(Files.exists(file)).isEqualTo(!isSeen && damage != Damage.DELETED);

@@ -25,7 +25,7 @@ public record LineFile(Path file) {
       if (lines.isEmpty()) {
         stored().delete();
       } else if (!lines.equals(read())) {
-        stored().write(String.join("\n", lines));
+        stored().write(String.join("\n", lines) + "\n");
       }
     } catch (IOException e) {
       throw StackStore.failed(Message.of("action-write"), file, e);

@@ -152,7 +152,7 @@ public record StateFile<T>(Path path, StateFormat<T> format, T initial, int maxB
   /** Deletes the file, if there is one. */
   public void delete() throws IOException {
     ClosedFiles.requireOpen(path);
-    Files.deleteIfExists(path);
+    WatchedFolder.delete(path, () -> Files.deleteIfExists(path));
   }
 
   /** Changes a cache, from the initial value if it is damaged. A failure is only logged. */

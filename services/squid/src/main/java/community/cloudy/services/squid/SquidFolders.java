@@ -2,13 +2,13 @@ package community.cloudy.services.squid;
 
 import community.cloudy.base.Message;
 import community.cloudy.base.SafeFile;
+import community.cloudy.base.state.StateFile;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
 import community.cloudy.services.spi.render.Rights;
+import community.cloudy.services.squid.conf.FederationList;
 import community.cloudy.services.squid.conf.SquidConf;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -34,8 +34,8 @@ record SquidFolders(Path root, Optional<String> user) {
     return root.resolve("door").resolve("login.sock");
   }
 
-  private Path federation() {
-    return root.resolve("federation.txt");
+  private StateFile<String> federation() {
+    return StateFile.text(root.resolve("federation.txt"), MAX_LIST);
   }
 
   /** Makes them for whom they are for. */
@@ -66,10 +66,10 @@ record SquidFolders(Path root, Optional<String> user) {
   }
 
   /** Returns the list of the federation that was imported, as it was. */
-  Optional<String> readFederation() {
+  Optional<FederationList> readFederation() {
     try {
-      return Files.exists(federation())
-          ? Optional.of(new String(SafeFile.read(federation(), MAX_LIST), StandardCharsets.UTF_8))
+      return federation().exists()
+          ? Optional.of(federation().read(FederationList::parse))
           : Optional.empty();
     } catch (IOException e) {
       throw failed(Message.of("action-read-federation"), e);
@@ -80,10 +80,9 @@ record SquidFolders(Path root, Optional<String> user) {
   void writeFederation(Optional<String> text) {
     try {
       if (text.isPresent()) {
-        byte[] bytes = text.get().getBytes(StandardCharsets.UTF_8);
-        SafeFile.write(federation(), bytes, "rw-------");
+        federation().write(text.get());
       } else {
-        Files.deleteIfExists(federation());
+        federation().delete();
       }
     } catch (IOException e) {
       throw failed(Message.of("action-write-federation"), e);

@@ -77,7 +77,7 @@ public final class SquidInstance implements ServiceInstance<SquidSettings> {
     accessLog = new AccessLog(folders.work().resolve("access.log"));
     vicinity = new Vicinity(context, folders, Paces.ofNetwork());
     browsers = new Browsers(this::settings, context, vicinity);
-    around = surroundings(settings, List.of(), folders.readFederation().map(FederationList::parse));
+    around = surroundings(settings, List.of(), folders.readFederation());
     tried = around;
     door = new LoginDoor(folders.door(), context.people());
     folders.openDoor();

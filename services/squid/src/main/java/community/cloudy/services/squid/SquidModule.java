@@ -64,7 +64,7 @@ public final class SquidModule implements ServiceModule<SquidSettings, SquidInst
   @Override
   public List<StateEntry> state() {
     return List.of(
-        StateEntry.decision("federation.txt", StateEntry.Form.TEXT),
+        StateEntry.decision("federation.txt", StateEntry.Form.LINES).asRequired(),
         cache("disk.conf", UNCHECKED),
         cache("work", UNCHECKED).notSaved());
   }

@@ -34,7 +34,12 @@ public record KeptText(Path file) {
   /** Puts another in its place. */
   public void write(String text) {
     try {
-      StateFile.text(file, MOST).write(text);
+      // An empty file counts as damaged.
+      if (text.isEmpty()) {
+        StateFile.text(file, MOST).delete();
+      } else {
+        StateFile.text(file, MOST).write(text);
+      }
     } catch (IOException e) {
       throw failed(Message.of("action-write"), e);
     }
