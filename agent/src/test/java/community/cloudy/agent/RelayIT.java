@@ -184,6 +184,13 @@ final class RelayIT {
       assertThat(shop(TOWER + "," + MILL)).as("the second takes over").contains("Bread");
 
       isBounded(mill);
+      await()
+          .atMost(SOON)
+          .untilAsserted(
+              () ->
+                  assertThat(attic.run("doctor").output()).contains("No relay forwards " + LOGIN));
+      assertThat(attic.run("agreements", "ask", "tower", "relay").output())
+          .containsPattern("tower +relay +you +asked +" + SHOP);
       does(attic, "web outside shop --off");
       await()
           .atMost(SOON)

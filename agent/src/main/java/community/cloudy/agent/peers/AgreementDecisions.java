@@ -9,6 +9,7 @@ import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
 import community.cloudy.gossip.serf.Member;
 import community.cloudy.services.spi.Issue;
+import community.cloudy.services.spi.Relays;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
 import community.cloudy.services.spi.ServiceModule;
@@ -90,7 +91,10 @@ public final class AgreementDecisions implements AgreementExchange.Owner {
             .max(Comparator.comparing(called::equals))
             .orElseThrow(
                 () -> new ServiceException(Code.NOT_FOUND, Message.of("peer-unknown", called)));
-    if (!needsNoHandler(kind)) {
+    if (kind.equals(Relays.TYPE)) {
+      askRelayAgain(node);
+      return;
+    } else if (!needsNoHandler(kind)) {
       requireHandler(kind).request(node, terms);
       return;
     }
@@ -110,6 +114,19 @@ public final class AgreementDecisions implements AgreementExchange.Owner {
         .find(store.outgoing(kind, node, ""))
         .filter(Agreement::granted)
         .ifPresentOrElse(it -> askAgain(it, terms), () -> store.ask(kind, node, terms));
+  }
+
+  /** A setting of the proxy makes these requests, and never reopens a refusal. */
+  private void askRelayAgain(String node) {
+    OwnRequests own = new OwnRequests(store, Relays.TYPE);
+    List<Agreement> closed =
+        own.all().stream()
+            .filter(it -> it.node().equals(node) && it.pursued() && !it.open())
+            .toList();
+    if (closed.isEmpty()) {
+      throw new ServiceException(Code.INVALID, Message.of("agreement-own-command"));
+    }
+    closed.forEach(it -> own.ask(own.to(node, it.subject())));
   }
 
   private void askAgain(Agreement granted, Map<String, String> terms) {

@@ -1,6 +1,7 @@
 package community.cloudy.services.web;
 
 import community.cloudy.base.Message;
+import community.cloudy.gossip.discovery.Health;
 import community.cloudy.gossip.discovery.Service;
 import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.Relays;
@@ -147,6 +148,38 @@ record PublicNames(ModuleContext context, WebFolders folders, OutsideSettings se
                       Message.of(
                           "certificate-not-renewed", name, end.toString().substring(0, 10))));
     }
+    unreachable()
+        .forEach(
+            name ->
+                alerts.put(
+                    name,
+                    Message.of(
+                        "public-name-no-relay", name, String.join(", ", settings.relays()))));
     return alerts;
+  }
+
+  /**
+   * Returns the names that no relay forwards although one has agreed; a lost grant is another
+   * issue.
+   */
+  private List<String> unreachable() {
+    if (settings.relays().isEmpty()) {
+      return List.of();
+    }
+    List<Agreement> asked;
+    try {
+      asked = new OwnRequests(Agreements.of(context), Relays.TYPE).all();
+    } catch (ServiceException e) {
+      // The check of the state folder reports it.
+      return List.of();
+    }
+    List<Service> working =
+        relays().stream()
+            .filter(it -> it.offer().health().state() != Health.State.FAILING)
+            .toList();
+    return settings.all().stream()
+        .filter(name -> asked.stream().anyMatch(it -> it.granted() && it.subject().equals(name)))
+        .filter(name -> state(name, working).ledBy().isEmpty())
+        .toList();
   }
 }
