@@ -84,7 +84,9 @@ record Check(
         finding.needs().stream()
             .filter(need -> finding.fails())
             .flatMap(need -> Stream.ofNullable(failing.get(need)));
-    return Stream.concat(needed, failing.values().stream().filter(it -> isFileOf(it, finding)))
+    return Stream.concat(
+            needed,
+            failing.values().stream().filter(it -> isFileOf(it, finding) || isDiskOf(it, finding)))
         .filter(cause -> !cause.name().equals(finding.name()))
         .findFirst()
         .map(finding::blockedBy)
@@ -97,6 +99,19 @@ record Check(
         && nameIn(finding.name(), STATE).isEmpty()
         && nameIn(cause.name(), STATE)
             .filter(file -> finding.evidence().toString().contains("/" + file))
+            .isPresent();
+  }
+
+  /** A module does not know which disk its folder is on, but names the folder. */
+  private static boolean isDiskOf(Finding cause, Finding finding) {
+    return finding.fails()
+        && finding.seen().containsKey("module")
+        && nameIn(cause.name(), "disk")
+            .filter(
+                at ->
+                    at.length() > 1
+                        && at.startsWith("/")
+                        && finding.evidence().toString().contains(" " + at + "/"))
             .isPresent();
   }
 

@@ -8,6 +8,8 @@ import community.cloudy.services.spi.Issue;
 import community.cloudy.services.spi.peer.Agreement;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class HealthReportTest {
@@ -111,5 +113,23 @@ final class HealthReportTest {
     assertThat(report.issues())
         .map(Finding::name)
         .containsExactly("module bind", "state services/agreements.json");
+  }
+
+  @Test
+  void aMissingDiskExplainsOnlyAModulesFoldersOnIt() {
+    Finding[] folders =
+        Stream.of("/mnt/d1/photos", "/mnt/d10/books")
+            .map(
+                it ->
+                    Finding.of(
+                        Issue.failing("folder " + it, Message.of("input-missing", " " + it), NOW),
+                        Map.of("module", "syncthing")))
+            .toArray(Finding[]::new);
+
+    assertThat(
+            report(check("module syncthing", folders), check("stack", failing("disk /mnt/d1")))
+                .issues())
+        .map(Finding::name)
+        .containsExactly("folder /mnt/d10/books", "disk /mnt/d1");
   }
 }

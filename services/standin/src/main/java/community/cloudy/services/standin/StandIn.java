@@ -327,6 +327,7 @@ final class StandIn implements ServiceInstance<StandInSettings>, Mover, Agreemen
   public List<Issue> issues() {
     Instant now = context.clock().instant();
     return standings.stream()
+        .filter(one -> !isLost(one))
         .flatMap(
             one ->
                 one
@@ -334,6 +335,17 @@ final class StandIn implements ServiceInstance<StandInSettings>, Mover, Agreemen
                     .map(it -> Issue.failing(one.home() + "/" + one.app(), it, now))
                     .stream())
         .toList();
+  }
+
+  /** The node reports a lost agreement itself, together with that neighbour's others. */
+  private boolean isLost(Standing one) {
+    return one.state() == Standing.State.REFUSED
+        && seats.agreements().own().all().stream()
+            .anyMatch(
+                it ->
+                    it.lost()
+                        && it.node().equals(one.neighbour())
+                        && it.subject().equals(one.app()));
   }
 
   @Override
