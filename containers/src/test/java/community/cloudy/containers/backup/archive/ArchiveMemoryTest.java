@@ -102,6 +102,7 @@ final class ArchiveMemoryTest {
     return head;
   }
 
+  @SuppressWarnings("JdkObsolete") // SequenceInputStream takes no Iterator.
   private static InputStream tar(int count, IntFunction<byte[]> piece) {
     return new SequenceInputStream(
         new Enumeration<InputStream>() {
