@@ -12,7 +12,8 @@ import type { HostingStatus, Job, OfferedHosts, TenantStatus } from '../types';
 import { Await, Button, Facts, Field, Mark, Table, toast } from '../ui';
 import { hosting } from './hosting.lang';
 
-const PIECE = 1 << 20;
+/** In base64 it must fit a JSON text of 1 MiB. */
+const PIECE = 720 << 10;
 
 export const useHosting = () => useLive<HostingStatus>('/v1/hosting', ['job', 'container']);
 

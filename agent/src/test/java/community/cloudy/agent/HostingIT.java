@@ -19,6 +19,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -243,6 +244,11 @@ final class HostingIT {
     for (String line : List.of(restore + " --as taken", "hosting import " + export + " taken")) {
       assertThat(node.tries(line).output()).contains("the tenant joan", "--take-over");
     }
+    // A zip may begin with anything, which makes this one several pieces long.
+    Path large = Files.write(folder.resolve("large.zip"), new byte[2 << 20]);
+    Files.write(large, Files.readAllBytes(export), StandardOpenOption.APPEND);
+    assertThat(node.tries("hosting import " + large + " taken").output())
+        .contains("the tenant joan");
     assertThat(joan.refused(restore + " --replace --take-over")).contains("Only an admin");
     assertThat(node.cloudy("stack ls")).doesNotContain("taken");
     node.cloudy(restore + " --as taken --take-over");

@@ -20,7 +20,8 @@ import java.util.Map;
  * other.
  */
 record StackTransfer(Cloudy cloudy) {
-  private static final int PIECE = 1 << 20;
+  /** In base64 it must fit a JSON text of 1 MiB. */
+  private static final int PIECE = 720 << 10;
 
   /**
    * Returns the name with the caller's prefix there; refuses if that node has no place for them.
