@@ -16,6 +16,8 @@ import java.util.regex.Pattern;
 final class SourceScan {
   private static final int MAX_FILES = 16;
   private static final int MAX_VALUES = 30_000;
+  private static final int MAX_EXPANDED = 1_000_000;
+  private static final int CHARACTERS_A_VARIABLE = 32;
   private static final Pattern PLAIN_PATH =
       Pattern.compile("(\\./)?[A-Za-z0-9_.@+-][A-Za-z0-9_.@+/ -]*");
 
@@ -28,6 +30,8 @@ final class SourceScan {
   final Set<String> folders = new LinkedHashSet<>();
   final List<Refusal> refusals = new ArrayList<>();
   private int values;
+  private long copies = 1;
+  private long variables;
 
   SourceScan(
       Function<String, Optional<String>> reader,
@@ -172,6 +176,8 @@ final class SourceScan {
   }
 
   private void key(String file, String name, Yaml.Field field) {
+    copies += name.equals("extends") ? 1 : 0;
+    checkExpansion(file, field);
     switch (name) {
       case "extends" ->
           Yaml.asFields(field.value())
@@ -209,8 +215,22 @@ final class SourceScan {
 
   private void plain(String file, Yaml.Field field, String name) {
     plainFiles.add(name);
-    if (plainFiles.size() <= MAX_FILES && reader.apply(name).isEmpty()) {
+    Optional<String> text = plainFiles.size() <= MAX_FILES ? reader.apply(name) : Optional.of("");
+    if (text.isEmpty()) {
       refuse(file, field.line(), Message.of("policy-file-missing", name), Message.of("fix-add-it"));
+    }
+    variables += text.orElse("").length() / CHARACTERS_A_VARIABLE;
+    checkExpansion(file, field);
+  }
+
+  /**
+   * Compose copies values for each {@code extends} and {@code env_file}, and can take gigabytes.
+   */
+  private void checkExpansion(String file, Yaml.Field field) {
+    if (copies * (values + variables) > MAX_EXPANDED) {
+      refuse(
+          file, field.line(), Message.of("yaml-files-repeat-too-much"), Message.of("fix-shorten"));
+      throw new PolicyException(refusals);
     }
   }
 

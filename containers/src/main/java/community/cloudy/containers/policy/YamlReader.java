@@ -18,6 +18,9 @@ public final class YamlReader {
   /** The longest document read, in characters. */
   public static final int MAX_LENGTH = 512 * 1024;
 
+  /** Each of thousands of refusals and notes repeats the keys above its value. */
+  private static final int MAX_PATH = 512;
+
   private static final YamlTree.Bounds BOUNDS = new YamlTree.Bounds(24, 20_000, true, false);
 
   private YamlReader() {}
@@ -41,7 +44,7 @@ public final class YamlReader {
               fault -> {
                 throw refused(file, fault);
               })
-          .map(YamlReader::judged)
+          .map(it -> judged(it, 0))
           .flatMap(Yaml::asFields)
           .orElseThrow(
               () ->
@@ -82,19 +85,29 @@ public final class YamlReader {
   }
 
   /** Returns the same as the policy has it: of the file that Compose gets, lines alone count. */
-  private static Yaml judged(community.cloudy.settings.Yaml value) {
+  private static Yaml judged(community.cloudy.settings.Yaml value, int pathLength) {
     int line = value.origin().line();
+    if (pathLength > MAX_PATH) {
+      throw refused(
+          value.origin().source(),
+          line,
+          Message.of("yaml-keys-too-long", MAX_PATH),
+          Message.of("fix-shorten"));
+    }
     if (value instanceof community.cloudy.settings.Yaml.Scalar scalar) {
       return new Yaml.Scalar(line, scalar.text(), scalar.plain());
     } else if (value instanceof community.cloudy.settings.Yaml.Items list) {
-      return new Yaml.Items(line, list.items().stream().map(YamlReader::judged).toList());
+      return new Yaml.Items(line, list.items().stream().map(it -> judged(it, pathLength)).toList());
     }
     Map<String, Yaml.Field> fields = new LinkedHashMap<>();
     ((community.cloudy.settings.Yaml.Fields) value)
         .fields()
         .forEach(
             (key, field) ->
-                fields.put(key, new Yaml.Field(field.key().line(), judged(field.value()))));
+                fields.put(
+                    key,
+                    new Yaml.Field(
+                        field.key().line(), judged(field.value(), pathLength + key.length()))));
     return new Yaml.Fields(line, fields);
   }
 
