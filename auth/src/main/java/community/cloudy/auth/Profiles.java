@@ -77,7 +77,8 @@ public final class Profiles {
   /** Changes the parts that are given; an empty text removes one. */
   public synchronized void change(
       Account account, Optional<String> display, Optional<String> mail) {
-    if (display.isPresent() && !account.isLocal()) {
+    if (!account.isLocal()
+        && display.filter(it -> !it.equals(of(account.login()).display())).isPresent()) {
       throw new AuthException(Code.CONFLICT, Message.of("profile-name-from-ldap", account.login()));
     }
     check(display.orElse(""), mail.orElse(""));

@@ -68,7 +68,19 @@ final class PutBackTest {
             "/v1/agent/tags",
             "/v1/alerts",
             "/v1/announcements/{id}",
-            "/v1/modules/{module}/config");
+            "/v1/modules/{module}/config",
+            "/v1/users/{name}/profile",
+            "/v1/whoami/profile");
+  }
+
+  /** Both paths of a profile take the same body. */
+  @Test
+  void profile() throws IOException {
+    rig.unix()
+        .post(
+            "/v1/users",
+            "{\"name\": \"Ana Puig\", \"role\": \"guest\", \"password\": \"three green shutters\"}");
+    putBack("/v1/users/ana-puig/profile");
   }
 
   @Test

@@ -24,7 +24,9 @@ record ProfileEndpoint(AccountService accounts, Blocking blocking) {
 
   record ProfileChange(
       @Doc("Only for local users; empty removes it.") Optional<String> display,
-      @Doc("Where mail from apps goes; empty removes it.") Optional<String> mail) {}
+      @Doc("Where mail from apps goes; empty removes it.") Optional<String> mail,
+      @Doc("Ignored, so that an answer can be sent back.") Optional<String> login,
+      @Doc("Ignored likewise.") Optional<String> ldapMail) {}
 
   static void describe(Document api) {
     api.tells("ownProfile", "Tells the caller's display name and mail address.", UserProfile.class);
