@@ -1,5 +1,6 @@
 package community.cloudy.containers.backup.repository;
 
+import community.cloudy.base.Mappers;
 import community.cloudy.base.Message;
 import community.cloudy.base.SafeFile;
 import community.cloudy.containers.Progress;
@@ -77,7 +78,8 @@ public record Laid(Night night, Repository repository, DiskFloor floor, Engine e
             .mapToLong(it -> it.part().size())
             .sum();
     Path folder = repository.room("laid");
-    floor.check(Message.of("action-read-backup-of", night.manifest().stack()), folder, size);
+    floor.check(
+        Message.of("action-read-backup-of", night.manifest().stack()), folder, size + holes());
     Place place = Place.folder(data.volume(), folder.toString());
     Carrier carrier = Carrier.at(engine, List.of(place), pipes, night.tools());
     try {
@@ -88,6 +90,16 @@ public record Laid(Night night, Repository repository, DiskFloor floor, Engine e
       remove(carrier, folder);
       throw e;
     }
+  }
+
+  /** Restic writes sparse files at their whole length, and the manifest counts only their data. */
+  private long holes() throws IOException {
+    String answer =
+        repository
+            .restic()
+            .run("stats", "--mode=restore-size", "--no-lock", "--json", night.snapshot());
+    return Math.max(
+        0, Mappers.LENIENT.readTree(answer).path("total_size").asLong() - night.manifest().size());
   }
 
   private static void remove(Carrier carrier, Path folder) throws IOException {
