@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import community.cloudy.base.SafeFile;
+import community.cloudy.containers.Exec;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.backup.repository.Restic;
 import community.cloudy.containers.stacks.StackFiles;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -217,5 +219,25 @@ final class ResticBackupsIT {
 
     assertThatThrownBy(() -> restic.run("cat", "config", "--no-lock"))
         .isInstanceOf(IOException.class);
+  }
+
+  @Test
+  void anExportOfASparseFileIsRefusedBeforeItFillsTheDisk() throws Exception {
+    Path disk = Files.createDirectory(temp.resolve("small-disk"));
+    Exec.run("mount", "-t", "tmpfs", "-o", "size=32m", "tmpfs", disk.toString());
+    Path sparse = Path.of(node.engine().info().root(), "volumes/small_data/_data/sparse");
+    try {
+      Exec.run("truncate", "-s", "60M", sparse.toString());
+      Backups backups = backups(disk.resolve("backups"), keeping.key());
+      String id = backups.create("small", "asked", Progress.NONE).id();
+
+      assertThatThrownBy(() -> backups.export(id, OutputStream.nullOutputStream(), Progress.NONE))
+          .isInstanceOfSatisfying(
+              BackupException.class,
+              e -> assertThat(e.message().code()).isEqualTo("deed-failed-no-room"));
+    } finally {
+      Files.deleteIfExists(sparse);
+      Exec.run("umount", "--lazy", disk.toString());
+    }
   }
 }
