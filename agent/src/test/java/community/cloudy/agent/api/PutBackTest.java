@@ -81,6 +81,7 @@ final class PutBackTest {
             "/v1/users",
             "{\"name\": \"Ana Puig\", \"role\": \"guest\", \"password\": \"three green shutters\"}");
     putBack("/v1/users/ana-puig/profile");
+    putBack("/v1/users/Ana%20Puig/profile");
   }
 
   @Test

@@ -74,6 +74,7 @@ record ProfileEndpoint(AccountService accounts, Blocking blocking) {
     return accounts
         .names()
         .known(name)
+        .or(() -> accounts.names().known(accounts.localLogin(name)))
         .orElseThrow(
             () -> new ApiException(ProblemCode.NOT_FOUND, Message.of("profile-no-account", name)));
   }
