@@ -74,10 +74,10 @@ final class YamlReaderTest {
   @ParameterizedTest
   @ValueSource(strings = {"%s", "{? %s : 1}"})
   void refusesAliasesThatRepeatALongTextTooOften(String form) {
-    String text = "a: &a " + form.formatted("x".repeat(10_000)) + "\nb: [%s]\n";
+    String text = "a: &a " + form.formatted("x".repeat(500)) + "\nb: [%s]\n";
 
-    assertThat(YamlReader.read("f", text.formatted("*a,".repeat(50))).fields()).hasSize(2);
-    assertThatThrownBy(() -> YamlReader.read("f", text.formatted("*a,".repeat(500))))
+    assertThat(YamlReader.read("f", text.formatted("*a,".repeat(1000))).fields()).hasSize(2);
+    assertThatThrownBy(() -> YamlReader.read("f", text.formatted("*a,".repeat(3000))))
         .hasMessageContaining("unfolds");
   }
 
