@@ -137,6 +137,10 @@ final class ProxyAndNamesIT {
                   assertThat(agent.log())
                       .contains(
                           "Workload found running name=squid", "Workload found running name=bind"));
+      // This directory's maria is another entry, and so far Squid has answered from its cache.
+      agent.run("module", "restart", "squid");
+      await().atMost(SOON).until(() -> fetched(proxy, url, Slapd.PASSWORD).equals("200"));
+      assertThat(agent.run("user", "list", "--all").output()).contains("maria-2");
       slapd.kill();
       // A new Squid remembers nobody; the node does.
       agent.run("module", "restart", "squid");
