@@ -134,8 +134,9 @@ public record Guard(String dial, Path notes, Set<Site> sites, Map<String, Intege
 
   private ObjectNode question() {
     ObjectNode ask = proxy();
-    // A visitor waits for an agent that restarts.
-    ask.putObject("load_balancing").put("try_duration", "30s").put("try_interval", "250ms");
+    // A visitor waits for an agent that restarts. A reload ends the retries, so one must reach the
+    // new agent before it has checked its first configuration.
+    ask.putObject("load_balancing").put("try_duration", "30s").put("try_interval", "20ms");
     ask.putObject("rewrite").put("method", "GET").put("uri", ASK);
     ObjectNode more = (ObjectNode) ask.at("/headers/request/set");
     more.putArray("X-Forwarded-Method").add("{http.request.method}");
