@@ -165,6 +165,10 @@ class Street:
             if (port["state"] == "closed") != (int(port["port"].split("/")[0]) < 1024):
                 raise Failure(f"the router refuses exactly the ports below 1024, but {box.name} has {port}")
 
+        status = box.sh("cloudy network")
+        if "closed" in status and "The router does not forward" not in status:
+            raise Failure(f"{box.name} does not say why: {status}")
+
         def is_doubted() -> bool:
             services = self.hubs[0].api("/v1/services")["services"]
             return any(it["node"] == box.name and "do not reach this port" in str(it) for it in services)

@@ -1,19 +1,25 @@
 package community.cloudy.agent.peers;
 
+import community.cloudy.agent.peers.RouterClient.RefusedMappingException;
 import community.cloudy.base.Message;
 import community.cloudy.base.SafeFile;
+import community.cloudy.base.state.StateFile;
 import community.cloudy.containers.process.Command;
 import community.cloudy.services.spi.ServiceException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,22 +31,47 @@ import org.slf4j.LoggerFactory;
 final class RouterMapping {
   private static final Logger log = LoggerFactory.getLogger(RouterMapping.class);
 
-  /** Renewed at every reachability check; what is no longer asked for expires. */
-  private static final String LEASE_SECONDS = "3600";
-
-  private static final Pattern EXTERNAL =
-      Pattern.compile("(?:Public IP address :|ExternalIPAddress =) ([0-9.]+)");
-  private static final Pattern DESCRIPTION = Pattern.compile("desc: (http://[0-9.:]+/\\S*)");
-  private static final String NATPMPC = "/usr/bin/natpmpc";
   private static final String PACKAGES = "natpmpc miniupnpc";
-  private static final String UPNPC = "/usr/bin/upnpc";
+
+  /** Added to a port that is taken, such as by a second box in the home. */
+  private static final List<Integer> OFFSETS = List.of(0, 10, 20, 30, 40);
 
   private final Path consent;
-  private final Map<NetworkPort, List<String>> undo = new LinkedHashMap<>();
+  private final StateFile<Stored> file;
+  private final Function<List<String>, String> programs;
+  private final List<Mapping> mappings;
+  private Set<NetworkPort> askedBefore = Set.of();
+  private volatile Map<NetworkPort, Integer> granted = Map.of();
   private volatile Optional<Message> problem = Optional.empty();
 
+  /** Stored, because a permanent mapping outlives the agent. */
+  record Mapping(String router, String local, NetworkPort port, int outer) {}
+
+  record Stored(List<Mapping> mappings) {}
+
   RouterMapping(Path folder) {
+    this(folder, RouterMapping::run);
+  }
+
+  RouterMapping(Path folder, Function<List<String>, String> programs) {
     consent = folder.resolve("ask-router");
+    file =
+        StateFile.of(folder.resolve("router-mappings.json"), Stored.class, new Stored(List.of()));
+    this.programs = programs;
+    mappings = new ArrayList<>(file.get().mappings());
+    if (isAllowed()) {
+      granted =
+          mappings.stream()
+              .collect(Collectors.toMap(Mapping::port, Mapping::outer, (old, last) -> last));
+    }
+  }
+
+  /**
+   * Returns the router's port that was last granted for one of this box; else its own number.
+   * Gossip's TCP and UDP have the same. Never blocks.
+   */
+  int outerPort(NetworkPort inner) {
+    return granted.getOrDefault(inner, inner.number());
   }
 
   boolean isAllowed() {
@@ -52,7 +83,9 @@ final class RouterMapping {
   }
 
   synchronized void allow(boolean allowed) {
-    if (allowed && Stream.of(NATPMPC, UPNPC).noneMatch(it -> Files.isExecutable(Path.of(it)))) {
+    if (allowed
+        && Stream.of(RouterClient.NATPMPC, RouterClient.UPNPC)
+            .noneMatch(it -> Files.isExecutable(Path.of(it)))) {
       throw new ServiceException(
           ServiceException.Code.MISSING, Message.of("package-needed", PACKAGES));
     }
@@ -62,9 +95,21 @@ final class RouterMapping {
         SafeFile.write(consent, new byte[0], "rw-------");
       } else {
         Files.deleteIfExists(consent);
-        undo.values().forEach(RouterMapping::run);
-        undo.clear();
+        granted = Map.of();
         problem = Optional.empty();
+        release(any -> true);
+        if (!mappings.isEmpty()) {
+          String left =
+              NetworkPort.text(
+                  mappings.stream()
+                      .map(it -> new NetworkPort(it.outer(), it.port().protocol()))
+                      .toList());
+          // Said once: that router may be gone for good.
+          mappings.clear();
+          save();
+          throw new ServiceException(
+              ServiceException.Code.FAILED, Message.of("router-not-closed", left));
+        }
       }
     } catch (IOException e) {
       throw new ServiceException(
@@ -82,78 +127,148 @@ final class RouterMapping {
     }
     problem = Optional.of(Message.of("router-silent"));
     String local = seen.local().getHostAddress();
-    if (facesCommunity(run(List.of(NATPMPC)), seen)) {
-      for (NetworkPort port : seen.ports().keySet()) {
-        String number = Integer.toString(port.number());
-        run(List.of(NATPMPC, "-a", number, number, port.protocol().name(), LEASE_SECONDS));
-        undo.put(port, List.of(NATPMPC, "-a", "0", number, port.protocol().name(), "0"));
-      }
-      return true;
-    }
-    // Without -i, upnpc skips a router whose outer address is private, as in a mesh.
-    List<String> found =
-        DESCRIPTION
-            .matcher(run(List.of(UPNPC, "-i", "-m", local, "-P")))
-            .results()
-            .map(it -> it.group(1))
-            .distinct()
-            .limit(4)
-            .toList();
-    Optional<String> router =
-        found.stream()
-            .filter(url -> facesCommunity(run(List.of(UPNPC, "-i", "-u", url, "-s")), seen))
-            .findFirst();
-    router.ifPresent(
-        url -> {
-          for (NetworkPort port : seen.ports().keySet()) {
-            String number = Integer.toString(port.number());
-            run(
-                List.of(
-                    UPNPC,
-                    "-i",
-                    "-u",
-                    url,
-                    "-e",
-                    "Cloudy",
-                    "-a",
-                    local,
-                    number,
-                    number,
-                    port.protocol().name(),
-                    LEASE_SECONDS));
-            undo.put(port, List.of(UPNPC, "-i", "-u", url, "-d", number, port.protocol().name()));
-          }
-        });
+    Optional<RouterClient> router =
+        Optional.of(new RouterClient(programs, ""))
+            .filter(it -> facesCommunity(it, seen))
+            .or(
+                () ->
+                    RouterClient.discoverUpnp(programs, local).stream()
+                        .filter(it -> facesCommunity(it, seen))
+                        .findFirst());
+    router.ifPresent(it -> mapAll(it, local, seen.ports()));
     return router.isPresent();
+  }
+
+  private void mapAll(RouterClient router, String local, Map<NetworkPort, String> ports) {
+    // Many routers describe themselves at another port after each start.
+    mappings.replaceAll(
+        it ->
+            it.router().isEmpty() || router.url().isEmpty()
+                ? it
+                : new Mapping(router.url(), it.local(), it.port(), it.outer()));
+    // A port is missed twice before it goes, because a module that restarts does not listen.
+    release(
+        it ->
+            !it.local().equals(local)
+                || !(askedBefore.isEmpty()
+                    || askedBefore.contains(it.port())
+                    || ports.containsKey(it.port())));
+    askedBefore = Set.copyOf(ports.keySet());
+    Map<NetworkPort, Integer> outer = new HashMap<>();
+    List<NetworkPort> refused = new ArrayList<>();
+    Optional<Message> reason = Optional.empty();
+    for (List<NetworkPort> same :
+        ports.keySet().stream()
+            .collect(
+                Collectors.groupingBy(NetworkPort::number, LinkedHashMap::new, Collectors.toList()))
+            .values()) {
+      String owner = ports.getOrDefault(same.get(0), "");
+      try {
+        // Browsers and resolvers look for a module at its own port only.
+        int number =
+            mapAnywhere(
+                router,
+                local,
+                same,
+                owner.equals(ReachResult.GOSSIP) || owner.equals(ReachResult.PEER));
+        same.forEach(it -> outer.put(it, number));
+      } catch (RefusedMappingException e) {
+        reason = reason.or(() -> Optional.of(e.reason));
+        if (reason.equals(Optional.of(e.reason))) {
+          refused.addAll(same);
+        }
+        // One lost answer does not end a lease.
+        mappings.stream()
+            .filter(it -> it.local().equals(local) && same.contains(it.port()))
+            .forEach(it -> outer.put(it.port(), it.outer()));
+      }
+    }
+    granted = outer;
+    problem =
+        Optional.of(
+            reason
+                .map(it -> Message.of("router-refuses", NetworkPort.text(refused), it))
+                .orElse(Message.of("router-refused")));
+  }
+
+  /** Returns the one outer port that the protocols of a port have got. */
+  private int mapAnywhere(
+      RouterClient router, String local, List<NetworkPort> same, boolean mayMove)
+      throws RefusedMappingException {
+    NetworkPort first = same.get(0);
+    List<Integer> candidates =
+        Stream.concat(Stream.of(outerPort(first)), OFFSETS.stream().map(it -> first.number() + it))
+            .filter(it -> mayMove ? it <= 0xffff : it == first.number())
+            .distinct()
+            .toList();
+    for (int wanted : candidates) {
+      try {
+        int outer = map(router, local, first, wanted);
+        boolean fits = mayMove || outer == wanted;
+        for (NetworkPort port : same.subList(1, same.size())) {
+          fits = fits && map(router, local, port, outer) == outer;
+        }
+        if (fits) {
+          return outer;
+        }
+      } catch (RefusedMappingException e) {
+        if (!e.isTaken) {
+          throw e;
+        }
+      }
+      release(it -> same.contains(it.port()));
+    }
+    throw RefusedMappingException.taken();
+  }
+
+  private int map(RouterClient router, String local, NetworkPort port, int wanted)
+      throws RefusedMappingException {
+    Mapping made = new Mapping(router.url(), local, port, router.map(local, port, wanted));
+    if (!mappings.contains(made)) {
+      // NAT-PMP has one mapping for an inner port.
+      mappings.removeIf(it -> it.router().isEmpty() && it.port().equals(port));
+      mappings.add(made);
+      save();
+    }
+    return made.outer();
+  }
+
+  private void release(Predicate<Mapping> which) {
+    if (mappings.removeIf(
+        it ->
+            which.test(it)
+                && new RouterClient(programs, it.router())
+                    .unmap(it.local(), it.port(), it.outer()))) {
+      save();
+    }
+  }
+
+  private void save() {
+    file.tryWrite(new Stored(List.copyOf(mappings)));
   }
 
   /**
    * A router with another outer address may lead to the Internet, to which nothing must be opened.
    */
-  private boolean facesCommunity(String output, ReachResult seen) {
-    Matcher external = EXTERNAL.matcher(output);
-    if (!external.find()) {
-      return false;
-    }
+  private boolean facesCommunity(RouterClient router, ReachResult seen) {
     String wanted = seen.at().getAddress().getHostAddress();
-    boolean faces = external.group(1).equals(wanted);
-    problem =
-        Optional.of(
-            faces
-                ? Message.of("router-refused")
-                : Message.of("router-elsewhere", external.group(1), wanted));
-    return faces;
+    Optional<String> outer = router.outerAddress();
+    outer
+        .filter(it -> !it.equals(wanted))
+        .ifPresent(it -> problem = Optional.of(Message.of("router-elsewhere", it, wanted)));
+    return outer.equals(Optional.of(wanted));
   }
 
-  private static String run(List<String> command) {
+  static String run(List<String> command) {
     try {
-      return Command.run(
+      var said =
+          Command.run(
               command,
               Map.of("LC_ALL", "C", "PATH", "/usr/bin:/bin"),
               Path.of("/"),
               Duration.ofSeconds(12),
-              16_384)
-          .output();
+              65_536);
+      return said.output() + "\n" + said.errors();
     } catch (IOException e) {
       log.debug("The router does not answer program={} reason={}", command.get(0), e.getMessage());
       return "";

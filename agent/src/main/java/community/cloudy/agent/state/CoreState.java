@@ -33,6 +33,7 @@ final class CoreState {
           cache("serf.snapshot*", UNCHECKED),
           cache("discovery/catalogue.bin", UNCHECKED),
           cache("peers/ssh*", UNCHECKED),
+          cache("peers/router-mappings.json", JSON),
           cache("announced-address", TEXT),
           cache("box-address", TEXT),
           cache("discovery/seen.txt", TEXT),
