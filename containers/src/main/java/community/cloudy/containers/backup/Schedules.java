@@ -12,6 +12,7 @@ import community.cloudy.containers.backup.schedule.Baseline;
 import community.cloudy.containers.backup.schedule.Choices;
 import community.cloudy.containers.backup.schedule.NotNowException;
 import community.cloudy.containers.backup.schedule.QuietHour;
+import community.cloudy.containers.backup.schedule.Retries;
 import community.cloudy.containers.backup.schedule.Saver;
 import community.cloudy.containers.engine.EngineException;
 import community.cloudy.containers.lifecycle.StackRecord;
@@ -27,6 +28,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.LocalTime;
 import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -56,6 +58,7 @@ public final class Schedules {
 
   private static final int MAX_FILE = 64 * 1024;
   private static final int MOST_ATTEMPTS = 3;
+  private static final Message INTERRUPTED = Message.of("backup-interrupted-thrice");
 
   /** Data may come into the folder of a stack that had none. */
   private static final Duration LOOK_AGAIN = Duration.ofHours(1);
@@ -68,6 +71,7 @@ public final class Schedules {
   private final ZoneId zone;
   private final RandomGenerator random;
   private final Choices choices;
+  private final Retries retries = new Retries();
   private final Map<String, Entry> entries = new TreeMap<>();
   private final Map<String, Look> looks = new ConcurrentHashMap<>();
   private final Map<String, Instant> layersChecked = new ConcurrentHashMap<>();
@@ -368,7 +372,10 @@ public final class Schedules {
       if (holds
           && stacks.queries().isRestored(schedule.stack())
           && !stopped
-          && (isDue(entry) || isNewlyDamaged(entry) || request(schedule.stack()).get().due())
+          && (isDue(entry)
+              || isRetryDue(entry)
+              || isNewlyDamaged(entry)
+              || request(schedule.stack()).get().due())
           && !hasDiverged(schedule.stack())) {
         run(entry);
       }
@@ -439,6 +446,16 @@ public final class Schedules {
     return entry.schedule().isDue(entry.last(), clock.instant(), zone);
   }
 
+  private boolean isRetryDue(Entry entry) {
+    String stack = entry.schedule().stack();
+    Instant begun = entry.last().orElse(Instant.EPOCH).truncatedTo(ChronoUnit.SECONDS);
+    return !entry.problem().isEmpty()
+        && !entry.problem().equals(INTERRUPTED.toString())
+        && retries.isDue(stack, begun, clock.instant())
+        // The problem may be what a finished backup holds.
+        && saver.history(stack).made().stream().allMatch(it -> it.time().isBefore(begun));
+  }
+
   private boolean isNewlyDamaged(Entry entry) {
     Integrity.Report report = backups.integrity().report();
     return !report.incomplete().isEmpty()
@@ -461,12 +478,7 @@ public final class Schedules {
     if (attempt > MOST_ATTEMPTS) {
       request(stack).change(any -> new Request(false));
       attempts.remove(stack);
-      mark(
-          new Entry(
-              entry.schedule(),
-              begun,
-              Message.of("backup-interrupted-thrice").toString(),
-              entry.byItself()));
+      mark(new Entry(entry.schedule(), begun, INTERRUPTED.toString(), entry.byItself()));
       return;
     }
     attempts.put(stack, attempt);
@@ -478,6 +490,7 @@ public final class Schedules {
     saving = stack;
     try {
       String problem = saver.save(entry.schedule(), yielding());
+      retries.count(stack, isDue(entry));
       request(stack).change(it -> new Request(it.due() && stopped));
       boolean isGone = !stacks.keeps(entry.schedule().stack());
       mark(

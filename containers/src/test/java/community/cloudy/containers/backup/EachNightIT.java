@@ -15,9 +15,11 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterAll;
@@ -123,6 +125,32 @@ final class EachNightIT {
 
     pass(schedules, Duration.ofMinutes(1));
     assertThat(backups().list()).hasSize(1);
+  }
+
+  @Test
+  void triesAFailedBackupAgainAFewTimes() throws IOException {
+    Schedules schedules = ofNewNode();
+    schedules.set("wiki", Optional.empty(), LocalTime.of(11, 0), Retention.USUAL);
+    Set<Instant> tries = new HashSet<>();
+    Path record = node.stacks().storage().stateFile("wiki", "stack.json");
+    byte[] good = Files.readAllBytes(record);
+    try {
+      Files.writeString(record, "{");
+      now = now.plus(Duration.ofDays(1));
+      for (int i = 0; i < 6; i++) {
+        pass(schedules, Duration.ofHours(3));
+        tries.add(schedules.list().get(0).last().orElseThrow());
+      }
+      pass(schedules, Duration.ofHours(6));
+    } finally {
+      Files.write(record, good);
+    }
+    assertThat(tries).hasSize(4);
+
+    pass(schedules, Duration.ofMinutes(1));
+    pass(schedules, Duration.ofHours(3));
+    assertThat(backups().list()).hasSize(1);
+    assertThat(schedules.list().get(0).problem()).isEmpty();
   }
 
   @Test
