@@ -37,12 +37,14 @@ final class LinkPresence implements AutoCloseable {
   private final Executor worker;
   private final LinkDiscovery link;
   private final Map<String, Advert> shown = new HashMap<>();
+  private final boolean nameOnly;
   private boolean closed;
 
   private LinkPresence(DiscoveryConfig config, Serf serf, Scheduler scheduler, Executor worker) {
     this.serf = serf;
     this.scheduler = scheduler;
     this.worker = worker;
+    nameOnly = config.community().isEmpty();
     LinkDiscovery.Node self =
         new LinkDiscovery.Node(
             config.node(),
@@ -55,10 +57,10 @@ final class LinkPresence implements AutoCloseable {
         .ifPresent(why -> log.warn("Serf agents on the same link cannot find this node: {}", why));
   }
 
-  /** Begins, if the configuration wants it and the node has a community to look for. */
+  /** Begins, if the configuration wants it. */
   static Optional<LinkPresence> start(
       DiscoveryConfig config, Serf serf, Scheduler scheduler, Executor worker) {
-    if (!config.mdns() || config.community().isEmpty()) {
+    if (!config.mdns()) {
       return Optional.empty();
     }
     LinkPresence presence = new LinkPresence(config, serf, scheduler, worker);
@@ -71,11 +73,15 @@ final class LinkPresence implements AutoCloseable {
       return;
     }
     scheduler.schedule(REFRESH, this::refresh);
+    byte[] own = serf.localMember().endpoint().address().array();
     worker.execute(
         () -> {
           try {
-            link.refresh(LinkDiscovery.usableAddresses());
-          } catch (SocketException e) {
+            // The name of a node on loopback would lead to an address at which it is not.
+            if (!nameOnly || !InetAddress.getByAddress(own).isLoopbackAddress()) {
+              link.refresh(LinkDiscovery.usableAddresses());
+            }
+          } catch (SocketException | UnknownHostException e) {
             log.warn("Could not list the network interfaces: {}", e.getMessage());
           }
         });

@@ -5,9 +5,12 @@ import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import javax.jmdns.ServiceInfo;
+import javax.jmdns.impl.DNSIncoming;
 import javax.jmdns.impl.JmDNSImpl;
+import javax.jmdns.impl.constants.DNSRecordType;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,6 +36,30 @@ final class Link {
   private record Published(Entry entry, ServiceInfo info) {}
 
   /**
+   * jmdns 3.6.5 answers a question for any host's address with its own record. Resolvers that take
+   * the first reply would lose the names of slower devices.
+   */
+  private static final class OwnNamesOnly extends JmDNSImpl {
+    private static final Set<DNSRecordType> ADDRESSES =
+        Set.of(DNSRecordType.TYPE_A, DNSRecordType.TYPE_AAAA, DNSRecordType.TYPE_A6);
+
+    OwnNamesOnly(InetAddress address, String host) throws IOException {
+      super(address, host);
+    }
+
+    @Override
+    public void startResponder(DNSIncoming query, InetAddress from, int port) {
+      query
+          .getQuestions()
+          .removeIf(
+              it ->
+                  ADDRESSES.contains(it.getRecordType())
+                      && !it.getName().equalsIgnoreCase(getLocalHost().getName()));
+      super.startResponder(query, from, port);
+    }
+  }
+
+  /**
    * Opens the link.
    *
    * @param node names the host there
@@ -42,7 +69,7 @@ final class Link {
     this.address = address;
     String host = DnsNames.host(node, address.getAddress());
     // With the name within, nobody looks it up.
-    dns = new JmDNSImpl(InetAddress.getByAddress(host, address.getAddress()), host);
+    dns = new OwnNamesOnly(InetAddress.getByAddress(host, address.getAddress()), host);
     threads = threadsNamed("(" + host + ")");
   }
 

@@ -44,6 +44,7 @@ public final class LinkDiscovery implements AutoCloseable {
   private static final String CLOUDY_ID = " cloudy";
 
   private final String node;
+  private final boolean nameOnly;
   private final Optional<String> problem;
   private final Map<String, Entry> own = new LinkedHashMap<>();
   private final List<Search> searches = new ArrayList<>();
@@ -68,7 +69,8 @@ public final class LinkDiscovery implements AutoCloseable {
    * What the link gets to know of this node.
    *
    * @param name the node's name
-   * @param community only nodes of this one are found: 1 to 80 characters
+   * @param community only nodes of this one are found: at most 80 characters. Without one, the node
+   *     only answers for its name
    * @param port where it gossips: 1 to 65535
    * @param version of its software: at most 80 characters
    * @param key the fingerprint of its key: at most 80 characters
@@ -78,10 +80,7 @@ public final class LinkDiscovery implements AutoCloseable {
 
     /** Checks the ranges. */
     public Node {
-      if (community.isEmpty()
-          || community.length() > MAX
-          || version.length() > MAX
-          || key.length() > MAX) {
+      if (community.length() > MAX || version.length() > MAX || key.length() > MAX) {
         throw new IllegalArgumentException(
             "community, version and key must have at most " + MAX + " characters each");
       }
@@ -99,6 +98,7 @@ public final class LinkDiscovery implements AutoCloseable {
    */
   public LinkDiscovery(Node self, Consumer<InetSocketAddress> found) {
     node = self.name();
+    nameOnly = self.community().isEmpty();
     neighbours = new Neighbours(self.port(), found);
     String community = "community=" + self.community();
     add(CLOUDY_ID, CLOUDY_TYPE, self, community, "version=" + self.version(), "key=" + self.key());
@@ -111,7 +111,7 @@ public final class LinkDiscovery implements AutoCloseable {
     } catch (IllegalArgumentException e) {
       reason = Optional.of(String.valueOf(e.getMessage()));
     }
-    problem = reason;
+    problem = reason.filter(any -> !nameOnly);
     work.allowCoreThreadTimeOut(true);
   }
 
@@ -230,25 +230,30 @@ public final class LinkDiscovery implements AutoCloseable {
   private void apply(List<InetAddress> wanted) {
     neighbours.own(wanted);
     unopened.retainAll(wanted);
+    for (InetAddress address : List.copyOf(names.keySet())) {
+      if (!wanted.contains(address)) {
+        Optional.ofNullable(names.remove(address)).ifPresent(LocalName::close);
+      }
+    }
     for (Link link : List.copyOf(links.values())) {
       if (!wanted.contains(link.address()) || link.isWorn()) {
         links.remove(link.address());
-        Optional.ofNullable(names.remove(link.address())).ifPresent(LocalName::close);
+
         link.close();
         log.info("mdns link={} state=closed", link.address().getHostAddress());
       }
     }
     for (InetAddress address : wanted) {
-      if (!links.containsKey(address) && !closing) {
+      if (!nameOnly && !links.containsKey(address) && !closing) {
         open(address);
       }
     }
-    links.keySet().forEach(this::ask);
+    wanted.forEach(this::ask);
   }
 
   private void ask(InetAddress link) {
     try {
-      if (!closing) {
+      if (!closing && links.containsKey(link)) {
         neighbours.answered(link, LinkQuery.ask(link, searches));
       }
       if (!closing && !names.containsKey(link)) {

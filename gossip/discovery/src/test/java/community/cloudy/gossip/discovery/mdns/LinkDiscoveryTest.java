@@ -69,7 +69,7 @@ class LinkDiscoveryTest {
   @Test
   void refusesWhatNoTextRecordCanHold() {
     assertThat(node("é".repeat(80), 1, "✓".repeat(80), "k").port()).isEqualTo(1);
-    assertThatIllegalArgumentException().isThrownBy(() -> node("", 1, "v", "k"));
+
     assertThatIllegalArgumentException().isThrownBy(() -> node("a".repeat(81), 1, "v", "k"));
     assertThatIllegalArgumentException().isThrownBy(() -> node("c", 1, "a".repeat(81), "k"));
     assertThatIllegalArgumentException().isThrownBy(() -> node("c", 1, "v", "a".repeat(81)));

@@ -233,6 +233,17 @@ final class MdnsIT {
   }
 
   @Test
+  void answersOnlyForItsOwnNamesWithOrWithoutACommunity() throws Exception {
+    node(THIRD, "barn", "", 7946);
+    soon(
+        () -> {
+          Program asker = java(THEIRS, AskNames.class, "barn", "Cloudy-Attic-0001", "printer");
+          assertThat(asker.awaitExit()).isZero();
+          assertThat(asker.text()).contains("barn: 1", "Cloudy-Attic-0001: 1", "printer: 0");
+        });
+  }
+
+  @Test
   void aPacketThatEndsJmdnsDoesNotEndDiscovery() throws Exception {
     soon(() -> assertThat(ours.text()).contains("state=open"));
     // An answer with an IPv6 address of four bytes: jmdns 3.6.5 stops listening for good.
