@@ -28,8 +28,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the peer port and what depends on it. A node that is alone and has no route for strangers
- * opens none, which saves the memory of TLS. Thread-safe.
+ * Runs the peer port and what depends on it. A node that is alone and has no module that answers
+ * there opens none, which saves the memory of TLS. Thread-safe.
  */
 public final class PeerService implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(PeerService.class);
@@ -101,6 +101,8 @@ public final class PeerService implements AutoCloseable {
           if (network.isEmpty()
               && !timer.isShutdown()
               && (node.hasRoutes(PeerRoute.Callers.ANYBODY)
+                  // Modules call their own node like any member, as for a public certificate.
+                  || node.hasRoutes(PeerRoute.Callers.MEMBERS)
                   || node.community().members().size() > 1)) {
             network =
                 node.community()

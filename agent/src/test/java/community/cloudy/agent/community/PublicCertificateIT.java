@@ -35,6 +35,9 @@ final class PublicCertificateIT {
   private static final String SPACE = "cp" + ProcessHandle.current().pid();
   private static final String ZONE = "net.valley.example";
   private static final String DELEGATED = "--server=/" + ZONE + "/192.0.2.2 --stop-dns-rebind";
+  private static final String BIND =
+      "bind: {enabled: true, recursion: false, catalogue: {public_zone: %s, public_nameservers: [ns.valley.example]}}"
+          .formatted(ZONE);
   private static final String SETUP =
       """
       mkdir hill; chmod 755 . hill
@@ -78,6 +81,17 @@ final class PublicCertificateIT {
   }
 
   @Test
+  void aBoxThatIsAloneGetsItsWildcard() throws Exception {
+    try (Site hill = new Site(folder.resolve("hill"))) {
+      route(DELEGATED + " --rebind-domain-ok=/" + ZONE + "/");
+      Site.Cloudy tower = node(hill, "tower", 2, BIND);
+      tower.start();
+      eventually(() -> tower.cloudy("web", "domain", ZONE));
+      assertThat(certificate("tower")).contains("*.tower." + ZONE);
+    }
+  }
+
+  @Test
   void nodesGetAndRenewTheirWildcardsAndSayWhatIsInTheWay() throws Exception {
     try (Site home = new Site(folder);
         Site hill = new Site(folder.resolve("hill"))) {
@@ -86,13 +100,7 @@ final class PublicCertificateIT {
       attic.start();
       eventually(() -> attic.cloudy("web", "domain", "Net.Valley.Example."));
       says(attic, "No DNS server of the community serves " + ZONE);
-      Site.Cloudy tower =
-          node(
-              hill,
-              "tower",
-              2,
-              "bind: {enabled: true, recursion: false, catalogue: {public_zone: %s, public_nameservers: [ns.valley.example]}}"
-                  .formatted(ZONE));
+      Site.Cloudy tower = node(hill, "tower", 2, BIND);
       tower.start();
       says(attic, "is delegated");
       route(DELEGATED);
