@@ -1188,6 +1188,9 @@ export interface Services {
   near: string;
   /** How many there are by state, listed or not. */
   health: { ok: number; failing: number; unknown: number };
+  /** Why more may match, in a community too large for one catalogue. */
+  incomplete?: string;
+  incomplete_said?: Said;
   services: Service[];
 }
 

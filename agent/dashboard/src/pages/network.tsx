@@ -6,8 +6,9 @@ import { number } from '../i18n';
 import { type NodeEvent, useLive } from '../live';
 import { plain } from '../plain';
 import { link, onwards, type Place, useChoice } from '../router';
+import { said } from '../said';
 import { useMay } from '../session';
-import type { Member, Service } from '../types';
+import type { Member, Services } from '../types';
 import {
   Ago,
   ask,
@@ -139,7 +140,7 @@ function distance(member: Member) {
 function One({ name, member }: { name: string; member: Member | undefined }) {
   const t = network();
   const mayForget = useMay('admin');
-  const services = useLive<{ services: Service[] }>(
+  const services = useLive<Services>(
     member && `/v1/services?node=${encodeURIComponent(name)}`,
     ['service'],
   );
@@ -192,9 +193,9 @@ function One({ name, member }: { name: string; member: Member | undefined }) {
             </Card>
             <Card title={t.services}>
               <Await live={services}>
-                {({ services }) =>
+                {({ services, incomplete, incomplete_said }) =>
                   services.length === 0 ? (
-                    <Empty title={t.noServices} />
+                    <Empty title={incomplete ? said(incomplete, incomplete_said) : t.noServices} />
                   ) : (
                     <ul class="list">
                       {services.map((one) => (

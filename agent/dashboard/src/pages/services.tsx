@@ -8,7 +8,7 @@ import { useLive } from '../live';
 import { link, onwards, type Place, useChoice } from '../router';
 import { said } from '../said';
 import { useMay } from '../session';
-import type { Service } from '../types';
+import type { Service, Services as ServiceList } from '../types';
 import {
   ask,
   Await,
@@ -31,17 +31,17 @@ import { Share, Unshared } from './share';
 import { noteUse } from './used';
 
 const PAGE = 100;
-/** A node that lists fewer services stores all of its community's. */
-const LARGE = 2000;
+
 
 /** Has the node ask other zones once typing pauses. What it finds arrives as a change of the list. */
-function useDistantSearch(words: string) {
+function useDistantSearch(words: string): ServiceList | undefined {
+  const [asked, setAsked] = useState('');
   useEffect(() => {
-    if (words.length < 3) return undefined;
-    const search = () => call('GET', path`/v1/services?limit=0&text=${words}`).catch(() => {});
-    const timer = setTimeout(() => void search(), 700);
+    const timer = setTimeout(() => setAsked(words), 700);
     return () => clearTimeout(timer);
   }, [words]);
+  const search = words.length >= 3 && asked === words;
+  return useLive<ServiceList>(search ? path`/v1/services?limit=0&text=${words}` : undefined).value;
 }
 
 export function Services({ place }: { place: Place }) {
@@ -52,7 +52,7 @@ export function Services({ place }: { place: Place }) {
 
 function All() {
   const t = services();
-  const live = useLive<{ services: Service[] }>('/v1/services?limit=10000', ['service', 'member']);
+  const live = useLive<ServiceList>('/v1/services?limit=10000', ['service', 'member']);
   const operator = useMay('operator');
   const [words, setWords] = useChoice('text');
   const [type, setType] = useChoice('type');
@@ -62,7 +62,7 @@ function All() {
   const all = live.value?.services ?? [];
   const types = useMemo(() => [...new Set(all.map((one) => one.type))].sort(), [all]);
   const wanted = words.trim().toLowerCase();
-  useDistantSearch(all.length < LARGE ? '' : wanted);
+  const list = useDistantSearch(live.value?.incomplete ? wanted : '') ?? live.value;
   const fits = all.filter(
     (one) =>
       (!type || one.type === type) &&
@@ -117,6 +117,7 @@ function All() {
           {t.verified}
         </label>
       </div>
+{list?.incomplete && <p class="remedy">{said(list.incomplete, list.incomplete_said)}</p>}
       <Await live={live}>
         {() =>
           fits.length === 0 ? (

@@ -1,6 +1,7 @@
 package community.cloudy.agent.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import community.cloudy.base.Printable;
 import community.cloudy.services.spi.cli.RequestPath;
 import community.cloudy.services.spi.cli.Table;
 import java.util.ArrayList;
@@ -83,6 +84,9 @@ final class ServicesCommand implements Runnable {
           where(service));
     }
     table.print();
+    if (answer.has("incomplete") && !cloudy.wantsJson()) {
+      cloudy.err().println(Printable.of(answer.path("incomplete").asText()));
+    }
   }
 
   /**

@@ -7,6 +7,7 @@ import community.cloudy.services.spi.cli.CliException;
 import community.cloudy.services.spi.cli.RequestPath;
 import community.cloudy.services.spi.json.Json;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -28,10 +29,14 @@ final class WhyCommand implements Runnable {
   public void run() {
     ApiClient client = cloudy.client();
     ArrayNode found = Json.array();
-    for (JsonNode one :
-        client
-            .get(new RequestPath("/v1/services").with("hidden", List.of("true")).toString())
-            .path("services")) {
+    RequestPath list = new RequestPath("/v1/services").with("hidden", List.of("true"));
+    // A search also asks other zones.
+    JsonNode answer =
+        client.get(
+            list.with(
+                    "text", Stream.of(service.split("/", -1)).filter(it -> !it.isBlank()).toList())
+                .toString());
+    for (JsonNode one : answer.path("services")) {
       if (isMeant(one)) {
         String path =
             new RequestPath("/v1/services")
@@ -44,7 +49,11 @@ final class WhyCommand implements Runnable {
     if (found.isEmpty()) {
       throw new CliException(
           Cloudy.FAILED,
-          "Nobody announces " + service + ". cloudy services --hidden lists everything known.");
+          answer.has("incomplete")
+              ? "Did not find " + service + ". " + answer.path("incomplete").asText()
+              : "Nobody announces "
+                  + service
+                  + ". cloudy services --hidden lists everything known.");
     }
     if (cloudy.wantsJson()) {
       cloudy.printJson(found);

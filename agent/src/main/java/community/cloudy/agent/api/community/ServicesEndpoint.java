@@ -17,6 +17,7 @@ import community.cloudy.gossip.discovery.Service;
 import community.cloudy.gossip.discovery.catalogue.Bookkeeping;
 import community.cloudy.gossip.discovery.witness.History;
 import community.cloudy.services.spi.json.Doc;
+import community.cloudy.services.spi.json.Sentence;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -82,6 +83,8 @@ final class ServicesEndpoint {
       @Doc("How many match, whatever the limit.") int total,
       @Doc("From where round trips are told.") String near,
       @Doc("How many there are by state, listed or not.") Map<Health.State, Integer> health,
+      @Doc("Why more may match, in a community too large for one catalogue.") @Sentence
+          Optional<Message> incomplete,
       List<ServiceJson> services) {}
 
   /** Makes one that knows where the front door has this node's {@code sites}, by id. */
@@ -120,7 +123,7 @@ final class ServicesEndpoint {
     Comparator<Seen> order = Query.made("sort", () -> order(asked.sort()));
     return lists.answer(
         List.of("services", call.query().asked(), near),
-        () -> render(candidates(asked).filter(filter), near, order, asked.limit()),
+        () -> render(candidates(asked).filter(filter), near, order, asked),
         call.knownEtag(),
         asked.patience());
   }
@@ -178,10 +181,19 @@ final class ServicesEndpoint {
     return (descending ? order.reversed() : order).thenComparing(BY_NAME);
   }
 
-  private Reply render(Stream<Service> services, String near, Comparator<Seen> order, int limit) {
+  private Reply render(Stream<Service> services, String near, Comparator<Seen> order, Asked asked) {
+    Optional<Message> incomplete =
+        community
+            .services()
+            .distant()
+            .flatMap(
+                it ->
+                    asked.node().isEmpty()
+                        ? it.incomplete(asked.type(), asked.text())
+                        : it.unanswered(asked.node()));
     Map<String, String> named = sites.get();
     Coordinates coordinates = community.coordinates();
-    Listed<Seen> list = new Listed<>(order, limit);
+    Listed<Seen> list = new Listed<>(order, asked.limit());
     Map<Health.State, Integer> states = new EnumMap<>(Health.State.class);
     for (Health.State state : Health.State.values()) {
       states.put(state, 0);
@@ -195,7 +207,7 @@ final class ServicesEndpoint {
               () -> ServiceJson.Lasting.of(service),
               () -> ServiceJson.Moment.of(service, seen.roundTrip, named));
         });
-    return list.reply(new Services(list.total(), near, states, List.of()));
+    return list.reply(new Services(list.total(), near, states, incomplete, List.of()));
   }
 
   CompletableFuture<Reply> one(Call call) {
@@ -203,10 +215,7 @@ final class ServicesEndpoint {
         community
             .services()
             .one(call.at("node"), call.at("id"))
-            .orElseThrow(
-                () ->
-                    new ApiException(
-                        ProblemCode.NOT_FOUND, Message.of("service-not-announced-by-anybody")));
+            .orElseThrow(() -> notFound(call.at("node")));
     String here = community.localMember().name();
     return Reply.now(
         new ServiceJson(
@@ -215,6 +224,18 @@ final class ServicesEndpoint {
                 service, community.coordinates().roundTrip(here, service.node()), sites.get()),
             past(service).map(SeenJson.PastJson::of),
             Optional.of(service.reasons())));
+  }
+
+  private ApiException notFound(String node) {
+    return community
+        .services()
+        .distant()
+        .flatMap(it -> it.unanswered(List.of(node)))
+        .map(why -> new ApiException(ProblemCode.UNREACHABLE, why))
+        .orElseGet(
+            () ->
+                new ApiException(
+                    ProblemCode.NOT_FOUND, Message.of("service-not-announced-by-anybody")));
   }
 
   private Optional<History.Past> past(Service service) {

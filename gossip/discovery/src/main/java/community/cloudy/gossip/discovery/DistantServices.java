@@ -1,7 +1,9 @@
 package community.cloudy.gossip.discovery;
 
+import community.cloudy.base.Message;
 import community.cloudy.gossip.discovery.catalogue.Dads;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -45,5 +47,25 @@ public final class DistantServices {
   /** Does the same for services with one of the types, if any is given, and all of the words. */
   public void search(List<String> types, List<String> words) {
     loop.lookUp(() -> dads.lookup().search(types, words));
+  }
+
+  /** Says which of these nodes' services are still unknown after a {@link #fetch}, if any are. */
+  public Optional<Message> unanswered(List<String> nodes) {
+    return Optional.of(loop.call(() -> dads.retention().missing(nodes)))
+        .filter(it -> !it.isEmpty())
+        .map(it -> Message.of("services-node-not-asked", String.join(", ", it)));
+  }
+
+  /** Says why the stored services with such types and words may not be all, if they may not. */
+  public Optional<Message> incomplete(List<String> types, List<String> words) {
+    int missing =
+        loop.call(
+            () ->
+                dads.lookup().foundAll(types, words)
+                    ? 0
+                    : dads.retention().missing(List.of()).size());
+    return missing == 0
+        ? Optional.empty()
+        : Optional.of(Message.of("services-incomplete", missing));
   }
 }

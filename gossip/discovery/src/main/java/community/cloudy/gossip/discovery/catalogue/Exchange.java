@@ -37,7 +37,7 @@ final class Exchange {
   /** What lapses within this time is not worth sending. */
   private static final long FADING = SECONDS.toNanos(60);
 
-  private static final int MOST_FOUND = 32;
+  static final int MOST_FOUND = 32;
 
   private final Catalogue catalogue;
   private final NodeKey self;

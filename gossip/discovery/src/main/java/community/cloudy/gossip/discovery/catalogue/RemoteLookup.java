@@ -46,6 +46,7 @@ public final class RemoteLookup {
   private final RandomGenerator random;
   private final Map<String, CompletableFuture<Void>> fetching = new HashMap<>();
   private final Map<Search, CompletableFuture<Void>> searches = new HashMap<>();
+  private final Set<Search> withGaps = new HashSet<>();
   private CompletableFuture<Void> lastSearch = done();
 
   RemoteLookup(
@@ -106,6 +107,11 @@ public final class RemoteLookup {
     }
     Queue<Member> left = new ArrayDeque<>(representatives());
     Set<String> found = new HashSet<>();
+    withGaps.remove(search);
+    if (left.size() == MOST_ASKED
+        || retention.distant().anyMatch(it -> !it.tags().containsKey(Dads.SYNC_TAG))) {
+      withGaps.add(search);
+    }
     // Searches that overlap share the node's outbound connections.
     int lanes = lastSearch.isDone() ? AT_ONCE : AT_ONCE / 8;
     CompletableFuture<Void> all =
@@ -115,8 +121,26 @@ public final class RemoteLookup {
                 .toArray(CompletableFuture<?>[]::new));
     lastSearch = CompletableFuture.allOf(lastSearch, all);
     searches.put(search, all);
-    scheduler.schedule(SEARCH_PAUSE, () -> searches.remove(search));
+    scheduler.schedule(
+        SEARCH_PAUSE,
+        () -> {
+          searches.remove(search);
+          withGaps.remove(search);
+        });
     return all;
+  }
+
+  /** Tells whether every zone has answered a recent {@link #search}, and no match was left out. */
+  public boolean foundAll(List<String> types, List<String> words) {
+    Search search = Search.of(types, words);
+    CompletableFuture<Void> answered = searches.get(search);
+    return answered != null && answered.isDone() && !withGaps.contains(search);
+  }
+
+  private void noteGap(ExchangeMessage request) {
+    if (request instanceof Search search) {
+      withGaps.add(search);
+    }
   }
 
   /**
@@ -145,6 +169,9 @@ public final class RemoteLookup {
 
   private CompletableFuture<Void> askNext(Queue<Member> left, Search search, Set<String> found) {
     Member next = left.poll();
+    if (found.size() >= NODES_PER_SEARCH) {
+      noteGap(search);
+    }
     return next == null || found.size() >= NODES_PER_SEARCH
         ? done()
         : ask(next, search, item -> select(item, found))
@@ -181,6 +208,11 @@ public final class RemoteLookup {
                             item.encoded(),
                             item.remaining(),
                             (record, seconds) -> {}));
+            if (records.items().size() >= Exchange.MOST_FOUND) {
+              noteGap(request);
+            }
+          } else {
+            noteGap(request);
           }
           intake.afterPending(() -> stored.complete(null));
         });

@@ -8,6 +8,7 @@ import community.cloudy.gossip.serf.Member;
 import community.cloudy.gossip.serf.MemberStatus;
 import community.cloudy.gossip.serf.transport.Scheduler;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -109,6 +110,19 @@ public final class Retention {
         && member != null
         && member.tags().containsKey(Dads.TAG)
         && (isDistant(node) || (weight(node) == 0 && isBehind.test(node)));
+  }
+
+  /**
+   * Returns the living members that are {@link #isMissing}: among these, or among all if none is
+   * named.
+   */
+  public List<String> missing(Collection<String> nodes) {
+    return (nodes.isEmpty()
+            ? members.values().stream()
+            : nodes.stream().distinct().flatMap(it -> Stream.ofNullable(members.get(it))))
+        .filter(it -> it.status() == MemberStatus.ALIVE && isMissing(it.name()))
+        .map(Member::name)
+        .toList();
   }
 
   boolean isPartial() {

@@ -82,6 +82,32 @@ final class RetentionTest {
     village.passMillis(100);
     assertThat(List.of(byNode, byWords, unreachable)).allMatch(CompletableFuture::isDone);
     assertThat(List.of(stored(110), stored(111), stored(112))).containsExactly(EACH, 1, 0);
+    assertThat(home.dads.retention().missing(List.of("n0", "n110", "n112")))
+        .containsExactly("n112");
+    assertThat(home.dads.retention().missing(List.of())).contains("n118").doesNotContain("n0");
+
+    assertThat(findsAll("7 of n113")).isTrue();
+    village.cutOff(others.get(114));
+    assertThat(findsAll("7 of n115")).as("a zone is silent").isFalse();
+  }
+
+  @Test
+  void knowsWhenALimitHasCutASearch() {
+    assertThat(findsAll("of n113")).as("more matches than an answer takes").isFalse();
+    for (int i = 0; i < 15; i++) {
+      assertThat(findsAll("nothing " + i)).isTrue();
+    }
+    assertThat(findsAll("7 of n115")).as("the 17th in a minute").isFalse();
+    village.passSeconds(60);
+    assertThat(findsAll("7 of n115")).isTrue();
+    assertThat(findsAll("ó 7 of")).as("more nodes than a search takes").isFalse();
+  }
+
+  private boolean findsAll(String words) {
+    var search = home.dads.lookup().search(List.of(), List.of(words));
+    village.passMillis(100);
+    assertThat(search).isDone();
+    return home.dads.lookup().foundAll(List.of(), List.of(words));
   }
 
   @Test
