@@ -9,6 +9,7 @@ import { said } from '../said';
 import { useMay } from '../session';
 import type { AgreementList, Member, Module, NetworkStatus, NodeAgreement } from '../types';
 import { ask, Await, Button, Card, Empty, Field, Page, State, Table } from '../ui';
+import { care, MissingPackages, usePackages } from './needs';
 import { neighbours } from './neighbours.lang';
 
 const PATH = '/v1/agreements';
@@ -76,7 +77,14 @@ function With({
 }) {
   const t = neighbours();
   const admin = useMay('admin');
-  const end = async (which: object) => {
+  const wantsTunnel = (one: NodeAgreement) => one.kind === 'tunnel' && one.direction === 'incoming' && one.state === 'asked';
+const packages = usePackages('tunnel', admin && all.some(wantsTunnel));
+const lacks = packages.value?.missing.length ? packages.value : undefined;
+const allow = async (one: NodeAgreement, which: object) => {
+if (wantsTunnel(one) && lacks?.installable) await care('packages/tunnel').then(packages.reload);
+await post('/allow', { ...which, terms: one.terms });
+};
+const end = async (which: object) => {
     if (await ask(t.endWith(plain(node)), t.endLoses, t.end)) await post('/end', which);
   };
   return (
@@ -100,12 +108,13 @@ function With({
                 </span>
                 <p class="dim wrap">{plain(details.join(' · '))}</p>
                 {waits && (kind === 'backup' || kind === 'tunnel') && <p>{t.gives[kind]}</p>}
+{wantsTunnel(one) && lacks && <MissingPackages packages={lacks} />}
               </div>
               {admin && waits && (
                 <span class="row">
                   <Button
                     kind="primary"
-                    onClick={() => post('/allow', { ...which, terms: one.terms })}
+                    onClick={() => allow(one, which)}
                   >
                     {t.allow}
                   </Button>

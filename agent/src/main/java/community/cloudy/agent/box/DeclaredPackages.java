@@ -18,8 +18,12 @@ public final class DeclaredPackages {
 
   /** Returns the packages of which no file is below {@code root}. */
   public static List<String> missing(ServiceModule<?, ?> module, Path root) {
-    String name = "/META-INF/cloudy/" + module.descriptor().id() + ".packages";
-    try (InputStream in = module.getClass().getResourceAsStream(name)) {
+    return missing(module.getClass(), module.descriptor().id(), root);
+  }
+
+  /** Does the same for what the jar of {@code owner} declares as {@code id}. */
+  public static List<String> missing(Class<?> owner, String id, Path root) {
+    try (InputStream in = owner.getResourceAsStream("/META-INF/cloudy/" + id + ".packages")) {
       String text = in == null ? "" : new String(in.readNBytes(MAX_BYTES), StandardCharsets.UTF_8);
       return text.lines()
           .map(line -> line.strip().split("\\s+", -1))

@@ -18,10 +18,10 @@ import community.cloudy.agent.box.BoxIssues;
 import community.cloudy.agent.box.DeclaredPackages;
 import community.cloudy.agent.box.RootService;
 import community.cloudy.base.Message;
-import community.cloudy.services.spi.ServiceModule;
 import community.cloudy.services.spi.json.Doc;
 import community.cloudy.services.spi.json.Json;
 import community.cloudy.services.spi.json.RecordJson;
+import community.cloudy.services.spi.peer.Agreement;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -172,18 +172,25 @@ public final class BoxEndpoint {
   }
 
   private CompletableFuture<Reply> packages(Call call) {
-    ServiceModule<?, ?> module = node.modules().module(call.at("module"));
+    String id = call.at("module");
+    Class<?> owner = declarer(id);
     return blocking.run(
         () ->
             Reply.json(
                 new ModulePackages(
-                    DeclaredPackages.missing(module, service.root()), service.isOn())));
+                    DeclaredPackages.missing(owner, id, service.root()), service.isOn())));
   }
 
   private CompletableFuture<Reply> install(Call call) {
     call.body().end();
-    String id = node.modules().module(call.at("module")).descriptor().id();
+    String id = call.at("module");
+    Class<?> unused = declarer(id);
     return start(call, "box.install", id, Json.object().put("module", id), () -> {});
+  }
+
+  /** Refuses an unknown module. Tunnels are the agent's own. */
+  private Class<?> declarer(String id) {
+    return id.equals(Agreement.TUNNEL) ? BoxEndpoint.class : node.modules().module(id).getClass();
   }
 
   private CompletableFuture<Reply> grantDocker(Call call) {
