@@ -76,7 +76,7 @@ function Form({ plan, changed }: { plan: RevocationPlan; changed: () => Promise<
         <legend>{t.recipients}</legend>
         <p>{t.unknown}</p>
         {plan.others.map((one) => (
-          <label class="tick" key={one.node}>
+          <label class="tick field" key={one.node}>
             <input
               type="checkbox"
               checked={!without.includes(one.node)}
