@@ -9,6 +9,7 @@ export type {
   Quota,
   TenantStatus,
   AgreementList,
+  Services,
   AlertRecipients,
   Announcement,
   App,

@@ -77,14 +77,15 @@ function With({
 }) {
   const t = neighbours();
   const admin = useMay('admin');
-  const wantsTunnel = (one: NodeAgreement) => one.kind === 'tunnel' && one.direction === 'incoming' && one.state === 'asked';
-const packages = usePackages('tunnel', admin && all.some(wantsTunnel));
-const lacks = packages.value?.missing.length ? packages.value : undefined;
-const allow = async (one: NodeAgreement, which: object) => {
-if (wantsTunnel(one) && lacks?.installable) await care('packages/tunnel').then(packages.reload);
-await post('/allow', { ...which, terms: one.terms });
-};
-const end = async (which: object) => {
+  const wantsTunnel = (one: NodeAgreement) =>
+    one.kind === 'tunnel' && one.direction === 'incoming' && one.state === 'asked';
+  const packages = usePackages('tunnel', admin && all.some(wantsTunnel));
+  const lacks = packages.value?.missing.length ? packages.value : undefined;
+  const allow = async (one: NodeAgreement, which: object) => {
+    if (wantsTunnel(one) && lacks?.installable) await care('packages/tunnel').then(packages.reload);
+    await post('/allow', { ...which, terms: one.terms });
+  };
+  const end = async (which: object) => {
     if (await ask(t.endWith(plain(node)), t.endLoses, t.end)) await post('/end', which);
   };
   return (
@@ -108,14 +109,11 @@ const end = async (which: object) => {
                 </span>
                 <p class="dim wrap">{plain(details.join(' · '))}</p>
                 {waits && (kind === 'backup' || kind === 'tunnel') && <p>{t.gives[kind]}</p>}
-{wantsTunnel(one) && lacks && <MissingPackages packages={lacks} />}
+                {wantsTunnel(one) && lacks && <MissingPackages packages={lacks} />}
               </div>
               {admin && waits && (
                 <span class="row">
-                  <Button
-                    kind="primary"
-                    onClick={() => allow(one, which)}
-                  >
+                  <Button kind="primary" onClick={() => allow(one, which)}>
                     {t.allow}
                   </Button>
                   <Button onClick={() => post('/end', { ...which, direction })}>{t.refuse}</Button>

@@ -140,10 +140,9 @@ function distance(member: Member) {
 function One({ name, member }: { name: string; member: Member | undefined }) {
   const t = network();
   const mayForget = useMay('admin');
-  const services = useLive<Services>(
-    member && `/v1/services?node=${encodeURIComponent(name)}`,
-    ['service'],
-  );
+  const services = useLive<Services>(member && `/v1/services?node=${encodeURIComponent(name)}`, [
+    'service',
+  ]);
   const events = useLive<{ events: NodeEvent[] }>(
     `/v1/events?${TOLD.map((type) => `type=${type}`).join('&')}`,
     ['member'],

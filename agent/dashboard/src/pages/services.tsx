@@ -32,7 +32,6 @@ import { noteUse } from './used';
 
 const PAGE = 100;
 
-
 /** Has the node ask other zones once typing pauses. What it finds arrives as a change of the list. */
 function useDistantSearch(words: string): ServiceList | undefined {
   const [asked, setAsked] = useState('');
@@ -117,7 +116,7 @@ function All() {
           {t.verified}
         </label>
       </div>
-{list?.incomplete && <p class="remedy">{said(list.incomplete, list.incomplete_said)}</p>}
+      {list?.incomplete && <p class="remedy">{said(list.incomplete, list.incomplete_said)}</p>}
       <Await live={live}>
         {() =>
           fits.length === 0 ? (
