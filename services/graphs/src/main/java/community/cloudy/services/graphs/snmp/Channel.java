@@ -20,6 +20,7 @@ import org.snmp4j.ScopedPDU;
 import org.snmp4j.Snmp;
 import org.snmp4j.Target;
 import org.snmp4j.UserTarget;
+import org.snmp4j.mp.CounterSupport;
 import org.snmp4j.mp.MPv1;
 import org.snmp4j.mp.MPv2c;
 import org.snmp4j.mp.MPv3;
@@ -38,6 +39,7 @@ import org.snmp4j.security.SecurityLevel;
 import org.snmp4j.security.SecurityProtocols;
 import org.snmp4j.security.USM;
 import org.snmp4j.security.UsmUser;
+import org.snmp4j.security.UsmUserTable;
 import org.snmp4j.smi.OID;
 import org.snmp4j.smi.OctetString;
 import org.snmp4j.smi.UdpAddress;
@@ -69,7 +71,7 @@ final class Channel implements Closeable {
    */
   Channel(CredentialSettings settings) throws IOException {
     this.settings = settings;
-    MessageDispatcherImpl dispatcher = new MessageDispatcherImpl();
+    MessageDispatcherImpl dispatcher = new DeviceClocks.Dispatcher();
     if (settings.version().equals("3")) {
       securityName = new OctetString(settings.user().orElseThrow());
       dispatcher.addMessageProcessingModel(new MPv3(usm()));
@@ -87,7 +89,15 @@ final class Channel implements Closeable {
   private USM usm() throws IOException {
     SecurityProtocols protocols =
         new SecurityProtocols(SecurityProtocols.SecurityProtocolSet.maxCompatibility);
-    USM usm = new USM(protocols, new OctetString(MPv3.createLocalEngineID()), 0);
+    OctetString engine = new OctetString(MPv3.createLocalEngineID());
+    USM usm =
+        new USM(
+            protocols,
+            engine,
+            0,
+            CounterSupport.getInstance(),
+            new UsmUserTable(),
+            new DeviceClocks(engine));
     Optional<Path> auth = settings.authPasswordFile();
     Optional<Path> priv = settings.privPasswordFile();
     try {

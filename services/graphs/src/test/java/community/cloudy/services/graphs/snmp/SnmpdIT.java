@@ -170,6 +170,45 @@ final class SnmpdIT {
     assertAnswers("v3");
   }
 
+  /** Many RouterOS versions have one engine ID. */
+  private void router(String address, int boots) throws IOException {
+    assumeTrue(Files.isExecutable(Path.of("/usr/sbin/snmpd")), "needs snmpd");
+    Path own = Files.createTempDirectory(folder, "router");
+    Path conf =
+        Files.writeString(
+            own.resolve("router.conf"),
+            """
+            agentAddress udp:%s:%d
+            engineID clone
+            oldEngineID 0x80001f8804636c6f6e65
+            engineBoots %d
+            createUser cloudy SHA-256 authpass1234 AES privpass1234
+            rouser cloudy priv
+            """
+                .formatted(address, port, boots));
+    run(
+        Map.of("SNMP_PERSISTENT_DIR", own.toString(), "MIBS", ""),
+        List.of("/usr/sbin/snmpd", "-f", "-Lo", "-I", "-smux", "-C", "-c", conf.toString()));
+  }
+
+  @Test
+  void measuresDevicesWithOneEngineIdWhateverTheirBootCounts() throws Exception {
+    router("127.0.0.2", 40);
+    bed =
+        new Bed(
+            credential(
+                "{'name':'v3','version':'3','user':'cloudy','auth_password_file':'@right',"
+                    + "'priv_password_file':'@private'}"));
+    bed.with("old", "127.0.0.2", "v3").with("new", "127.0.0.3", "v3").start();
+    assertAnswers("old");
+    router("127.0.0.3", 5);
+    await().atMost(PATIENCE).until(() -> !bed.traffic("new").isEmpty());
+
+    processes.get(0).destroyForcibly().waitFor();
+    router("127.0.0.2", 1);
+    await().atMost(PATIENCE).until(() -> bed.poller.test("old").stream().allMatch(Step::ok));
+  }
+
   @Test
   void measuresASwitchAndARadioThatAreSimulated() throws IOException {
     assumeTrue(Files.isExecutable(Path.of("/usr/bin/snmpsimd")), "needs snmpsim");
