@@ -51,9 +51,8 @@ final class Csv {
     Csv csv = new Csv();
     try {
       String text = TextFile.read(document, MAX_BYTES);
-      for (CsvLine line : CsvLine.all(text)) {
-        csv.line(line);
-      }
+      List<CsvLine> lines = CsvLine.all(text);
+      lines.stream().skip(titleRows(lines)).forEach(csv::line);
     } catch (IllegalArgumentException e) {
       throw new ServiceException(Code.INVALID, Message.of("device-list-not-read", e), e);
     }
@@ -61,12 +60,30 @@ final class Csv {
         List.copyOf(csv.devices.values()), Map.of(), csv.skipped, List.copyOf(csv.reasons));
   }
 
+  /** Counts the rows of one cell that stand above a header. */
+  private static int titleRows(List<CsvLine> lines) {
+    int rows =
+        (int)
+            lines.stream()
+                .takeWhile(
+                    it -> it.fields().size() == 1 && CsvHeader.address(it.field(0)).isEmpty())
+                .count();
+    return rows < lines.size()
+            && lines.get(rows).fields().size() > 1
+            && CsvHeader.of(lines.get(rows)).isPresent()
+        ? rows
+        : 0;
+  }
+
   private static IllegalArgumentException broken(CsvLine line, String why) {
     return new IllegalArgumentException("line %d: %s".formatted(line.number(), why));
   }
 
   private void line(CsvLine line) {
-    if (devices.isEmpty() && skipped == 0 && header.isEmpty()) {
+    boolean isFirst = devices.isEmpty() && skipped == 0 && header.isEmpty();
+    if (isFirst && CsvHeader.address(line.field(0)).isPresent()) {
+      header = Optional.of(CsvHeader.ADDRESSES);
+    } else if (isFirst) {
       header = CsvHeader.of(line);
       if (header.isPresent()) {
         return;

@@ -1,33 +1,45 @@
 package community.cloudy.services.graphs.watch;
 
+import community.cloudy.services.graphs.settings.Address;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The first line of a table of devices, which names its columns in English, Catalan or Spanish.
  *
- * @param places where each column is
+ * @param places the columns that may tell each thing, the preferred first
  */
-record CsvHeader(Map<Column, Integer> places) {
-  /** What a table may tell of a device. */
+record CsvHeader(Map<Column, List<Integer>> places) {
+  /** Of a list without a header whose lines have an address, and perhaps a title. */
+  static final CsvHeader ADDRESSES =
+      new CsvHeader(Map.of(Column.ADDRESS, List.of(0), Column.TITLE, List.of(1)));
+
+  /** What a table may tell of a device, with its names in the order of preference. */
   enum Column {
-    ID("id|identifier|number|num|device|device_id|identificador|dispositiu|dispositivo|número"),
-    TITLE("title|name|títol|título|nom|nombre|description|descripció|descripción"),
+    ID("id|device_id|identifier|identificador|number|num|número"),
+    /** An id, or else a title. */
+    DEVICE("device|dispositiu|dispositivo"),
+    TITLE(
+        "title|títol|título|name|nom|nombre|device_name|display_name|visible_name|sysname|identity"
+            + "|description|descripció|descripción"),
     ADDRESS(
-        "address|ip|ipv4|ipv6|ip_address|mainipv4|host|adreça|adreça_ip|dirección|dirección_ip"),
+        "address|ip|ip_address|ipv4|mainipv4|adreça|adreça_ip|dirección|dirección_ip|ipv6"
+            + "|primary_ip|primary_ipv4|primary_ip4|ipv4_address|management_ip|ipaddress"),
+    /** An address, or else a title. */
+    HOST("host|hostname|host_name"),
     PORTS("ports|port|interfaces|interface|ifname|interfícies|puertos|puerto"),
     STATUS("status|state|estat|estado"),
     NODE("node|node_id|site|place|nodo|lloc|lugar");
 
-    private final Pattern names;
+    private final String names;
 
     Column(String names) {
-      this.names = Pattern.compile(names);
+      this.names = names;
     }
   }
 
@@ -45,30 +57,36 @@ record CsvHeader(Map<Column, Integer> places) {
    * @throws IllegalArgumentException if it names something twice, or no address
    */
   static Optional<CsvHeader> of(CsvLine line) {
-    Map<Column, Integer> places = new EnumMap<>(Column.class);
+    if (line.field(0).matches("[0-9]+")) {
+      return Optional.empty();
+    }
+    List<String> names =
+        line.fields().stream()
+            .map(it -> it.strip().toLowerCase(Locale.ROOT).replaceAll("[ .-]+", "_"))
+            .toList();
+    Map<Column, List<Integer>> places = new EnumMap<>(Column.class);
     List<String> known = new ArrayList<>();
-    for (int i = 0; i < line.fields().size(); i++) {
-      String name = line.field(i).toLowerCase(Locale.ROOT).replaceAll("[ .-]+", "_");
-      for (Column column : Column.values()) {
-        if (column.names.matcher(name).matches()) {
-          Integer before = places.putIfAbsent(column, i);
-          if (before != null) {
-            throw new IllegalArgumentException(
-                "line %d: two columns are the %s of a device: %s and %s"
-                    .formatted(
-                        line.number(),
-                        column.name().toLowerCase(Locale.ROOT),
-                        line.field(before),
-                        line.field(i)));
-          }
+    for (Column column : Column.values()) {
+      for (String name : column.names.split("\\|", -1)) {
+        int at = names.indexOf(name);
+        if (at != names.lastIndexOf(name)) {
+          throw new IllegalArgumentException(
+              "line %d: two columns are the %s of a device: %s and %s"
+                  .formatted(
+                      line.number(),
+                      column.name().toLowerCase(Locale.ROOT),
+                      line.field(at),
+                      line.field(names.lastIndexOf(name))));
+        } else if (at >= 0) {
+          places.computeIfAbsent(column, any -> new ArrayList<>()).add(at);
           known.add(name);
         }
       }
     }
-    if (known.isEmpty() || line.field(0).matches("[0-9]+")) {
+    if (known.isEmpty()) {
       return Optional.empty();
     }
-    if (!places.containsKey(Column.ADDRESS)) {
+    if (!places.containsKey(Column.ADDRESS) && !places.containsKey(Column.HOST)) {
       throw new IllegalArgumentException(
           "line %d: it names %s, but no column is called address"
               .formatted(line.number(), String.join(", ", known)));
@@ -78,19 +96,44 @@ record CsvHeader(Map<Column, Integer> places) {
 
   /** Returns the fields of a line; a device without an id is called by its address. */
   Fields fields(CsvLine line) {
-    String address = field(line, Column.ADDRESS);
-    String id = field(line, Column.ID);
+    String address =
+        values(line, Column.ADDRESS, Column.HOST)
+            .flatMap(it -> address(it).stream())
+            .findFirst()
+            .orElse(field(line, Column.ADDRESS, Column.HOST));
+    String id =
+        Stream.concat(
+                values(line, Column.ID),
+                values(line, Column.DEVICE).filter(it -> it.matches("[A-Za-z0-9-]{1,40}")))
+            .findFirst()
+            .orElse(address.replaceAll("[^A-Za-z0-9-]", "-"));
+    Stream<String> otherNames =
+        values(line, Column.DEVICE, Column.HOST)
+            .filter(it -> !it.equals(id) && address(it).isEmpty());
     return new Fields(
-        id.isEmpty() ? address.replaceAll("[^A-Za-z0-9-]", "-") : id,
-        field(line, Column.TITLE),
+        id,
+        Stream.concat(values(line, Column.TITLE), otherNames).findFirst().orElse(""),
         address,
         field(line, Column.PORTS),
         field(line, Column.STATUS),
         field(line, Column.NODE));
   }
 
-  private String field(CsvLine line, Column column) {
-    int place = Optional.ofNullable(places.get(column)).orElse(Integer.MAX_VALUE);
-    return place < line.fields().size() ? line.field(place) : "";
+  /** Returns an IP address without its prefix length, if the text is one. */
+  static Optional<String> address(String text) {
+    return Optional.of(text.replaceFirst("/[0-9]{1,3}$", ""))
+        .filter(it -> Address.parsed(it).isPresent());
+  }
+
+  private String field(CsvLine line, Column... columns) {
+    return values(line, columns).findFirst().orElse("");
+  }
+
+  private Stream<String> values(CsvLine line, Column... columns) {
+    return Stream.of(columns)
+        .flatMap(it -> places.getOrDefault(it, List.of()).stream())
+        .filter(it -> it < line.fields().size())
+        .map(line::field)
+        .filter(it -> !it.isEmpty());
   }
 }

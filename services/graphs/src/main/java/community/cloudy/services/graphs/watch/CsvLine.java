@@ -50,6 +50,10 @@ record CsvLine(int number, List<String> fields) {
       String first =
           text.lines()
               .filter(line -> !line.isBlank() && !line.startsWith("#"))
+              // A title row may have none.
+              .filter(
+                  line ->
+                      line.startsWith("sep=") || line.chars().anyMatch(c -> ",;\t".indexOf(c) >= 0))
               .findFirst()
               .orElse("");
       if (first.matches("sep=.")) {

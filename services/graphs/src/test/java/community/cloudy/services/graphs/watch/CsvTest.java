@@ -16,6 +16,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class CsvTest {
   @TempDir Path folder;
@@ -143,9 +145,34 @@ final class CsvTest {
         .hasMessageContaining("line 3: it does not begin with the number of a device");
     assertThatThrownBy(() -> read("id,title\n7,A\n"))
         .hasMessageContaining("line 1: it names id, title, but no column is called address");
-    assertThatThrownBy(() -> read("ip,address\n7,A\n"))
-        .hasMessageContaining("line 1: two columns are the address of a device: ip and address");
+    assertThatThrownBy(() -> read("ip,IP\n7,A\n"))
+        .hasMessageContaining("line 1: two columns are the address of a device: ip and IP");
     assertThatThrownBy(() -> read("id,address\n7,\"10.1.2.3\n8,10.1.2.4\n"))
         .hasMessageContaining("line 2: a quote (\") does not end");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "name,ip,description~Torre,10.1.2.3,On the hill | 10-1-2-3 | Torre",
+        "description,ip,name~On the hill,10.1.2.3,Torre | 10-1-2-3 | Torre",
+        "host,ip~torre,10.1.2.3 | 10-1-2-3 | torre",
+        "hostname,ip~torre,10.1.2.3 | 10-1-2-3 | torre",
+        "device_id,hostname,sysName,ip~7,10.1.2.3,torre, | 7 | torre",
+        "Device,IP~torre,10.1.2.3 | torre | ''",
+        "Device,IP~Torre vella,10.1.2.3 | 10-1-2-3 | Torre vella",
+        "Name,Status,Primary IPv4~Torre,Active,10.1.2.3/24 | 10-1-2-3 | Torre",
+        "ipv4,ipv6~,fd00::1 | fd00--1 | ''",
+        "10.1.2.3 | 10-1-2-3 | ''",
+        "Routers of the valley~~Nom;IP~Torre;10.1.2.3 | 10-1-2-3 | Torre",
+        "Routers,,~name,ip~Torre,10.1.2.3 | 10-1-2-3 | Torre"
+      })
+  void readsWhatOtherProgramsExport(String text, String id, String title) throws IOException {
+    Listed listed = read(text.replace('~', '\n'));
+    assertThat(listed.devices())
+        .extracting(Device::id, Device::title)
+        .containsExactly(tuple(id, title));
+    assertThat(listed.skipped()).isZero();
   }
 }
