@@ -54,8 +54,15 @@ final class Accounts {
    * @param uids their names in groups that hold names, not DNs
    * @param display their full name
    * @param memberOf groups the entry itself names
+   * @param gid the number of their primary group, which need not list them
    */
-  record Found(DN dn, String login, Set<String> uids, String display, List<String> memberOf) {}
+  record Found(
+      DN dn,
+      String login,
+      Set<String> uids,
+      String display,
+      List<String> memberOf,
+      Optional<String> gid) {}
 
   /**
    * Judges a login and a password. Without a password, finds out all the rest.
@@ -133,7 +140,7 @@ final class Accounts {
     }
     return rank(
         lease,
-        new Found(dn, name.text(), Set.of(name.text()), name.text(), List.of()),
+        new Found(dn, name.text(), Set.of(name.text()), name.text(), List.of(), Optional.empty()),
         password,
         steps);
   }
@@ -274,7 +281,14 @@ final class Accounts {
 
   String[] attributes() {
     return Stream.concat(
-            Stream.of(config.users().attribute(), "uid", "cn", "displayName", "memberOf", "mail"),
+            Stream.of(
+                config.users().attribute(),
+                "uid",
+                "cn",
+                "displayName",
+                "memberOf",
+                "gidNumber",
+                "mail"),
             LdapEntry.UUID_ATTRIBUTES.stream())
         .toArray(String[]::new);
   }
@@ -293,7 +307,13 @@ final class Accounts {
             .filter(text -> !text.isBlank())
             .findFirst()
             .orElse(login);
-    return new Found(dn, login, uids, display, values(entry, "memberOf").toList());
+    return new Found(
+        dn,
+        login,
+        uids,
+        display,
+        values(entry, "memberOf").toList(),
+        values(entry, "gidNumber").findFirst());
   }
 
   static Stream<String> values(SearchResultEntry entry, String attribute) {

@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -92,7 +93,10 @@ final class GroupSearch {
 
   private static Filter directly(Accounts.Found person) {
     List<Filter> names =
-        person.uids().stream().map(uid -> Filter.createEqualityFilter("memberUid", uid)).toList();
+        Stream.concat(
+                person.uids().stream().map(uid -> Filter.createEqualityFilter("memberUid", uid)),
+                person.gid().stream().map(gid -> Filter.createEqualityFilter("gidNumber", gid)))
+            .toList();
     return Filter.createORFilter(
         holding(List.of(person.dn())),
         Filter.createANDFilter(isA("posixGroup"), Filter.createORFilter(names)));

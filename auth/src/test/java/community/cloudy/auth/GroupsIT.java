@@ -69,6 +69,16 @@ final class GroupsIT {
             gidNumber: 1200
             memberUid: roc
 
+            dn: uid=pau,dc=example,dc=org
+            objectClass: account
+            objectClass: posixAccount
+            uid: pau
+            cn: pau
+            uidNumber: 2000
+            gidNumber: 1200
+            homeDirectory: /home/pau
+            userPassword: planted-canary-5
+
             dn: cn=all,ou=groups,dc=example,dc=org
             objectClass: groupOfNames
             cn: all
@@ -140,7 +150,7 @@ final class GroupsIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"mar:veïns", "roc:walkers"})
+  @ValueSource(strings = {"mar:veïns", "roc:walkers", "pau:walkers"})
   void knowsEveryWayToHoldMembersThoughNoRoleAsksForAGroup(String member) {
     String[] parts = member.split(":", 2);
     try (Directory directory = open(Optional.empty())) {
