@@ -4,6 +4,7 @@ import community.cloudy.agent.config.ConfigException;
 import community.cloudy.agent.config.ConfigFiles;
 import community.cloudy.services.spi.cli.CliException;
 import community.cloudy.services.spi.cli.Terminal;
+import community.cloudy.settings.TextFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -196,7 +197,7 @@ public final class Cloudy extends Terminal implements Runnable {
 
   private static String read(Path file) {
     try (InputStream in = Files.newInputStream(file)) {
-      String token = new String(in.readNBytes(1024), StandardCharsets.US_ASCII).strip();
+      String token = TextFile.decode(in.readNBytes(1024)).strip();
       if (!token.matches("[!-~]{1,256}")) {
         throw new CliException(WRONG_USE, "There is no token in " + file + ".");
       }

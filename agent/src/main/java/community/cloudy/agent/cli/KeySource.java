@@ -1,9 +1,9 @@
 package community.cloudy.agent.cli;
 
 import community.cloudy.services.spi.cli.CliException;
+import community.cloudy.settings.TextFile;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -57,6 +57,6 @@ final class KeySource {
   }
 
   private static String text(InputStream in) throws IOException {
-    return new String(in.readNBytes(MAX_BYTES), StandardCharsets.UTF_8).strip();
+    return TextFile.decode(in.readNBytes(MAX_BYTES)).strip();
   }
 }

@@ -1,5 +1,6 @@
 package community.cloudy.agent.cli;
 
+import community.cloudy.settings.TextFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -44,7 +45,7 @@ final class SigningKey {
 
   /** Reads a key. */
   static PrivateKey read(Path file) throws IOException {
-    String pem = Files.readString(file, StandardCharsets.US_ASCII);
+    String pem = TextFile.decode(Files.readAllBytes(file));
     int from = pem.indexOf(BEGIN);
     int to = pem.indexOf(END);
     if (from < 0 || to < from) {

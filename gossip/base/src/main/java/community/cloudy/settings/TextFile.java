@@ -61,6 +61,18 @@ public final class TextFile {
     return text.replace("\r\n", "\n").replace('\r', '\n');
   }
 
+  /**
+   * Returns {@link #text} for a reader that reports an {@code IOException}. No message holds
+   * content, so it suits secrets.
+   */
+  public static String decode(byte[] bytes) throws IOException {
+    try {
+      return text(bytes);
+    } catch (IllegalArgumentException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+
   private static String decoded(byte[] bytes) {
     try {
       if (begins(bytes, 0xef, 0xbb, 0xbf)) {

@@ -2,6 +2,7 @@ package community.cloudy.services.graphs;
 
 import community.cloudy.base.SafeFile;
 import community.cloudy.services.graphs.settings.CredentialSettings;
+import community.cloudy.settings.TextFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -54,9 +55,7 @@ final class Communities {
 
   private static boolean holds(Path file, String community) {
     try {
-      return new String(SafeFile.read(file, MAX_SECRET), StandardCharsets.UTF_8)
-          .stripTrailing()
-          .equals(community);
+      return TextFile.decode(SafeFile.read(file, MAX_SECRET)).stripTrailing().equals(community);
     } catch (IOException e) {
       return false; // Whoever is asked with it says why.
     }

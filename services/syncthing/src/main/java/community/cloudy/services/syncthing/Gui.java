@@ -6,8 +6,8 @@ import community.cloudy.base.SafeFile;
 import community.cloudy.services.spi.People.Directory;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
+import community.cloudy.settings.TextFile;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
@@ -59,7 +59,7 @@ final class Gui {
 
   private static String password(Path file) {
     try {
-      String password = new String(SafeFile.read(file, MAX_PASSWORD), StandardCharsets.UTF_8);
+      String password = TextFile.decode(SafeFile.read(file, MAX_PASSWORD));
       if (!password.isBlank()) {
         return password.strip();
       }

@@ -18,9 +18,9 @@ import community.cloudy.services.spi.ServiceInstance;
 import community.cloudy.services.spi.Status;
 import community.cloudy.services.spi.Workload;
 import community.cloudy.services.spi.render.Rights;
+import community.cloudy.settings.TextFile;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -86,7 +86,7 @@ final class Syncthing implements ServiceInstance<SyncthingSettings> {
             .orElseThrow(
                 () -> new ServiceException(Code.INVALID, Message.of("syncthing-key-needed")));
     try {
-      return new String(SafeFile.read(file, MAX_KEY), StandardCharsets.UTF_8).strip();
+      return TextFile.decode(SafeFile.read(file, MAX_KEY)).strip();
     } catch (IOException e) {
       throw new ServiceException(Code.MISSING, Message.of("not-read", file, e.toString()), e);
     }

@@ -3,6 +3,7 @@ package community.cloudy.services.graphs.snmp;
 import community.cloudy.base.SafeFile;
 import community.cloudy.services.graphs.settings.CredentialSettings;
 import community.cloudy.services.graphs.snmp.Question.Manner;
+import community.cloudy.settings.TextFile;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -117,7 +118,7 @@ final class Channel implements Closeable {
   private static OctetString secret(Path file) throws IOException {
     String text;
     try {
-      text = new String(SafeFile.read(file, MAX_SECRET), StandardCharsets.UTF_8).stripTrailing();
+      text = TextFile.decode(SafeFile.read(file, MAX_SECRET)).stripTrailing();
     } catch (IOException e) {
       throw new IOException("the file " + file + " cannot be read: " + e.getMessage(), e);
     }

@@ -58,7 +58,8 @@ final class SnmpdIT {
   }
 
   private void secret(String name, String text) throws IOException {
-    Files.writeString(folder.resolve(name), text + "\n");
+    // As Notepad saves it.
+    Files.writeString(folder.resolve(name), "\ufeff" + text + "\r\n");
   }
 
   private CredentialSettings credential(String json) throws IOException {

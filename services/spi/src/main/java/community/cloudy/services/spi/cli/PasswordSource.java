@@ -1,9 +1,9 @@
 package community.cloudy.services.spi.cli;
 
+import community.cloudy.settings.TextFile;
 import java.io.Console;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 
 /** Where a password comes from: a person at the terminal, or a file; never an argument. */
 public final class PasswordSource {
-  private static final int MAX_BYTES = 1024;
+  private static final int MAX_BYTES = 64 * 1024;
 
   @Option(
       names = "--password-file",
@@ -73,8 +73,8 @@ public final class PasswordSource {
     }
   }
 
-  private static String firstLine(InputStream in) throws IOException {
-    String text = new String(in.readNBytes(MAX_BYTES + 2), StandardCharsets.UTF_8);
+  static String firstLine(InputStream in) throws IOException {
+    String text = TextFile.decode(in.readNBytes(MAX_BYTES));
     return text.lines().findFirst().orElse("");
   }
 }
