@@ -18,8 +18,13 @@ import java.util.stream.StreamSupport;
  * @param picture whether the picture is made anew
  * @param sound whether the sound is
  * @param why for people; empty if neither is
+ * @param untimed whether its pictures come without timestamps, as from an MJPEG camera
  */
-record Conversion(boolean picture, boolean sound, String why) {
+record Conversion(boolean picture, boolean sound, String why, boolean untimed) {
+  Conversion(boolean picture, boolean sound, String why) {
+    this(picture, sound, why, false);
+  }
+
   /** Everybody knows it, or nobody could look. */
   static final Conversion NONE = new Conversion(false, false, "");
 
@@ -29,7 +34,7 @@ record Conversion(boolean picture, boolean sound, String why) {
 
   /** What {@link #of} wants to know, in the words of ffprobe. */
   static final String ENTRIES =
-      "stream=codec_type,codec_name,pix_fmt,bit_rate:stream_disposition=attached_pic"
+      "stream=codec_type,codec_name,pix_fmt,bit_rate,avg_frame_rate:stream_disposition=attached_pic"
           + ":stream_side_data=rotation:format=bit_rate";
 
   private static final ObjectMapper JSON = Mappers.STRICT;
@@ -80,7 +85,10 @@ record Conversion(boolean picture, boolean sound, String why) {
           Message.of("its-sound-is", sounds.get(0).path("codec_name").asText("unknown"))
               .toString());
     }
-    return new Conversion(picture, sound, String.join(", ", why));
+    boolean untimed =
+        pictures.get(0).path("codec_name").asText().equals("mjpeg")
+            && pictures.get(0).path("avg_frame_rate").asText().equals("0/0");
+    return new Conversion(picture, sound, String.join(", ", why), untimed);
   }
 
   private static void look(JsonNode picture, int hasKbit, int mayKbit, List<String> why) {

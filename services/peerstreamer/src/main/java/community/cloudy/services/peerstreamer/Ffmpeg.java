@@ -43,7 +43,7 @@ record Ffmpeg(Path program) {
    */
   List<String> feeder(Source source, Ports ports, Conversion how, int kbit) {
     List<String> command = begin(source.isSecret());
-    command.addAll(pace(source));
+    command.addAll(pace(source, how));
     command.addAll(input(source));
     for (int port : new int[] {ports.input(), ports.meter()}) {
       command.addAll(List.of("-map", "0:v?", "-map", "0:a?"));
@@ -54,10 +54,12 @@ record Ffmpeg(Path program) {
   }
 
   /** As fast as it is watched; a film begins again and again. */
-  private static List<String> pace(Source source) {
+  private static List<String> pace(Source source, Conversion how) {
     return switch (source.scheme()) {
       case FILE -> List.of("-re", "-stream_loop", "-1");
-      case HTTP, HTTPS -> List.of("-re");
+      // Without timestamps, ffmpeg would assume 25 pictures a second.
+      case HTTP, HTTPS ->
+          how.untimed() ? List.of("-use_wallclock_as_timestamps", "1") : List.of("-re");
       case DEVICE, RTSP, UDP, BROWSER -> List.of();
     };
   }
@@ -146,7 +148,7 @@ record Ffmpeg(Path program) {
    */
   List<String> segments(Source source, Conversion how, int kbit, int kept) {
     List<String> command = begin(source.isSecret());
-    command.addAll(pace(source));
+    command.addAll(pace(source, how));
     command.addAll(input(source));
     return cut(command, how, kbit, kept);
   }

@@ -115,4 +115,17 @@ final class CommandsTest {
                 "  12: 0100007F:1838 00000000:0000 07 00000000:00000000 00:00000000 0 0 0 0 1"))
         .isEqualTo(6200);
   }
+
+  @Test
+  void timesAnMjpegCameraByTheClockButNotAnMjpegFilm() {
+    String probed =
+        "{\"streams\":[{\"codec_type\":\"video\",\"codec_name\":\"mjpeg\",\"avg_frame_rate\":\"%s\"}]}";
+    Ffmpeg ffmpeg = new Ffmpeg(Path.of("/usr/bin/ffmpeg"));
+    Source source = new Source("http://cam/video");
+    assertThat(ffmpeg.segments(source, Conversion.of(probed.formatted("0/0"), "", 900), 900, 6))
+        .contains("-use_wallclock_as_timestamps")
+        .doesNotContain("-re");
+    assertThat(ffmpeg.segments(source, Conversion.of(probed.formatted("10/1"), "", 900), 900, 6))
+        .contains("-re");
+  }
 }
