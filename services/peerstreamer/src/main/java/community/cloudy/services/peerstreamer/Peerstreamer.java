@@ -205,7 +205,7 @@ final class Peerstreamer implements ServiceInstance<PeerstreamerSettings> {
       throw new ServiceException(Code.CONFLICT, Message.of("ng-cannot-publish"));
     }
     Tools now = tools();
-    Source wanted = made(Message.of("part-the-source"), () -> new Source(source));
+    Source wanted = made(Message.of("part-the-source"), () -> Source.typed(source));
     cinema.demandFinished(wanted);
     boolean streamer = now.hasStreamer() && wanted.scheme() != Source.Scheme.BROWSER;
     now.demand(streamer);

@@ -4,8 +4,11 @@ import community.cloudy.base.InvalidValueException;
 import community.cloudy.base.Message;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -18,6 +21,7 @@ import java.util.regex.Pattern;
 record Source(String text) {
   private static final int MOST = 1024;
   private static final int MAX_PORT = 65535;
+  private static final Pattern LOGIN = Pattern.compile("((?:rtsp|https?)://)([^:/]+):(.*)(@[^@]+)");
   private static final Pattern TYPE =
       Pattern.compile("browser:video/(webm|mp4)(;codecs=[A-Za-z0-9.,]{1,64})?");
 
@@ -50,6 +54,28 @@ record Source(String text) {
     } else if (!TYPE.matcher(text).matches()) {
       throw new InvalidValueException(Message.of("browser-source-form"));
     }
+  }
+
+  /** Takes a URL whose password is written as it is, with signs such as {@code @} and {@code #}. */
+  static Source typed(String text) {
+    try {
+      return new Source(text);
+    } catch (IllegalArgumentException e) {
+      Matcher parts = LOGIN.matcher(text);
+      if (text.length() > MOST || !parts.matches()) {
+        throw e;
+      }
+      return new Source(
+          parts.group(1)
+              + escaped(parts.group(2))
+              + ":"
+              + escaped(parts.group(3))
+              + parts.group(4));
+    }
+  }
+
+  private static String escaped(String text) {
+    return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
   }
 
   Scheme scheme() {

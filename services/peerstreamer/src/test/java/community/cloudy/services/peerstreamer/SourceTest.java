@@ -65,4 +65,13 @@ final class SourceTest {
         .doesNotContain("s3cret");
     assertThat(new Source("http://cam/live").isSecret()).isFalse();
   }
+
+  @Test
+  void takesAPasswordAsItIsWrittenOrEscaped() {
+    String escaped = "rtsp://eye:P%40ss%231%2F%27%20@cam:554/live";
+    assertThat(Source.typed("rtsp://eye:P@ss#1/' @cam:554/live").text()).isEqualTo(escaped);
+    assertThat(Source.typed(escaped).text()).isEqualTo(escaped);
+    assertThat(Source.typed("http://eye:a@b@cam/x")).hasToString("http://***@cam/x");
+    assertThat(Source.typed("http://cam:80/a@b").text()).isEqualTo("http://cam:80/a@b");
+  }
 }
