@@ -125,7 +125,40 @@ public final class Download implements Closeable {
    * @param most bytes, more of which are refused while reading
    */
   public InputStream content(long most) throws IOException {
-    return new BoundedInput(connection.getInputStream(), most);
+    return new BoundedInput(
+        new Whole(connection.getInputStream(), connection.getContentLengthLong()), most);
+  }
+
+  /** The JDK takes a connection that closes early for the end of the document. */
+  private static final class Whole extends InputStream {
+    private final InputStream in;
+    private long missing;
+
+    Whole(InputStream in, long announced) {
+      this.in = in;
+      missing = announced;
+    }
+
+    @Override
+    public int read() throws IOException {
+      byte[] one = new byte[1];
+      return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+    }
+
+    @Override
+    public int read(byte[] buffer, int offset, int length) throws IOException {
+      int count = in.read(buffer, offset, length);
+      if (count < 0 && missing > 0) {
+        throw new IOException("the download ended " + missing + " bytes early");
+      }
+      missing -= Math.max(0, count);
+      return count;
+    }
+
+    @Override
+    public void close() throws IOException {
+      in.close();
+    }
   }
 
   @Override

@@ -108,4 +108,17 @@ final class DownloadTest {
     assertThatThrownBy(() -> read("/old")).hasMessage("the server redirects more than 5 times");
     assertThat(asked).hasSize(6);
   }
+
+  @Test
+  void failsIfLessComesThanWasAnnounced() {
+    server.createContext(
+        "/cut",
+        exchange -> {
+          exchange.sendResponseHeaders(200, 50);
+          exchange.getResponseBody().write(new byte[10]);
+          exchange.getResponseBody().flush();
+          throw new IOException("the link drops");
+        });
+    assertThatThrownBy(() -> read("/cut")).isInstanceOf(IOException.class);
+  }
 }
