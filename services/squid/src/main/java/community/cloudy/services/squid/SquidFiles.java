@@ -105,7 +105,8 @@ final class SquidFiles {
 
       @Override
       public void verify() {
-        workload.awaitReady(READY);
+        // A small box reads long blocklists for a while.
+        workload.awaitReady(around.blocklists().isEmpty() ? READY : READY.multipliedBy(9));
       }
     };
   }

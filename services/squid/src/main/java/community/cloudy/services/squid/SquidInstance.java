@@ -3,6 +3,7 @@ package community.cloudy.services.squid;
 import community.cloudy.base.Message;
 import community.cloudy.gossip.discovery.Health;
 import community.cloudy.services.spi.Entrance;
+import community.cloudy.services.spi.Issue;
 import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.ProcessSpec;
 import community.cloudy.services.spi.RunMode;
@@ -52,6 +53,7 @@ public final class SquidInstance implements ServiceInstance<SquidSettings> {
   private final AccessLog accessLog;
   private final Vicinity vicinity;
   private final Browsers browsers;
+  private final Blocklists blocklists;
   private final boolean ours;
   private volatile SquidSettings settings;
   private volatile Surroundings around;
@@ -77,6 +79,7 @@ public final class SquidInstance implements ServiceInstance<SquidSettings> {
     accessLog = new AccessLog(folders.work().resolve("access.log"));
     vicinity = new Vicinity(context, folders, Paces.ofNetwork());
     browsers = new Browsers(this::settings, context, vicinity);
+    blocklists = new Blocklists(folders, context.clock());
     around = surroundings(settings, List.of(), folders.readFederation());
     tried = around;
     door = new LoginDoor(folders.door(), context.people());
@@ -113,6 +116,7 @@ public final class SquidInstance implements ServiceInstance<SquidSettings> {
       }
     }
     browsers.follow();
+    refreshBlocklists();
     upkeep = context.every(UPKEEP, this::keepUp);
   }
 
@@ -143,7 +147,9 @@ public final class SquidInstance implements ServiceInstance<SquidSettings> {
 
   private Surroundings surroundings(
       SquidSettings wanted, List<Surroundings.Parent> current, Optional<FederationList> list) {
-    return vicinity.now(wanted, current, list);
+    return vicinity
+        .now(wanted, current, list)
+        .withBlocklists(ours ? blocklists.inUse(wanted) : List.of());
   }
 
   private Health look() throws IOException {
@@ -223,6 +229,7 @@ public final class SquidInstance implements ServiceInstance<SquidSettings> {
     }
     apply(wanted, surroundings(wanted, around.parents(), around.federation()));
     browsers.follow();
+    refreshBlocklists();
   }
 
   private void changed() {
@@ -240,6 +247,7 @@ public final class SquidInstance implements ServiceInstance<SquidSettings> {
       followSurroundings();
     }
     browsers.follow();
+    refreshBlocklists();
     lookFromOutside();
     countNow();
     if (!told.equals(accessLog.all())) {
@@ -271,13 +279,27 @@ public final class SquidInstance implements ServiceInstance<SquidSettings> {
 
   private synchronized void followSurroundings() {
     Surroundings now = surroundings(settings, around.parents(), around.federation());
-    if (!now.equals(tried) && works()) {
+    if (!now.equals(tried) && works() && !blocklists.isClosed()) {
       try {
         apply(settings, now);
       } catch (ServiceException e) {
         log.warn("Squid runs on as before: {}", e.getMessage());
       }
     }
+  }
+
+  private void refreshBlocklists() {
+    blocklists.refresh(
+        settings,
+        () -> {
+          followSurroundings();
+          context.changed();
+        });
+  }
+
+  @Override
+  public List<Issue> issues() {
+    return blocklists.issues();
   }
 
   /** Takes a list of the federation, or forgets the one there is. */
@@ -324,6 +346,7 @@ public final class SquidInstance implements ServiceInstance<SquidSettings> {
   @Override
   public void stop() {
     upkeep.close();
+    blocklists.close();
     workload.stop();
     close();
   }
@@ -331,6 +354,7 @@ public final class SquidInstance implements ServiceInstance<SquidSettings> {
   @Override
   public void close() {
     upkeep.close();
+    blocklists.close();
     workload.close();
     door.close();
     browsers.close();

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * @param folder in which it runs
  */
 record SquidProgram(Path program, String name, Path folder) {
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration PATIENCE = Duration.ofSeconds(90);
   private static final Map<String, String> ENVIRONMENT =
       Map.of("PATH", "/usr/sbin:/usr/bin:/sbin:/bin", "LANG", "C.UTF-8");
   private static final int OUTPUT = 1 << 14;

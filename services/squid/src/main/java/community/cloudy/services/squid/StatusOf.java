@@ -104,6 +104,16 @@ record StatusOf(
     if (!facts.ended().isEmpty()) {
       told.put("last_end", facts.ended());
     }
+    if (!around.blocklists().isEmpty()) {
+      told.put(
+          "blocklists",
+          around.blocklists().stream()
+              .map(
+                  it ->
+                      Message.of("blocklist-counts", it.source(), it.names(), it.skipped())
+                          .toString())
+              .collect(Collectors.joining("; ")));
+    }
     if (!pac.isEmpty()) {
       told.put("pac", pac);
     }

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -242,5 +243,29 @@ final class SquidIT {
 
     assertThat(maria().get(origin.url("/"))).isEqualTo(200);
     assertThat(temporary.resolve("squid").resolve("work").resolve("cache/0F")).isDirectory();
+  }
+
+  @Test
+  void blocksByTheLastGoodVersionOfAList() throws IOException {
+    Path list =
+        Files.writeString(temporary.resolve("hosts"), "0.0.0.0 x.ads.example ads.example\n");
+    String json = ";,'blocklists':['" + list + "']";
+    start(json);
+    await().until(() -> squid.status().toString().contains("2 names"));
+    await().ignoreExceptions().until(() -> maria().get("http://www.ads.example/") == 403);
+    assertThat(maria().connect("ADS.example.:443")).isEqualTo(403);
+    assertThat(maria().get(origin.url("/"))).isEqualTo(200);
+
+    Files.writeString(list, "<html>Sign in to this wifi</html>");
+    squid.stop();
+    start(json);
+    await().until(() -> squid.issues().toString().contains("last good version"));
+    assertThat(maria().get("http://ads.example/")).isEqualTo(403);
+
+    Files.writeString(list, "tracker.example");
+    squid.reload(settings(json));
+    await().until(() -> squid.status().toString().contains("1 names"));
+    await().ignoreExceptions().until(() -> maria().get("http://tracker.example/") == 403);
+    assertThat(squid.issues()).isEmpty();
   }
 }

@@ -60,13 +60,26 @@ final class Rules {
   }
 
   private void never() {
+    lines.add("http_access allow localhost manager").add("http_access deny manager");
+    blocklists();
     lines
-        .add("http_access allow localhost manager")
-        .add("http_access deny manager")
         .add("http_access deny to_localhost")
         .list("acl cloudy_never dst", words(NEVER))
         .list("acl cloudy_never dst", words(around.containers()))
         .add("http_access deny cloudy_never");
+  }
+
+  /** Ahead of the rules on addresses, so that a blocked name is not even resolved. */
+  private void blocklists() {
+    int number = 0;
+    for (Surroundings.Blocked list : around.blocklists()) {
+      String acl = "cloudy_blocklist_" + ++number;
+      // With the digest, another version of the list is another configuration.
+      lines
+          .comment(list.sha256())
+          .add("acl " + acl + " dstdomain -n \"" + Word.of(list.file()).text() + "\"")
+          .add("http_access deny " + acl);
+    }
   }
 
   /** Of this node, only what it serves on purpose. */

@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param parents the proxies to ask, the nearest first
  * @param federation the imported list
  * @param resolver the system's resolver settings, on one line
+ * @param blocklists those that have been read
  */
 public record Surroundings(
     String node,
@@ -30,13 +31,49 @@ public record Surroundings(
     List<String> containers,
     List<Parent> parents,
     Optional<FederationList> federation,
-    String resolver) {
+    String resolver,
+    List<Blocked> blocklists) {
   /** Copies the lists. */
   public Surroundings {
     addresses = List.copyOf(addresses);
     containers = List.copyOf(containers);
     parents = List.copyOf(parents);
+    blocklists = List.copyOf(blocklists);
   }
+
+  /** Makes one without blocklists. */
+  public Surroundings(
+      String node,
+      Path run,
+      Path door,
+      Optional<String> user,
+      Path java,
+      Path classes,
+      List<String> addresses,
+      List<String> containers,
+      List<Parent> parents,
+      Optional<FederationList> federation,
+      String resolver) {
+    this(
+        node,
+        run,
+        door,
+        user,
+        java,
+        classes,
+        addresses,
+        containers,
+        parents,
+        federation,
+        resolver,
+        List.of());
+  }
+
+  /**
+   * A blocklist as a file of domains, with how many names its source has and how many of its lines
+   * were not understood.
+   */
+  public record Blocked(String source, Path file, String sha256, int names, int skipped) {}
 
   /** Makes one for a system whose resolver settings are not known. */
   public Surroundings(
@@ -65,12 +102,51 @@ public record Surroundings(
   /** Returns a copy with other parents. */
   public Surroundings withParents(List<Parent> others) {
     return new Surroundings(
-        node, run, door, user, java, classes, addresses, containers, others, federation, resolver);
+        node,
+        run,
+        door,
+        user,
+        java,
+        classes,
+        addresses,
+        containers,
+        others,
+        federation,
+        resolver,
+        blocklists);
   }
 
   /** Returns a copy with another list of the federation. */
   public Surroundings withFederation(Optional<FederationList> other) {
     return new Surroundings(
-        node, run, door, user, java, classes, addresses, containers, parents, other, resolver);
+        node,
+        run,
+        door,
+        user,
+        java,
+        classes,
+        addresses,
+        containers,
+        parents,
+        other,
+        resolver,
+        blocklists);
+  }
+
+  /** Returns a copy with other blocklists. */
+  public Surroundings withBlocklists(List<Blocked> others) {
+    return new Surroundings(
+        node,
+        run,
+        door,
+        user,
+        java,
+        classes,
+        addresses,
+        containers,
+        parents,
+        federation,
+        resolver,
+        others);
   }
 }

@@ -1,6 +1,7 @@
 package community.cloudy.services.squid.settings;
 
 import community.cloudy.services.spi.settings.Setting;
+import community.cloudy.services.spi.web.Source;
 import java.util.List;
 
 /**
@@ -45,11 +46,29 @@ public record Destinations(
             ca = "Ports d'aquest mateix node on es pot anar; cap vol dir 80 i 443",
             es = "Puertos de este mismo nodo a los que se puede ir; ninguno significa 80 y 443",
             max = 100)
-        List<Ports> ownPorts) {
+        List<Ports> ownPorts,
+    @Setting(
+            value = "Blocklists by URL or file, with domains or in hosts form",
+            ca = "Llistes de bloqueig per URL o fitxer, amb dominis o en format hosts",
+            es = "Listas de bloqueo por URL o archivo, con dominios o en formato hosts",
+            max = 16)
+        List<Source> blocklists) {
+  /** Makes one without blocklists. */
+  public Destinations(
+      List<Place> allow,
+      List<Place> deny,
+      boolean homes,
+      List<Ports> ports,
+      List<Ports> connectPorts,
+      List<Ports> ownPorts) {
+    this(allow, deny, homes, ports, connectPorts, ownPorts, List.of());
+  }
+
   /** Fills in what is usual. */
   public Destinations {
     allow = List.copyOf(allow);
     deny = List.copyOf(deny);
+    blocklists = List.copyOf(blocklists);
     ports = orUsual(ports, "80", "443", "1025-65535");
     connectPorts = orUsual(connectPorts, "443");
     ownPorts = orUsual(ownPorts, "80", "443");
