@@ -121,6 +121,8 @@ class Street:
             how = "--community street"
             if box is not hub:
                 how = re.findall("--invitation .*", hub.sh("cloudy invite"))[0]
+            if self.tree(box.name):
+                how = re.sub(r"\+.*/", "/", how)  # Older releases read one address.
             if self.modules and box in self.homes:
                 start_docker(box)
                 how += " --engine /var/run/docker.sock"

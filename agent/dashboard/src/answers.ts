@@ -488,9 +488,9 @@ export interface Check {
 }
 
 export interface CheckedPort {
-  /** Such as 7946/udp. */
+  /** Such as 7946/udp, or 7800-7807/tcp. */
   port: string;
-  /** A module, gossip or peers. */
+  /** A module, gossip, peers or tunnels. */
   used_by: string;
   state: 'open' | 'tunnel' | 'closed';
 }

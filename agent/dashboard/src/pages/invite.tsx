@@ -54,7 +54,7 @@ function BehindRouter({ code, renew }: { code: string; renew: () => Promise<void
   });
   if (!status) return null;
   if (replaced) return <p role="status">{t.inviteRestarts}</p>;
-  if (status.way === 'tunnel') return <p class="remedy">{t.inviteTunnel}</p>;
+  if (status.way === 'tunnel') return null;
   const own = status.listen_address;
   const forward = <p class="remedy">{t.inviteForward(/:(\d+)\//.exec(code)![1]!, own)}</p>;
   if (!AT_HOME.test(own)) return status.way === 'forwarded' ? forward : null;
@@ -73,7 +73,7 @@ function BehindRouter({ code, renew }: { code: string; renew: () => Promise<void
         <Ask
           label={t.inviteRouter}
           hint={t.inviteRouterHint}
-          filled={AT_HOME.test(code) ? '' : code.replace(/:\d+\/.*/, '')}
+          filled={AT_HOME.test(code) ? '' : code.replace(/:\d+[+/].*/, '')}
           word={t.inviteUse}
           send={announce}
         />

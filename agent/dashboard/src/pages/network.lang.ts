@@ -53,7 +53,6 @@ export const network = texts(
     inviteUse: 'Use this address',
     inviteNotOuter: 'That address is inside your home. Enter the router’s WAN address.',
     inviteRestarts: 'Cloudy is restarting. A new code will appear here in a moment.',
-    inviteTunnel: 'Invitations do not pass through this box’s tunnel. Ask a neighbour for one.',
     withdraw: 'Withdraw',
   },
   {
@@ -110,7 +109,6 @@ export const network = texts(
     inviteUse: 'Fes servir aquesta adreça',
     inviteNotOuter: 'Aquesta adreça és de dins de casa. Escriviu l’adreça WAN del router.',
     inviteRestarts: 'Cloudy s’està reiniciant. De seguida apareixerà aquí un codi nou.',
-    inviteTunnel: 'Les invitacions no passen pel túnel d’aquest equip. Demaneu-ne una a un veí.',
     withdraw: 'Retira',
   },
   {
@@ -167,7 +165,6 @@ export const network = texts(
     inviteUse: 'Usar esta dirección',
     inviteNotOuter: 'Esa dirección es de dentro de casa. Escriba la dirección WAN del router.',
     inviteRestarts: 'Cloudy se está reiniciando. Enseguida aparecerá aquí un código nuevo.',
-    inviteTunnel: 'Las invitaciones no pasan por el túnel de este equipo. Pida una a un vecino.',
     withdraw: 'Retirar',
   },
 );

@@ -47,6 +47,11 @@ final class InviteCommand implements Runnable {
         .printf(
             "On the new box, once and until %s:%n%n  cloudy setup --invitation %s%n%n",
             Printable.of(made.path("expires").asText()), Printable.of(made.path("code").asText()));
+    if (made.path("code").asText().contains("+")) {
+      cloudy
+          .out()
+          .println("An older Cloudy reads only one address: keep the one that its box reaches.");
+    }
   }
 
   @Command(name = "list", aliases = "ls", description = "Lists the open invitations.")

@@ -12,8 +12,10 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -80,8 +82,18 @@ public final class GossipPort {
 
   /** Handles a datagram that a neighbour has received for this node. */
   public void receive(InetSocketAddress from, byte[] datagram) {
-    serf.receive(
-        new Endpoint(Bytes.wrap(from.getAddress().getAddress()), from.getPort()), datagram);
+    serf.receive(endpoint(from), datagram);
+  }
+
+  /** Sends gossip for these announced endpoints to others, in place of earlier redirects. */
+  public void redirect(Map<Endpoint, InetSocketAddress> all) {
+    serf.redirect(
+        all.entrySet().stream()
+            .collect(Collectors.toMap(Map.Entry::getKey, it -> endpoint(it.getValue()))));
+  }
+
+  private static Endpoint endpoint(InetSocketAddress at) {
+    return new Endpoint(Bytes.wrap(at.getAddress().getAddress()), at.getPort());
   }
 
   /**

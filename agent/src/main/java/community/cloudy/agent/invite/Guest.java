@@ -1,5 +1,7 @@
 package community.cloudy.agent.invite;
 
+import community.cloudy.agent.community.Dialler;
+import community.cloudy.settings.HostPort;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -8,17 +10,26 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 
-/**
- * A new node with an invitation.
- *
- * @param code that it was given
- */
-public record Guest(InviteCode code) {
+/** A new node with an invitation. */
+public final class Guest {
   static final String KNOCK = "knock";
   static final String DONE = "done";
   static final int UNKNOWN = -1;
   private static final int PATIENCE_MS = 10_000;
   private static final int MOST = 64 * 1024;
+
+  private final InviteCode code;
+  private HostPort answered;
+
+  /** Takes the code that it was given. */
+  public Guest(InviteCode code) {
+    this.code = code;
+    answered = code.doors().get(0);
+  }
+
+  InviteCode code() {
+    return code;
+  }
 
   /**
    * Asks for what the invitation brings. It stays good for this machine until {@link #done}.
@@ -26,21 +37,28 @@ public record Guest(InviteCode code) {
    * @throws IOException with a message for people
    */
   public Welcome welcome() throws IOException {
+    Dialler.Reached<HostPort, Welcome> reached =
+        Dialler.dial(code.doors(), answered, this::knock, late -> {});
+    answered = reached.address();
+    return reached.result().reachedAt(answered.host());
+  }
+
+  private Welcome knock(HostPort door) throws IOException {
     try {
-      return Welcome.parse(code.open(ask(KNOCK)));
+      return Welcome.parse(code.open(ask(door, KNOCK)));
     } catch (IllegalArgumentException e) {
-      throw new IOException("whoever answers at " + code.door() + " did not make it", e);
+      throw new IOException("whoever answers at " + door + " did not make it", e);
     }
   }
 
   /** Says that the invitation has served its purpose. */
   public void done() throws IOException {
-    ask(DONE);
+    ask(answered, DONE);
   }
 
-  private byte[] ask(String purpose) throws IOException {
+  private byte[] ask(HostPort door, String purpose) throws IOException {
     try (Socket socket = new Socket()) {
-      socket.connect(new InetSocketAddress(code.door().host(), code.door().port()), PATIENCE_MS);
+      socket.connect(new InetSocketAddress(door.host(), door.port()), PATIENCE_MS);
       socket.setSoTimeout(PATIENCE_MS);
       socket.getOutputStream().write(code.proof(purpose));
       DataInputStream in = new DataInputStream(socket.getInputStream());
@@ -52,7 +70,7 @@ public record Guest(InviteCode code) {
       // The door is open only as long as somebody is expected.
       throw new IOException(
           "at %s nobody expects it: it is used or over, or that node is off (%s)"
-              .formatted(code.door(), e.getMessage()),
+              .formatted(door, e.getMessage()),
           e);
     }
     throw new IOException("it is used or over, or was copied with a mistake");

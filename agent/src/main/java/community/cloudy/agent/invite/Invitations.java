@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -91,12 +92,15 @@ public final class Invitations implements AutoCloseable {
    */
   public Made make(InetAddress listen, String host, Duration valid, Welcome welcome)
       throws IOException {
-    return make(listen, host, valid, () -> welcome);
+    return make(listen, port -> List.of(new HostPort(host, port)), valid, () -> welcome);
   }
 
   /** Lets one node in, and tells it what holds when it asks, which may be days later. */
   public synchronized Made make(
-      InetAddress listen, String host, Duration valid, Supplier<Welcome> welcome)
+      InetAddress listen,
+      IntFunction<List<HostPort>> places,
+      Duration valid,
+      Supplier<Welcome> welcome)
       throws IOException {
     forgetOld();
     if (open.size() == MOST) {
@@ -105,8 +109,7 @@ public final class Invitations implements AutoCloseable {
     if (door.isEmpty()) {
       open(listen);
     }
-    HostPort place = new HostPort(host, door.orElseThrow().getLocalPort());
-    InviteCode code = InviteCode.at(place, random);
+    InviteCode code = InviteCode.at(places.apply(door.orElseThrow().getLocalPort()), random);
     Open one =
         new Open(
             String.valueOf(++made),

@@ -7,7 +7,10 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.crypto.Cipher;
 import javax.crypto.Mac;
 import javax.crypto.spec.GCMParameterSpec;
@@ -15,14 +18,15 @@ import javax.crypto.spec.SecretKeySpec;
 
 /**
  * What lets one new node in, as people copy or type it: {@code
- * 10.1.2.3:7947/3k7qxm-2mfd4w-8hgt5r-p0zv6n}. The secret never crosses the network.
+ * 10.1.2.3:7947/3k7qxm-2mfd4w-8hgt5r-p0zv6n}. Further addresses follow the first, each after a
+ * plus. The secret never crosses the network.
  *
- * @param door where the inviting node answers
+ * @param doors where the inviting node may answer
  * @param secret from which both ends derive what they prove and encrypt with
  */
-public record InviteCode(HostPort door, Secret secret) {
+public record InviteCode(List<HostPort> doors, Secret secret) {
   /** The usual port of the door, next to the gossip's. */
-  static final int PORT = 7947;
+  public static final int PORT = 7947;
 
   // Crockford's base 32: no letter that looks like a digit.
   private static final String LETTERS = "0123456789abcdefghjkmnpqrstvwxyz";
@@ -31,11 +35,18 @@ public record InviteCode(HostPort door, Secret secret) {
   private static final int NONCE = 12;
   private static final int TAG_BITS = 128;
 
+  private static final int MOST_DOORS = 4;
+
+  /** Keeps the first few addresses. */
+  public InviteCode {
+    doors = doors.stream().distinct().limit(MOST_DOORS).toList();
+  }
+
   /** Makes one that nobody can guess. */
-  static InviteCode at(HostPort door, SecureRandom random) {
+  static InviteCode at(List<HostPort> doors, SecureRandom random) {
     byte[] secret = new byte[SECRET_BYTES];
     random.nextBytes(secret);
-    return new InviteCode(door, new Secret(secret));
+    return new InviteCode(doors, new Secret(secret));
   }
 
   /**
@@ -63,7 +74,11 @@ public record InviteCode(HostPort door, Secret secret) {
     }
     // The leading one keeps zeros, and is cut off again.
     byte[] secret = Arrays.copyOfRange(number.toByteArray(), 1, SECRET_BYTES + 1);
-    return new InviteCode(HostPort.parse(text.substring(0, slash), PORT), new Secret(secret));
+    return new InviteCode(
+        Stream.of(text.substring(0, slash).split("\\+", -1))
+            .map(it -> HostPort.parse(it, PORT))
+            .toList(),
+        new Secret(secret));
   }
 
   /** Returns what shows, for one purpose, that somebody has the code. */
@@ -118,7 +133,9 @@ public record InviteCode(HostPort door, Secret secret) {
   /** Returns the code in full, for the one who is let in. */
   public String text() {
     BigInteger number = new BigInteger(1, secret.reveal());
-    StringBuilder text = new StringBuilder().append(door).append('/');
+    StringBuilder text =
+        new StringBuilder(doors.stream().map(HostPort::toString).collect(Collectors.joining("+")))
+            .append('/');
     for (int i = COUNT - 1; i >= 0; i--) {
       text.append(LETTERS.charAt(number.shiftRight(5 * i).intValue() & 31));
       text.append(i > 0 && i % 6 == 0 ? "-" : "");

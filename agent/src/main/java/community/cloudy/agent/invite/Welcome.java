@@ -7,11 +7,13 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.auth.Secret;
 import community.cloudy.services.spi.json.Json;
+import community.cloudy.settings.HostPort;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * What a new node must know of its community.
@@ -25,6 +27,7 @@ import java.util.TreeMap;
  * @param ldapBase the DN below which its people are
  * @param shared further settings that all nodes have alike
  * @param taken the names that its nodes have
+ * @param inviter the gossip endpoints of the inviting node, first the one that is in {@code join}
  */
 public record Welcome(
     String community,
@@ -35,7 +38,8 @@ public record Welcome(
     List<String> ldap,
     String ldapBase,
     SharedSettings shared,
-    List<TakenName> taken) {
+    List<TakenName> taken,
+    List<HostPort> inviter) {
   /** A guest reads 64 KiB at most. */
   private static final int NAMES_BYTES = 48 * 1024;
 
@@ -46,6 +50,7 @@ public record Welcome(
     join = List.copyOf(join);
     ldap = List.copyOf(ldap);
     taken = List.copyOf(taken);
+    inviter = List.copyOf(inviter);
   }
 
   /** Makes one without further settings and names. */
@@ -57,12 +62,38 @@ public record Welcome(
       Secret key,
       List<String> ldap,
       String ldapBase) {
-    this(community, join, profile, label, key, ldap, ldapBase, SharedSettings.NONE, List.of());
+    this(
+        community,
+        join,
+        profile,
+        label,
+        key,
+        ldap,
+        ldapBase,
+        SharedSettings.NONE,
+        List.of(),
+        List.of());
   }
 
   /** Returns the node from which the one with this fingerprint would take {@code name}. */
   public Optional<TakenName> clash(String name, String fingerprint) {
     return taken.stream().filter(it -> it.clashesWith(name, fingerprint)).findFirst();
+  }
+
+  /**
+   * Returns it for a guest that has reached the inviting node at {@code host}, and joins there too.
+   */
+  Welcome reachedAt(String host) {
+    List<String> all =
+        Stream.concat(
+                inviter.stream()
+                    .skip(1)
+                    .filter(it -> it.host().equals(host))
+                    .map(HostPort::toString),
+                join.stream())
+            .distinct()
+            .toList();
+    return new Welcome(community, all, profile, label, key, ldap, ldapBase, shared, taken, inviter);
   }
 
   byte[] json() {
@@ -74,6 +105,7 @@ public record Welcome(
             .put("key", key.revealText())
             .put("ldap_base", ldapBase);
     join.forEach(json.putArray("join")::add);
+    inviter.stream().map(HostPort::toString).forEach(json.putArray("inviter")::add);
     ldap.forEach(json.putArray("ldap")::add);
     shared.ldap().forEach(json.putObject("ldap_settings")::put);
     shared.revokers().forEach(json.putArray("revokers")::add);
@@ -107,7 +139,8 @@ public record Welcome(
             .map(
                 it ->
                     new TakenName(it.path(0).asText(), it.path(1).asText(), it.path(2).asBoolean()))
-            .toList());
+            .toList(),
+        texts(json.path("inviter")).stream().map(HostPort::parse).toList());
   }
 
   private static List<String> texts(JsonNode list) {

@@ -1,18 +1,29 @@
 package community.cloudy.agent.modules;
 
+import community.cloudy.agent.community.AddressFilter;
 import community.cloudy.agent.community.Community;
+import community.cloudy.agent.community.Dialler;
+import community.cloudy.agent.community.NodeAddress;
 import community.cloudy.gossip.discovery.NodeKey;
 import community.cloudy.gossip.discovery.NodeRecord;
 import community.cloudy.services.spi.peer.Peer;
 import community.cloudy.services.spi.peer.PeerConnection;
 import community.cloudy.services.spi.peer.PeerTls;
 import community.cloudy.services.spi.peer.Peers;
+import community.cloudy.settings.Network;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.security.KeyPair;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,14 +38,22 @@ public final class HostPeers implements Peers {
   /** In a larger community, reading all records would fetch those of distant nodes. */
   private static final int MOST_CHECKED = 100;
 
+  private static final int MOST_REMEMBERED = 1000;
+
   private final Community community;
   private final KeyPair keys;
+  private final List<Network> networks;
+
+  /** By node, the address that answered last, unless that was the announced one. */
+  private final Map<String, NodeAddress> worked = new ConcurrentHashMap<>();
+
   private volatile boolean isReached;
   private @Nullable PeerTls tls;
 
   private volatile Optional<InetSocketAddress> ownPort = Optional.empty();
 
-  HostPeers(Community community, KeyPair keys) {
+  HostPeers(Community community, KeyPair keys, List<Network> networks) {
+    this.networks = networks;
     this.community = community;
     this.keys = keys;
   }
@@ -100,21 +119,107 @@ public final class HostPeers implements Peers {
               : own.get();
       return Optional.of(tls().connect(at, this::isSelf, timeout));
     }
+    return dial(node, any -> true, timeout);
+  }
+
+  /** Like {@link #connect}, but only at the announced address, as a stranger to its home would. */
+  public Optional<PeerConnection> connectAnnounced(String node, Duration timeout)
+      throws IOException {
+    return dial(node, any -> false, timeout);
+  }
+
+  private Optional<PeerConnection> dial(
+      String node, Predicate<NodeAddress> others, Duration timeout) throws IOException {
     Optional<NodeRecord> known = community.services().node(node);
-    if (known.isEmpty()) {
-      return Optional.empty();
-    }
-    NodeKey key = known.get().key();
-    if (community.revoked().containsKey(key)) {
+    return known.isEmpty()
+        ? Optional.empty()
+        : dial(known.get(), others, timeout).map(Dialler.Reached::result);
+  }
+
+  private Optional<Dialler.Reached<NodeAddress, PeerConnection>> dial(
+      NodeRecord node, Predicate<NodeAddress> others, Duration timeout) throws IOException {
+    if (community.revoked().containsKey(node.key())) {
       throw new IOException("its node key is revoked");
     }
-    OptionalInt port = port(known.get().attributes().getOrDefault(PORT_ATTRIBUTE, ""));
-    if (port.isEmpty()) {
+    Optional<NodeAddress> announced = announced(node);
+    if (announced.isEmpty()) {
       return Optional.empty();
     }
-    InetSocketAddress at =
-        new InetSocketAddress(Community.addressOf(known.get().member()), port.getAsInt());
-    return Optional.of(tls().connect(at, peer -> peer.key().equals(key), timeout));
+    String name = node.member().name();
+    NodeAddress last = worked.getOrDefault(name, announced.get());
+    List<NodeAddress> all =
+        Stream.concat(announced.stream(), otherAddresses(node).stream().filter(others))
+            .sorted(Comparator.comparing(it -> !it.equals(last)))
+            .toList();
+    PeerTls own = tls();
+    Dialler.Reached<NodeAddress, PeerConnection> reached =
+        Dialler.dial(
+            all,
+            announced.get(),
+            at -> own.connect(at.peer(), peer -> peer.key().equals(node.key()), timeout),
+            PeerConnection::close);
+    if (reached.address().equals(announced.get())) {
+      worked.remove(name);
+    } else if (worked.size() < MOST_REMEMBERED || worked.containsKey(name)) {
+      worked.put(name, reached.address());
+    }
+    return Optional.of(reached);
+  }
+
+  /**
+   * Returns where a node's key answers now: at its announced address, or at one of {@code others}.
+   */
+  public NodeAddress locate(NodeRecord node, Predicate<NodeAddress> others) throws IOException {
+    worked.remove(node.member().name());
+    Dialler.Reached<NodeAddress, PeerConnection> reached =
+        dial(node, others, Duration.ofSeconds(4))
+            .orElseThrow(() -> new IOException("it announces no peer port"));
+    reached.result().close();
+    return reached.address();
+  }
+
+  private static Optional<NodeAddress> announced(NodeRecord node) {
+    return port(node.attributes().getOrDefault(PORT_ATTRIBUTE, "")).stream()
+        .mapToObj(
+            it ->
+                new NodeAddress(
+                    Community.addressOf(node.member()), node.member().endpoint().port(), it))
+        .findFirst();
+  }
+
+  /** Returns the addresses beside the announced one at which a node may be dialled. */
+  public List<NodeAddress> otherAddresses(NodeRecord node) {
+    Optional<NodeAddress> announced = announced(node);
+    InetAddress here = community.listenAddress();
+    List<NodeAddress> all =
+        new ArrayList<>(
+            NodeAddress.read(node.attributes().getOrDefault(NodeAddress.ATTRIBUTE, "")));
+    if (all.isEmpty() && node.attributes().containsKey(TUNNEL_ATTRIBUTE)) {
+      // A guest of an older release lists nothing, and its tunnel may end on this host.
+      announced
+          .filter(it -> it.address().equals(community.address()))
+          .ifPresent(it -> all.add(new NodeAddress(here, it.gossipPort(), it.peerPort())));
+    }
+    announced.ifPresent(it -> all.removeIf(it::equals));
+    ownPort.ifPresent(
+        own -> all.removeIf(it -> it.address().equals(here) && it.peerPort() == own.getPort()));
+    if (all.isEmpty()) {
+      return List.of();
+    }
+    AddressFilter filter = filter();
+    return all.stream().distinct().filter(it -> filter.allows(it.address())).toList();
+  }
+
+  /** Returns those of {@link #otherAddresses} that are in this node's subnet. */
+  public List<NodeAddress> nearbyAddresses(NodeRecord node) {
+    return otherAddresses(node).stream()
+        .filter(it -> filter().areNeighbours(community.listenAddress(), it.address()))
+        .toList();
+  }
+
+  /** Returns which addresses may be listed and dialled now. */
+  public AddressFilter filter() {
+    return AddressFilter.of(networks);
   }
 
   @Override

@@ -117,7 +117,7 @@ public final class ModuleHost implements AutoCloseable {
     timer.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
     timer.setKeepAliveTime(TICK_SECONDS * 2L, TimeUnit.SECONDS);
     catalogue = new HostCatalogue(community, changes, timer);
-    peers = new HostPeers(community, keys);
+    peers = new HostPeers(community, keys, config.networks());
     agreements = new Agreements(folder.resolve("agreements.json"), catalogue);
     rests =
         new Rests(

@@ -2,6 +2,8 @@ package community.cloudy.agent.peers;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import community.cloudy.base.Message;
+import community.cloudy.services.spi.Issue;
 import community.cloudy.services.spi.json.Json;
 import community.cloudy.services.spi.peer.Agreement;
 import community.cloudy.services.spi.peer.Agreement.Direction;
@@ -11,6 +13,8 @@ import community.cloudy.services.spi.peer.Agreements;
 import community.cloudy.services.spi.peer.Peer;
 import community.cloudy.services.spi.web.Exchange;
 import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,6 +53,7 @@ final class AgreementExchange {
   private final Owner owner;
   private final Transport transport;
   private final Map<Agreement, Attempt> attempts = new ConcurrentHashMap<>();
+  private final Map<Agreement, Exception> undelivered = new ConcurrentHashMap<>();
   private final Map<String, Object> sending = new ConcurrentHashMap<>();
 
   /** When one was last sent, and how many times in a row without an answer. */
@@ -259,10 +264,25 @@ final class AgreementExchange {
         .removeIf(it -> it.direction() == Direction.OUTGOING && it.node().equals(node));
   }
 
+  /** Returns the requests that have failed to arrive twice in a row. */
+  List<Issue> issues(Instant now) {
+    List<Issue> issues = new ArrayList<>();
+    undelivered.forEach(
+        (one, why) ->
+            issues.add(
+                Issue.warning(
+                        "request " + one.node() + " " + one.kind(),
+                        Message.of("agreement-undelivered", one.node(), one.kind(), why),
+                        now)
+                    .withFix(Message.of("agreement-undelivered-fix"))));
+    return issues;
+  }
+
   /** Sends what is due; blocks. */
   void send() {
     List<Agreement> all = store.all().stream().filter(it -> !id(it).isEmpty()).toList();
     attempts.keySet().retainAll(all);
+    undelivered.keySet().retainAll(all);
     for (Agreement one : all) {
       boolean isUnsent = one.notes().containsKey(Agreement.UNSENT);
       if (one.direction() == Direction.INCOMING && (isUnsent || owesNews(one))) {
@@ -343,9 +363,17 @@ final class AgreementExchange {
         return Optional.empty();
       }
       Agreement answer = reader.apply(transport.post(one.node(), path, body));
+      undelivered.remove(one);
       attempts.replace(one, attempt, new Attempt(attempt.nanos(), 0));
       return Optional.of(answer);
     } catch (IOException | IllegalArgumentException e) {
+      // Modules report their own requests, which may also go by an older protocol.
+      if (isPlain(one)
+          && one.direction() == Direction.OUTGOING
+          && one.state() == State.ASKED
+          && attempt.failures() > 1) {
+        undelivered.put(one, e);
+      }
       log.debug("Could not send an agreement node={} reason={}", one.node(), e.getMessage());
       return Optional.empty();
     }

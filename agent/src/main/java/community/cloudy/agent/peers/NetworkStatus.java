@@ -38,8 +38,8 @@ public record NetworkStatus(
 
   /** A port on which this node listens. */
   public record CheckedPort(
-      @Doc("Such as 7946/udp.") String port,
-      @Doc("A module, gossip or peers.") String usedBy,
+      @Doc("Such as 7946/udp, or 7800-7807/tcp.") String port,
+      @Doc("A module, gossip, peers or tunnels.") String usedBy,
       PortState state) {}
 
   /** What is wrong, and what to do. */
@@ -60,14 +60,10 @@ public record NetworkStatus(
                     (port, owner) -> {
                       PortState state =
                           tunnel
-                              .map(
-                                  it ->
-                                      it.ports().containsKey(port.number())
-                                          ? PortState.TUNNEL
-                                          : PortState.CLOSED)
+                              .map(it -> it.carries(port) ? PortState.TUNNEL : PortState.CLOSED)
                               .orElse(
                                   found.open().contains(port) ? PortState.OPEN : PortState.CLOSED);
-                      ports.add(new CheckedPort(port.toString(), owner, state));
+                      ports.add(new CheckedPort(found.label(port), owner, state));
                     }));
     return new NetworkStatus(
         tunnel.isPresent() ? Way.TUNNEL : result.map(NetworkStatus::wayOf).orElse(Way.UNKNOWN),
@@ -77,7 +73,7 @@ public record NetworkStatus(
         tunnel.map(TunnelClient.Route::node),
         result.map(ReachResult::neighbours).orElse(List.of()),
         askRouter,
-        ports,
+        ports.stream().distinct().toList(),
         issues.stream().map(it -> new NetworkIssue(it.evidence(), it.fix())).toList());
   }
 

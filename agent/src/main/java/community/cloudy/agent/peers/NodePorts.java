@@ -1,5 +1,6 @@
 package community.cloudy.agent.peers;
 
+import community.cloudy.agent.invite.InviteCode;
 import community.cloudy.agent.modules.ModuleHost;
 import community.cloudy.gossip.discovery.PortExposure;
 import community.cloudy.services.spi.PortUse;
@@ -45,7 +46,7 @@ public record NodePorts(Map<String, List<PortUse>> byModule) {
   }
 
   /** Returns what neighbours check beside gossip, each with who listens there. */
-  Map<NetworkPort, String> checked(int peerPort) {
+  Map<NetworkPort, String> checked(int peerPort, Stream<NetworkPort> tunnels) {
     Map<NetworkPort, String> ports =
         new LinkedHashMap<>(Map.of(NetworkPort.tcp(peerPort), ReachResult.PEER));
     byModule.forEach(
@@ -56,12 +57,14 @@ public record NodePorts(Map<String, List<PortUse>> byModule) {
                         it.port() == it.last()
                             && (it.audience() == Audience.NODES || it.audience() == Audience.USERS))
                 .forEach(it -> ports.putIfAbsent(new NetworkPort(it.port(), it.protocol()), id)));
+    tunnels.forEach(it -> ports.putIfAbsent(it, ReachResult.TUNNELS));
     return ports;
   }
 
   List<Integer> carried(int gossipPort, int peerPort) {
     return Stream.concat(
-            Stream.of(gossipPort, peerPort), numbers(it -> it.tunnel() == PortUse.Tunnel.CARRIED))
+            Stream.of(gossipPort, peerPort, InviteCode.PORT),
+            numbers(it -> it.tunnel() == PortUse.Tunnel.CARRIED))
         .distinct()
         .limit(TunnelHost.PORTS - 1)
         .toList();

@@ -185,7 +185,10 @@ final class OpenSsh implements AutoCloseable {
         "tunnel-log",
         () -> {
           try (BufferedReader output = started.inputReader(StandardCharsets.UTF_8)) {
-            output.lines().forEach(line -> lastError = Printable.cut(Printable.of(line), 200));
+            output
+                .lines()
+                .filter(line -> !line.isBlank())
+                .forEach(line -> lastError = Printable.cut(Printable.of(line), 200));
           } catch (IOException | UncheckedIOException e) {
             lastError = "stopped";
           }
@@ -194,7 +197,10 @@ final class OpenSsh implements AutoCloseable {
 
   void requireRunning() throws IOException {
     if (process.filter(Process::isAlive).isEmpty()) {
-      throw new IOException("OpenSSH: " + lastError);
+      throw new IOException(
+          lastError.isBlank()
+              ? Message.of("tunnel-ssh-stopped").toString()
+              : "OpenSSH: " + lastError);
     }
   }
 

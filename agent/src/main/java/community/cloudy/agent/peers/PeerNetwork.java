@@ -3,12 +3,14 @@ package community.cloudy.agent.peers;
 import com.fasterxml.jackson.databind.JsonNode;
 import community.cloudy.agent.community.Community;
 import community.cloudy.agent.community.GossipPort;
+import community.cloudy.agent.community.NodeAddress;
 import community.cloudy.agent.modules.HostPeers;
 import community.cloudy.agent.modules.ModuleHost;
 import community.cloudy.agent.peers.TunnelClient.Route;
 import community.cloudy.base.Message;
 import community.cloudy.gossip.discovery.PortExposure;
 import community.cloudy.gossip.serf.MemberStatus;
+import community.cloudy.gossip.serf.Networks;
 import community.cloudy.services.spi.Issue;
 import community.cloudy.services.spi.peer.Agreement;
 import community.cloudy.services.spi.peer.PeerClient;
@@ -40,6 +42,8 @@ final class PeerNetwork implements AutoCloseable {
   private final GossipPort gossip;
   private final RouterMapping router;
   private final NodeCalls calls;
+  private final NodeCalls announcedCalls;
+  private final GossipRedirects redirects;
   private final AgreementExchange exchange;
   private final Reachability reachability;
   private final TunnelHost host;
@@ -67,9 +71,27 @@ final class PeerNetwork implements AutoCloseable {
     calls = new NodeCalls(new PeerClient(modules.peers(), PeerServer.NODE, Duration.ofSeconds(4)));
     exchange = new AgreementExchange(modules.agreements(), decisions, this::post);
     modules.agreements().deliverBy(exchange::deliver);
-    ReachProtocol reach = new ReachProtocol(community, gossip, calls);
+    announcedCalls =
+        new NodeCalls(
+            new PeerClient(
+                modules.peers()::connectAnnounced, PeerServer.NODE, Duration.ofSeconds(4)));
+    redirects =
+        new GossipRedirects(
+            community, gossip, modules.peers(), Networks.of(node.config().gossip().cidrs()));
+    ReachProtocol reach = new ReachProtocol(community, gossip, modules.peers());
     reachability =
-        new Reachability(new ReachCheck(community, gossip, reach, node.clock()), router, fixed);
+        new Reachability(
+            new ReachCheck(
+                community,
+                gossip,
+                reach,
+                announcedCalls,
+                calls,
+                redirects,
+                this::outer,
+                node.clock()),
+            router,
+            fixed);
     host = new TunnelHost(modules.agreements(), gossip, node.folder());
     tunnels =
         new Tunnels(
@@ -151,7 +173,7 @@ final class PeerNetwork implements AutoCloseable {
   /** While no neighbour answers, what is announced stays. */
   private void chooseWay() {
     Optional<ReachResult> found = reachability.result();
-    boolean wasTunnel = gossip.announced().getPort() != gossip.local().getPort();
+    boolean wasTunnel = announcesTunnel();
     boolean needsTunnel =
         found
             .map(it -> !it.reaches(ReachResult.GOSSIP) || !it.reaches(ReachResult.PEER))
@@ -168,17 +190,32 @@ final class PeerNetwork implements AutoCloseable {
         .ifPresent(gossip::announce);
   }
 
+  private boolean announcesTunnel() {
+    int announced = gossip.announced().getPort();
+    return announced != gossip.local().getPort() && TunnelPorts.holds(announced);
+  }
+
+  private NetworkPort outer(NetworkPort own) {
+    return new NetworkPort(router.outerPort(own), own.protocol());
+  }
+
   private void publish(NodePorts ports, int peerPort) {
     Map<Integer, Integer> mapping = tunnel.map(Route::ports).orElse(Map.of());
     int announced = gossip.announced().getPort();
-    if (mapping.isEmpty() && !fixed && announced != gossip.local().getPort()) {
+    if (mapping.isEmpty() && !fixed && announcesTunnel()) {
       // The tunnel is down, but the neighbour's address is still announced: its own ports are not
       // ours.
       mapping = Map.of(peerPort, announced + 1);
     }
-    Map<String, String> lines =
-        new TreeMap<>(
-            Map.of(HostPeers.PORT_ATTRIBUTE, mapping.getOrDefault(peerPort, peerPort).toString()));
+    boolean isAtRouter = !gossip.announced().getAddress().equals(gossip.local().getAddress());
+    int told =
+        mapping.getOrDefault(
+            peerPort, isAtRouter ? outer(NetworkPort.tcp(peerPort)).number() : peerPort);
+    Map<String, String> lines = new TreeMap<>();
+    lines.put(HostPeers.PORT_ATTRIBUTE, Integer.toString(told));
+    lines.put(
+        NodeAddress.ATTRIBUTE,
+        NodeAddress.write(new OwnAddresses(node, tunnel).all(peerPort, told)));
     if (!mapping.isEmpty()) {
       lines.put(
           HostPeers.TUNNEL_ATTRIBUTE,
@@ -198,13 +235,21 @@ final class PeerNetwork implements AutoCloseable {
   /** Asks neighbours, now or if it is due; blocks. */
   void checkReach(boolean now) {
     if (port.isPresent() && !gossip.local().getAddress().isLoopbackAddress()) {
-      Map<NetworkPort, String> ports = NodePorts.of(node.modules()).checked(port.getAsInt());
+      Map<NetworkPort, String> ports =
+          NodePorts.of(node.modules()).checked(port.getAsInt(), host.ports());
       if (now) {
         reachability.check(ports);
       } else {
         reachability.checkIfDue(ports);
       }
       step();
+    }
+  }
+
+  /** Looks for members that answer in this subnet only; blocks. */
+  void redirectGossip() {
+    if (!gossip.local().getAddress().isLoopbackAddress()) {
+      redirects.update(result().map(ReachResult::at).orElseGet(gossip::announced).getAddress());
     }
   }
 
@@ -223,6 +268,7 @@ final class PeerNetwork implements AutoCloseable {
   List<Issue> issues() {
     Instant now = node.clock().instant();
     List<Issue> issues = new ArrayList<>(tunnels.issues(tunnel, now));
+    issues.addAll(exchange.issues(now));
     if (port.isEmpty() && !server.problem().isEmpty()) {
       issues.add(
           Issue.failing(
@@ -249,6 +295,7 @@ final class PeerNetwork implements AutoCloseable {
     tunnels.close();
     host.close();
     calls.client().close();
+    announcedCalls.client().close();
     server.close();
   }
 }

@@ -113,6 +113,7 @@ public final class PeerService implements AutoCloseable {
           network.ifPresent(
               open -> {
                 inBackground("check reachability", () -> open.checkReach(false));
+                inBackground("find members nearby", open::redirectGossip);
                 open.step();
               });
           List<Agreement> all = node.modules().agreements().all();
@@ -190,6 +191,11 @@ public final class PeerService implements AutoCloseable {
         network.flatMap(PeerNetwork::tunnel),
         router.isAllowed(),
         issues().stream().filter(it -> !it.code().equals("agreement-asked")).toList());
+  }
+
+  /** Returns where this node may be reached now. */
+  public OwnAddresses addresses() {
+    return new OwnAddresses(node, network.flatMap(PeerNetwork::tunnel));
   }
 
   /** Has neighbours check the ports now; blocks. */

@@ -5,6 +5,9 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.agent.community.Community;
 import community.cloudy.agent.community.GossipPort;
+import community.cloudy.agent.community.NodeAddress;
+import community.cloudy.agent.modules.HostPeers;
+import community.cloudy.gossip.discovery.NodeRecord;
 import community.cloudy.gossip.discovery.witness.Addresses;
 import community.cloudy.gossip.serf.wire.Bytes;
 import community.cloudy.services.spi.json.Json;
@@ -18,7 +21,9 @@ import java.net.NetworkInterface;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -34,13 +39,13 @@ final class ReachProtocol {
   static final int MOST_PORTS = 32;
 
   /** Gossip answers no stranger, so its UDP port is proved by a token that arrives there. */
-  private static final String TOKEN = "cloudy-reach ";
+  static final String TOKEN = "cloudy-reach ";
 
   private static final int DATAGRAMS = 4;
   private static final int MOST_AT_ONCE = 8;
 
   private final Community community;
-  private final NodeCalls calls;
+  private final HostPeers peers;
   private final Set<String> probing = ConcurrentHashMap.newKeySet();
   private final Map<String, CompletableFuture<Boolean>> expected = new ConcurrentHashMap<>();
 
@@ -51,18 +56,25 @@ final class ReachProtocol {
    */
   record Report(String node, InetAddress seen, Set<NetworkPort> open) {}
 
-  ReachProtocol(Community community, GossipPort gossip, NodeCalls calls) {
+  ReachProtocol(Community community, GossipPort gossip, HostPeers peers) {
     this.community = community;
-    this.calls = calls;
+    this.peers = peers;
     gossip.divert(
         TOKEN, text -> Optional.ofNullable(expected.get(text)).ifPresent(it -> it.complete(true)));
   }
 
   /** Has a neighbour probe the announced address, or else the one that it sees. */
-  Report ask(String node, boolean announced, NetworkPort gossip, Set<NetworkPort> ports)
+  Report ask(
+      NodeCalls calls,
+      String node,
+      boolean announced,
+      NetworkPort gossip,
+      int peerPort,
+      Set<NetworkPort> ports)
       throws IOException {
     String token = UUID.randomUUID().toString();
     ObjectNode request = Json.object().put("token", token).put("gossip", gossip.number());
+    request.put("peer", peerPort);
     if (announced) {
       request.put("address", community.address().getHostAddress());
     }
@@ -122,17 +134,50 @@ final class ReachProtocol {
       exchange.answer(429);
     } else {
       ObjectNode report = Json.object().put("seen", seen.getHostAddress());
-      ArrayNode open = report.putArray("open");
+      Set<NetworkPort> open = new HashSet<>();
+      boolean isHousemate;
       try {
         // Two homes can have the same private address: this node must not answer for the other.
         boolean isOwn = !target.equals(seen) && NetworkInterface.getByInetAddress(target) != null;
         if (!isOwn && sent(token, new InetSocketAddress(target, gossip))) {
-          PortProbe.open(target, ports).forEach(port -> open.add(port.toString()));
+          open.addAll(PortProbe.open(target, ports));
         }
+        int peerPort = request.path("peer").asInt();
+        open.removeIf(
+            it ->
+                it.number() == peerPort
+                    && hasOtherListener(caller, new InetSocketAddress(target, peerPort)));
+        isHousemate = open.isEmpty() && !target.equals(seen) && isNearby(caller);
       } finally {
         probing.remove(caller.name());
       }
-      NodeCalls.answer(exchange, report);
+      if (isHousemate) {
+        exchange.answer(409, "this node is behind the same router");
+      } else {
+        open.stream().map(NetworkPort::toString).forEach(report.putArray("open")::add);
+        NodeCalls.answer(exchange, report);
+      }
+    }
+  }
+
+  private boolean hasOtherListener(Peer caller, InetSocketAddress at) {
+    try {
+      peers.tls().connect(at, it -> it.key().equals(caller.key()), Duration.ofSeconds(4)).close();
+      return false;
+    } catch (IOException e) {
+      return true;
+    }
+  }
+
+  /** Tells whether the caller answers in this subnet, and not where it is announced. */
+  private boolean isNearby(Peer caller) {
+    Optional<NodeRecord> known = community.services().node(caller.name());
+    List<NodeAddress> nearby = known.map(peers::nearbyAddresses).orElse(List.of());
+    try {
+      return !nearby.isEmpty()
+          && nearby.contains(peers.locate(known.orElseThrow(), nearby::contains));
+    } catch (IOException e) {
+      return false;
     }
   }
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * What neighbours found at one address.
@@ -16,6 +17,7 @@ import java.util.Set;
  * @param at the gossip endpoint that they probed
  * @param ports the module that listens on each, or {@link #GOSSIP} or {@link #PEER}
  * @param open those that at least one of them reached
+ * @param housemate the member to which the router forwards this node's gossip port
  */
 record ReachResult(
     InetSocketAddress at,
@@ -23,9 +25,20 @@ record ReachResult(
     List<String> neighbours,
     Map<NetworkPort, String> ports,
     Set<NetworkPort> open,
+    Optional<String> housemate,
     Instant observed) {
   static final String GOSSIP = "gossip";
   static final String PEER = "peers";
+  static final String TUNNELS = "tunnels";
+
+  /** Returns a port as people read it; that of a tunnel as its range, such as 7800-7807/tcp. */
+  String label(NetworkPort port) {
+    if (!TUNNELS.equals(ports.get(port))) {
+      return port.toString();
+    }
+    NetworkPort last = TunnelPorts.last(port);
+    return (last.number() - TunnelHost.PORTS + 1) + "-" + last;
+  }
 
   List<NetworkPort> closed() {
     return ports.keySet().stream().filter(it -> !open.contains(it)).toList();
@@ -43,7 +56,7 @@ record ReachResult(
     if (closed().isEmpty()) {
       return Optional.empty();
     }
-    String list = NetworkPort.text(closed());
+    String list = closed().stream().map(this::label).distinct().collect(Collectors.joining(", "));
     String address = at.getAddress().getHostAddress();
     String who = String.join(", ", neighbours);
     Issue issue =
@@ -51,6 +64,9 @@ record ReachResult(
             ? Issue.warning(
                 "reachability", Message.of("ports-closed", list, address, who), observed)
             : Issue.failing("reachability", Message.of("node-unreachable", address, who), observed);
+    if (housemate.isPresent() && !reaches(GOSSIP)) {
+      return Optional.of(issue.withFix(Message.of("ports-shared", housemate.get())));
+    }
     return Optional.of(
         issue.withFix(
             behindNat()

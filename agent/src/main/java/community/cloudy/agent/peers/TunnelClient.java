@@ -3,8 +3,12 @@ package community.cloudy.agent.peers;
 import com.fasterxml.jackson.databind.JsonNode;
 import community.cloudy.agent.community.Community;
 import community.cloudy.agent.community.GossipPort;
+import community.cloudy.agent.community.NodeAddress;
 import community.cloudy.agent.modules.HostPeers;
+import community.cloudy.base.Message;
+import community.cloudy.gossip.discovery.NodeRecord;
 import community.cloudy.gossip.serf.DaemonThreads;
+import community.cloudy.services.spi.PortUse;
 import community.cloudy.services.spi.json.Json;
 import community.cloudy.services.spi.peer.Agreement;
 import community.cloudy.services.spi.peer.PeerClient;
@@ -13,10 +17,15 @@ import community.cloudy.services.spi.peer.PeerResponse;
 import community.cloudy.settings.Hosts;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.SocketTimeoutException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +35,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,6 +47,10 @@ final class TunnelClient implements AutoCloseable {
   private static final long STEP_MILLIS = 500;
   private static final long MOST_PAUSE_MILLIS = 30_000;
 
+  /** Gossip ignores what begins so. */
+  private static final byte[] UDP_PROBE =
+      (ReachProtocol.TOKEN + "tunnel").getBytes(StandardCharsets.US_ASCII);
+
   private final String node;
   private final Setup setup;
   private final PeerClient client;
@@ -44,6 +58,8 @@ final class TunnelClient implements AutoCloseable {
   private final CountDownLatch closed = new CountDownLatch(1);
   private volatile Optional<Route> route = Optional.empty();
   private volatile Optional<String> problem = Optional.empty();
+  private volatile boolean hasUdp;
+  private Optional<InetSocketAddress> udpPort = Optional.empty();
 
   /**
    * What all tunnels of a node share.
@@ -63,8 +79,25 @@ final class TunnelClient implements AutoCloseable {
    * A tunnel through which this node has reached itself.
    *
    * @param ports the neighbour's port for each of this node's
+   * @param inner the neighbour's own address, at which its household reaches the same ports
+   * @param hasUdp whether a datagram has come through
    */
-  record Route(String node, InetSocketAddress gossip, Map<Integer, Integer> ports) {}
+  record Route(
+      String node,
+      InetSocketAddress gossip,
+      Map<Integer, Integer> ports,
+      InetAddress inner,
+      boolean hasUdp) {
+    boolean carries(NetworkPort port) {
+      return ports.containsKey(port.number())
+          && (hasUdp || port.protocol() == PortUse.Protocol.TCP);
+    }
+
+    Stream<NodeAddress> addresses() {
+      return Stream.of(gossip.getAddress(), inner)
+          .map(it -> new NodeAddress(it, gossip.getPort(), gossip.getPort() + 1));
+    }
+  }
 
   TunnelClient(Agreement agreement, Setup setup) {
     this.setup = setup;
@@ -75,7 +108,7 @@ final class TunnelClient implements AutoCloseable {
   }
 
   Optional<Route> route() {
-    return route;
+    return route.map(it -> new Route(it.node(), it.gossip(), it.ports(), it.inner(), hasUdp));
   }
 
   Optional<String> problem() {
@@ -131,21 +164,33 @@ final class TunnelClient implements AutoCloseable {
           problem = Optional.empty();
           setup.changed().run();
         }
+        udpPort.filter(any -> !hasUdp).ifPresent(TunnelClient::probe);
         ssh.requireRunning();
       } while (waited(STEP_MILLIS));
     }
   }
 
+  private static void probe(InetSocketAddress to) {
+    try (DatagramSocket udp = new DatagramSocket()) {
+      udp.send(new DatagramPacket(UDP_PROBE, UDP_PROBE.length, to));
+    } catch (IOException e) {
+      log.debug("Could not probe the tunnel reason={}", e.getMessage());
+    }
+  }
+
   private Route forward(JsonNode greeting, List<Integer> ports) throws IOException {
-    InetAddress neighbour =
-        Community.addressOf(
-            setup
-                .community()
-                .services()
-                .node(node)
-                .orElseThrow(() -> new IOException("it is not in the community now"))
-                .member());
+    NodeRecord host =
+        setup
+            .community()
+            .services()
+            .node(node)
+            .orElseThrow(() -> new IOException("it is not in the community now"));
     InetAddress listen = Hosts.address(greeting.path("listen").asText());
+    InetAddress announced = Community.addressOf(host.member());
+    InetAddress neighbour =
+        announced.equals(listen)
+            ? listen
+            : setup.peers().locate(host, it -> it.address().equals(listen)).address();
     int first = greeting.path("port").asInt();
     Map<Integer, Integer> mapping = new TreeMap<>();
     Map<InetSocketAddress, InetSocketAddress> forwards = new LinkedHashMap<>();
@@ -162,7 +207,9 @@ final class TunnelClient implements AutoCloseable {
         greeting.path("key").asText(),
         forwards);
     awaitSelf(new InetSocketAddress(neighbour, first + 2));
-    return new Route(node, new InetSocketAddress(neighbour, first + 1), mapping);
+    hasUdp = false;
+    udpPort = Optional.of(new InetSocketAddress(neighbour, first + 1));
+    return new Route(node, new InetSocketAddress(announced, first + 1), mapping, listen, false);
   }
 
   private void awaitSelf(InetSocketAddress peerPort) throws IOException {
@@ -184,16 +231,23 @@ final class TunnelClient implements AutoCloseable {
   private String deliver(InputStream in) {
     try {
       while (true) {
-        TurnIndications.read(in)
-            .ifPresent(
-                it ->
-                    setup
-                        .gossip()
-                        .receive(
-                            new InetSocketAddress(it.getAddress(), it.getPort()), it.getData()));
+        TurnIndications.read(in).ifPresent(this::receive);
       }
-    } catch (IOException | RuntimeException e) {
+    } catch (SocketTimeoutException | RuntimeException e) {
       return String.valueOf(e.getMessage());
+    } catch (IOException e) {
+      // The answer is endless, so HTTP reports any end as damage.
+      return Message.of("tunnel-closed").toString();
+    }
+  }
+
+  private void receive(DatagramPacket packet) {
+    if (Arrays.equals(packet.getData(), UDP_PROBE)) {
+      hasUdp = true;
+    } else {
+      setup
+          .gossip()
+          .receive(new InetSocketAddress(packet.getAddress(), packet.getPort()), packet.getData());
     }
   }
 

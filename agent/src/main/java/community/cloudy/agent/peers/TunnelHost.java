@@ -88,6 +88,11 @@ final class TunnelHost implements AutoCloseable {
         .withTerms(Map.of("ports", first + "-" + (first + PORTS - 1)));
   }
 
+  /** Returns the ports of all granted tunnels. */
+  Stream<NetworkPort> ports() {
+    return granted(agreements).map(TunnelHost::firstPort).sorted().flatMap(TunnelPorts::from);
+  }
+
   private static Stream<Agreement> granted(Agreements all) {
     return all.list(Agreement.TUNNEL, Direction.INCOMING).stream().filter(Agreement::granted);
   }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import community.cloudy.auth.Secret;
+import community.cloudy.settings.HostPort;
+import community.cloudy.settings.Hosts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.security.SecureRandom;
@@ -11,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -66,11 +69,46 @@ final class InvitationsTest {
   @Test
   void nobodyComesInWithAnotherCodeOrTooLate() throws IOException {
     InviteCode code = make();
-    refuses(InviteCode.at(code.door(), new SecureRandom()));
+    refuses(InviteCode.at(code.doors(), new SecureRandom()));
 
     now.set(Instant.EPOCH.plus(Duration.ofHours(1)));
     refuses(code);
     assertThat(invitations.list()).isEmpty();
+  }
+
+  @Test
+  void aGuestJoinsAtTheAddressWhereItsInviterAnswers() throws IOException {
+    HostPort stranger = make().doors().get(0);
+    Welcome welcome =
+        new Welcome(
+            "",
+            WELCOME.join(),
+            "lan",
+            "",
+            WELCOME.key(),
+            List.of(),
+            "",
+            SharedSettings.NONE,
+            List.of(),
+            Stream.of("10.1.2.3:7946", "127.0.0.1:7000", "127.0.0.2:7001")
+                .map(HostPort::parse)
+                .toList());
+    try (Invitations inviter = new Invitations(now::get, new SecureRandom())) {
+      InviteCode code =
+          inviter
+              .make(
+                  Hosts.address("127.0.0.2"),
+                  port -> List.of(stranger, new HostPort("127.0.0.2", port)),
+                  Duration.ofHours(1),
+                  () -> welcome)
+              .code();
+      Guest guest = new Guest(InviteCode.parse(code.text()));
+
+      assertThat(guest.welcome().join()).containsExactly("127.0.0.2:7001", "10.1.2.3:7946");
+      guest.done();
+      assertThat(inviter.list()).isEmpty();
+      assertThat(invitations.list().get(0).guest()).isEmpty();
+    }
   }
 
   @Test

@@ -7,13 +7,14 @@ import community.cloudy.auth.Secret;
 import community.cloudy.settings.HostPort;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
+import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class InviteCodeTest {
-  private static final HostPort DOOR = new HostPort("10.1.2.3", 7947);
+  private static final List<HostPort> DOOR = List.of(new HostPort("10.1.2.3", 7947));
 
   @Test
   void isTheSameAfterItWasWritten() {
@@ -23,7 +24,8 @@ final class InviteCodeTest {
 
       assertThat(InviteCode.parse(code.text())).isEqualTo(code);
     }
-    InviteCode zeros = new InviteCode(new HostPort("fd00::1", 1), new Secret(new byte[15]));
+    InviteCode zeros =
+        new InviteCode(List.of(new HostPort("fd00::1", 1)), new Secret(new byte[15]));
     assertThat(zeros.text()).isEqualTo("[fd00::1]:1/000000-000000-000000-000000");
     assertThat(InviteCode.parse(zeros.text())).isEqualTo(zeros);
   }

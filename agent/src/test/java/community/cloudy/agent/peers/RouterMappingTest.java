@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -57,6 +58,7 @@ final class RouterMappingTest {
                     List.of(),
                     ports,
                     Set.of(),
+                    Optional.empty(),
                     Instant.EPOCH)))
         .isTrue();
   }

@@ -104,8 +104,9 @@ final class InvitationsEndpoint {
   private Reply made(Duration valid, Secret key, String issuer) {
     try {
       InetAddress listen = InetAddress.getByName(node.config().gossip().bind().host());
-      String host = node.community().address().getHostAddress();
-      Invitations.Made made = node.invitations().make(listen, host, valid, () -> welcome(key));
+
+      Invitations.Made made =
+          node.invitations().make(listen, node.peers().addresses()::of, valid, () -> welcome(key));
       node.people()
           .accounts()
           .noteIssued(issuer, () -> node.invitations().withdraw(made.invitation().id()));
@@ -131,7 +132,8 @@ final class InvitationsEndpoint {
             .orElse(List.of()),
         ldap.map(LdapConfig::base).orElse(""),
         SharedSettings.of(ldap, config.discovery().revokers()),
-        taken());
+        taken(),
+        node.peers().addresses().gossip());
   }
 
   /** Returns the names in use, those of running nodes first. That of a revoked key is free. */

@@ -261,6 +261,18 @@ public final class Serf implements AutoCloseable {
         });
   }
 
+  /**
+   * Sends what is meant for each key to its value, in place of earlier redirects. Messages and
+   * member lists keep the announced endpoints.
+   */
+  public void redirect(Map<Endpoint, Endpoint> all) {
+    call(
+        () -> {
+          transport.redirect(all);
+          return true;
+        });
+  }
+
   /** Handles a datagram that arrived by another way than the socket; blocks until that is done. */
   public void receive(Endpoint from, byte[] datagram) {
     call(

@@ -37,6 +37,8 @@ public final class NioTransport implements Transport, AutoCloseable {
   private final ByteBuffer received = ByteBuffer.allocate(PACKET_BYTES);
   private final ByteBuffer sending = ByteBuffer.allocateDirect(PACKET_BYTES);
 
+  private Map<Endpoint, Endpoint> redirects = Map.of();
+
   private NioTransport(
       EventLoop loop,
       BoundSockets sockets,
@@ -88,6 +90,15 @@ public final class NioTransport implements Transport, AutoCloseable {
     return metrics.toMap();
   }
 
+  /** From now on, sends what is meant for each key to its value. */
+  public void redirect(Map<Endpoint, Endpoint> all) {
+    redirects = Map.copyOf(all);
+  }
+
+  private InetSocketAddress socket(Endpoint to) {
+    return addresses.socket(redirects.getOrDefault(to, to));
+  }
+
   @Override
   public void sendPacket(Endpoint to, byte[] data, int length) {
     try {
@@ -95,7 +106,7 @@ public final class NioTransport implements Transport, AutoCloseable {
         throw new IOException("datagram of " + length + " bytes");
       }
       sending.clear().put(data, 0, length).flip();
-      if (sockets.udp().send(sending, addresses.socket(to)) == 0 && length > 0) {
+      if (sockets.udp().send(sending, socket(to)) == 0 && length > 0) {
         throw new IOException("send buffer is full");
       }
       metrics.add(Metrics.Count.PACKETS_OUT, 1);
@@ -182,7 +193,7 @@ public final class NioTransport implements Transport, AutoCloseable {
       if (dialled.size() >= outbound.limits().connections()) {
         throw new IOException("too many streams are open already");
       }
-      InetSocketAddress address = addresses.socket(dial.to());
+      InetSocketAddress address = socket(dial.to());
       dialled.add(OutboundStream.open(outbound, address, dial, dialled::remove));
     } catch (IOException e) {
       metrics.add(Metrics.Count.STREAMS_FAILED, 1);

@@ -20,6 +20,7 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,10 @@ public final class PeerTls {
 
   private static final int HANDSHAKE_MILLIS = 20_000;
   private static final int SESSIONS = 64;
+
+  /** Whom this thread's handshake expects. */
+  private static final ThreadLocal<Predicate<Peer>> EXPECTED =
+      ThreadLocal.withInitial(() -> any -> false);
 
   private final SSLContext context;
 
@@ -62,7 +67,10 @@ public final class PeerTls {
     return Listener.mutual(handler, atOnce, context, CIPHER);
   }
 
-  /** Connects, and sends no request unless {@code expected} accepts who answers. */
+  /**
+   * Connects, and sends neither its certificate nor a request unless {@code expected} accepts who
+   * answers.
+   */
   public PeerConnection connect(InetSocketAddress at, Predicate<Peer> expected, Duration timeout)
       throws IOException {
     Socket tcp = PeerConnection.dial(Optional.empty(), at, timeout);
@@ -85,18 +93,29 @@ public final class PeerTls {
                   });
       tls.setEnabledProtocols(new String[] {"TLSv1.3"});
       tls.setEnabledCipherSuites(new String[] {CIPHER});
+      EXPECTED.set(expected);
       tls.startHandshake();
-      if (NodeCertificate.claim(tls.getSession().getPeerCertificates()[0])
-          .filter(expected)
-          .isEmpty()) {
+      if (!isExpected(tls.getSession())) {
+        tls.getSession().invalidate();
         throw new SSLPeerUnverifiedException("another node answers at its address");
       }
       verified.complete(true);
       return connection;
     } finally {
+      EXPECTED.remove();
       if (verified.complete(false)) {
         tcp.close();
       }
+    }
+  }
+
+  private static boolean isExpected(SSLSession session) {
+    try {
+      return NodeCertificate.claim(session.getPeerCertificates()[0])
+          .filter(EXPECTED.get())
+          .isPresent();
+    } catch (SSLPeerUnverifiedException e) {
+      return false;
     }
   }
 
@@ -118,7 +137,7 @@ public final class PeerTls {
 
     @Override
     public @Nullable String chooseClientAlias(String[] types, Principal[] issuers, Socket socket) {
-      return alias(types);
+      return isExpected(((SSLSocket) socket).getHandshakeSession()) ? alias(types) : null;
     }
 
     @Override

@@ -3,6 +3,7 @@ package community.cloudy.services.spi.peer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import community.cloudy.base.http.AnyIssuer;
 import community.cloudy.gossip.discovery.NodeKey;
 import community.cloudy.services.spi.web.Exchange;
 import community.cloudy.services.spi.web.Listener;
@@ -12,12 +13,19 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLHandshakeException;
+import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -115,6 +123,33 @@ final class PeerClientTest {
   void aWrongKeyDoesNotFallBack() {
     expected = NodeKey.of(own.getPublic());
     assertThatThrownBy(() -> text(GET)).hasMessageContaining("another node answers");
+  }
+
+  @Test
+  void anotherNodeDoesNotLearnWhoCalled() throws Exception {
+    KeyStore store = KeyStore.getInstance("JKS");
+    store.load(null, null);
+    store.setKeyEntry(
+        "key", own.getPrivate(), new char[1], new Certificate[] {NodeCertificate.of("other", own)});
+    KeyManagerFactory keys = KeyManagerFactory.getInstance("SunX509");
+    keys.init(store, new char[1]);
+    try (ServerSocket other =
+        AnyIssuer.context(keys.getKeyManagers())
+            .getServerSocketFactory()
+            .createServerSocket(0, 1, FREE.getAddress())) {
+      InetSocketAddress there = (InetSocketAddress) other.getLocalSocketAddress();
+      CompletableFuture<Void> call =
+          CompletableFuture.runAsync(
+              () ->
+                  assertThatThrownBy(
+                          () -> PeerTls.of(NAME, own).connect(there, any -> false, PATIENCE))
+                      .isInstanceOf(IOException.class));
+      try (SSLSocket caller = (SSLSocket) other.accept()) {
+        caller.setNeedClientAuth(true);
+        assertThatThrownBy(caller::startHandshake).isInstanceOf(SSLHandshakeException.class);
+      }
+      call.join();
+    }
   }
 
   @Test

@@ -1,0 +1,189 @@
+"""Every box is behind a router without hairpin NAT, and every home uses 192.168.1.0/24.
+
+Runs the build in agent/target/cloudy, or that in $CLOUDY_HOME. $CLOUDY_OLDER names a released build.
+"""
+from __future__ import annotations
+
+import json
+import os
+import re
+import sys
+import time
+from pathlib import Path
+
+import pytest
+from lab import Host, Lab, until
+from lab.box import PROJECT
+from lab.engine import Registry, start_docker
+from lab.link import make_switch
+from lab.router import forward, live_behind, make_router
+
+sys.path.append(str(PROJECT / "packaging/networks"))
+
+from features import COMPOSE, PUSH  # noqa: E402
+from street import CHAINS, MINIUPNPD, agree, agreed, reached  # noqa: E402
+
+TREE = Path(os.environ.get("CLOUDY_HOME", PROJECT / "agent/target/cloudy"))
+MESH = "44.128.0."  # Debian 12's miniupnpd refuses a private outer address.
+
+
+class Homes:
+    """`first` has the forwarded ports of its home."""
+
+    def __init__(self, lab: Lab) -> None:
+        self.lab = lab
+        self.mesh = lab.host("mesh")
+        make_switch(self.mesh, f"{MESH}254")
+        self.here, self.there = self.router(21), self.router(22)
+        self.first = self.box("first", self.here, 50)
+        self.forward("7945:7947/tcp", "7946/udp")
+
+    def router(self, number: int) -> Host:
+        router = self.lab.host(f"router{number}")
+        make_router(router, self.mesh, f"{MESH}{number}")
+        return router
+
+    def box(self, name: str, router: Host, number: int, tree: Path = TREE) -> Host:
+        box = self.lab.host(name, tree)
+        live_behind(box, router, f"192.168.1.{number}")
+        box.sh(f"echo {self.mesh.ip} registry.test >>/etc/hosts")
+        return box
+
+    def forward(self, *ports: str) -> None:
+        for port in ports:
+            forward(self.here, port, self.first.ip)
+
+
+def invitation(box: Host) -> str:
+    return str(re.findall("--invitation .*", box.sh("cloudy invite"))[0])
+
+
+def start(box: Host, how: str = "--community street", apps: bool = False, pace: int = 1) -> None:
+    config: dict[str, object] = {"node": {"networks": [f"{MESH}0/24"]}}
+    if box.name == "first":
+        config["gossip"] = {"advertise": f"{MESH}21:7946"}
+    if apps:
+        start_docker(box)
+        how += " --engine /var/run/docker.sock"
+        on = {"enabled": True}
+        config["services"] = {"web": on, "standin": on, "bind": {**on, "recursion": False}}
+    box.sh(f"cloudy setup --yes --no-mdns {how}")
+    box.sh("cat >/etc/cloudy/conf.d/00.yaml", json.dumps(config))
+    box.start_agent(pace)
+
+
+def network(box: Host) -> str:
+    return json.dumps(box.api("/v1/network"))
+
+
+def ports(box: Host) -> dict[str, str]:
+    box.sh("cloudy network check")
+    return {it["port"]: it["state"] for it in box.api("/v1/network")["ports"]}
+
+
+def stay_alive(*boxes: Host) -> None:
+    def all_alive() -> bool:
+        now = {(box.api("/v1/network")["announced"], "alive") for box in boxes}
+        views = [box.api("/v1/members")["members"] for box in boxes]
+        return all({(it["address"], it["status"]) for it in view} == now for view in views)
+
+    until("all see each other alive", all_alive)
+    for _ in range(20):
+        time.sleep(2)  # That nothing happens cannot be waited for.
+        assert all_alive()
+
+
+def back_up(box: Host, to: Host) -> None:
+    agree(box, to, "backup", "--room 1g")
+    until(f"{to.name} grants space", lambda: agreed(box, to, "copies", "granted"))
+    until(f"{to.name} has {box.name}'s backup", lambda: "has copies of all" in box.sh("cloudy copies now"))
+
+
+def fail_over(homes: Homes, box: Host, standby: Host) -> None:
+    Registry(homes.mesh)
+    until("the registry has an image", lambda: box.sh(PUSH))
+    box.sh("mkdir app; cat >app/compose.yaml; cloudy stack create garden -f app/compose.yaml", COMPOSE)
+    box.sh("echo tomatoes >$(ls /var/lib/docker/volumes/*/_data/index.html)")
+    box.sh("echo bread and honey >words; cloudy web root create root.p12 --password-file words")
+    sign = f"cloudy web sign {box.name} {standby.name} --root root.p12 --password-file words"
+    until("both get certificates", lambda: box.sh(sign))
+    standby.sh("cat >root.pem", box.sh("openssl pkcs12 -in root.p12 -passin file:words -nokeys"))
+    until("the standby has HTTPS", lambda: f"https://{standby.name}" in str(standby.api("/v1/modules/web")))
+    until("it is asked", lambda: box.sh(f"cloudy standin ask garden {standby.name} --silence=5m"))
+    until("it agrees", lambda: standby.sh(f"cloudy agreements allow {box.name} standin"))
+    until("it is ready", lambda: standby.api("/v1/modules/standin/apps")["apps"][0]["state"] == "ready")
+    box.cut_power()
+    app = f"garden.{box.name}.cloudy.internal"
+    curl = f"curl -fsS -m 10 --cacert root.pem --resolve {app}:443:{standby.ip} https://{app}/"
+    until("it serves the app", lambda: "tomatoes" in standby.sh(curl))
+
+
+def test_all_invite_back_up_and_fail_over(lab: Lab) -> None:
+    homes = Homes(lab)
+    first, twin, second = homes.first, homes.box("twin", homes.here, 51), homes.box("second", homes.there, 50)
+    start(first, apps=True, pace=10)
+    start(twin, invitation(first))
+    stay_alive(first, twin)
+    assert not ports(first), "a housemate does not judge the outer address"
+
+    start(second, invitation(first), apps=True)
+    until("first asks for a backup", lambda: first.sh("cloudy agreements ask second backup --room 1g"))
+    until("and is told that nothing arrives", lambda: "agreement-undelivered" in network(first))
+    homes.forward("7800:7863/tcp")
+    agree(second, first, "tunnel")
+    reached(second, "tunnel")
+    until("first is told what is missing", lambda: ports(first).get("7800-7807/udp") == "closed")
+    assert ports(first)["7800-7807/tcp"] == "open"
+    assert ports(second)["7946/udp"] == "closed"
+    homes.forward("7800:7863/udp")
+    until("UDP arrives", lambda: ports(second)["7946/udp"] == "tunnel")
+    until("twin learns whose the ports are", lambda: ports(twin) and "ports-shared" in network(twin))
+    agree(twin, first, "tunnel")
+    reached(twin, "tunnel")
+    stay_alive(first, twin, second)
+    for box in (first, twin):
+        box.stop("agent")
+    twin.start_agent()
+    first.start_agent(10)
+    for box in (twin, second):
+        reached(box, "tunnel")
+    stay_alive(first, twin, second)
+
+    for number, (inviter, router) in enumerate([(twin, homes.there), (second, homes.here)], 60):
+        homes.box(f"new{number}", router, number).sh(f"cloudy setup --yes {invitation(inviter)}")
+    for box, to in ((first, second), (second, twin), (twin, first)):
+        back_up(box, to)
+    assert "agreement-undelivered" not in network(first)
+    fail_over(homes, second, first)
+
+
+def test_a_second_box_announces_the_ports_that_the_router_grants(lab: Lab) -> None:
+    homes = Homes(lab)
+    attic, shed = homes.box("attic", homes.there, 50), homes.box("shed", homes.there, 51)
+    homes.there.sh(CHAINS + "cat >upnp.conf", MINIUPNPD.format(natpmp="yes", upnp="no"))
+    homes.there.sh("miniupnpd -f /root/upnp.conf")
+    start(homes.first)
+    for box in (attic, shed):
+        start(box, invitation(homes.first))
+        reached(box, "unreachable")
+        assert set(ports(box).values()) == {"closed"}
+        assert ("ports-shared" in network(box)) == (box is shed)
+        box.sh("cloudy network map")
+        reached(box, "forwarded")
+    stay_alive(homes.first, attic, shed)
+    back_up(homes.first, shed)
+    back_up(shed, attic)
+
+
+@pytest.mark.skipif("CLOUDY_OLDER" not in os.environ, reason="needs a released build")
+def test_a_host_reaches_a_guest_of_an_older_release(lab: Lab) -> None:
+    homes = Homes(lab)
+    first, older = homes.first, homes.box("older", homes.there, 50, Path(os.environ["CLOUDY_OLDER"]))
+    homes.forward("7800:7863/tcp", "7800:7863/udp")
+    start(first)
+    start(older, re.sub(r"\+.*/", "/", invitation(first)))
+    agree(older, first, "tunnel")
+    reached(older, "tunnel")
+    stay_alive(first, older)
+    back_up(first, older)
+    back_up(older, first)
