@@ -6,6 +6,7 @@ import com.sun.net.httpserver.HttpServer;
 import community.cloudy.services.spi.render.Rights;
 import community.cloudy.services.spi.web.Source;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -65,7 +66,8 @@ final class BlocklistTest {
 
   @Test
   void fetchesEachDayAndSoonerAfterAFailure() throws IOException {
-    HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    HttpServer server =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext(
         "/",
         call -> {
