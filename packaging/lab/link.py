@@ -1,8 +1,21 @@
 """Switches, and the links that hosts are plugged into them with."""
 from __future__ import annotations
 
-from .commands import run
+import ctypes
+import fcntl
+import os
+import random
+import select
+import struct
+import threading
+import time
+from collections import deque
+from concurrent.futures import ThreadPoolExecutor
+
+from .commands import Failure, run
 from .host import Host
+
+CLONE_NEWNET, TUNSETIFF, IFF_TAP, IFF_NO_PI = 0x40000000, 0x400454CA, 0x2, 0x1000
 
 
 def make_switch(host: Host, address: str) -> None:
@@ -36,3 +49,56 @@ def lose_packets(host: Host, share: float) -> None:
     """Drops that share of what arrives. Not every kernel has netem."""
     match = f"-m statistic --mode random --probability {share}"
     host.sh(f"iptables -t mangle -A PREROUTING -i eth0 {match} -j DROP")
+
+
+def use_congestion_control(host: Host, name: str) -> None:
+    """Sets it on the host's present routes: a namespace may not choose every default."""
+    for route in host.sh("ip route").replace("linkdown", "").splitlines():
+        host.sh(f"ip route replace {route} congctl {name}")
+
+
+def open_tap(switch: Host) -> int:
+    """Adds a port to the switch, and returns the descriptor that has its frames."""
+
+    def inside() -> int:
+        with open(f"/proc/{switch.pid}/ns/net") as space:
+            if ctypes.CDLL(None).setns(space.fileno(), CLONE_NEWNET):
+                raise Failure(f"cannot enter the network of {switch.name}")
+        return os.open("/dev/net/tun", os.O_RDWR)
+
+    with ThreadPoolExecutor(1) as thread:
+        tap = thread.submit(inside).result()
+    fcntl.ioctl(tap, TUNSETIFF, struct.pack("16sH22x", b"line", IFF_TAP | IFF_NO_PI))
+    switch.sh("ip link set dev line master br0 up")
+    return tap
+
+
+class DelayLine:
+    """Joins two switches with a rate, a delay and loss, without netem. It is fast until it is shaped."""
+
+    def __init__(self, near: Host, far: Host) -> None:
+        self.shape(100_000, 0, 0)
+        self.is_down = False
+        self.sent = [0, 0]  # Bytes from each end, with headers and with the frames that were lost.
+        self.taps = open_tap(near), open_tap(far)
+        for end in (0, 1):
+            threading.Thread(target=self.carry, args=(end,), daemon=True).start()
+
+    def shape(self, kbit: int, round_trip_ms: int, loss: float) -> None:
+        """Each direction has this rate and share of loss, and queues 200 ms and 16 kB."""
+        self.rate, self.delay, self.loss = kbit * 125, round_trip_ms / 2000, loss
+
+    def carry(self, end: int) -> None:
+        frames: deque[tuple[float, bytes]] = deque()
+        free = 0.0
+        while True:
+            wait = max(0, frames[0][0] - time.monotonic()) if frames else None
+            if select.select([self.taps[end]], [], [], wait)[0]:
+                frame, now = os.read(self.taps[end], 2048), time.monotonic()
+                self.sent[end] += len(frame)
+                if not self.is_down and free - now < 0.2 + 16_000 / self.rate:
+                    free = max(free, now) + len(frame) / self.rate
+                    if random.random() >= self.loss:
+                        frames.append((free + self.delay, frame))
+            while frames and frames[0][0] <= time.monotonic():
+                os.write(self.taps[1 - end], frames.popleft()[1])
