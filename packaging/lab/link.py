@@ -80,6 +80,7 @@ class DelayLine:
         self.shape(100_000, 0, 0)
         self.is_down = False
         self.sent = [0, 0]  # Bytes from each end, with headers and with the frames that were lost.
+        self.carried = [0, 0]  # The same without those that the queue dropped.
         self.taps = open_tap(near), open_tap(far)
         for end in (0, 1):
             threading.Thread(target=self.carry, args=(end,), daemon=True).start()
@@ -98,6 +99,7 @@ class DelayLine:
                 self.sent[end] += len(frame)
                 if not self.is_down and free - now < 0.2 + 16_000 / self.rate:
                     free = max(free, now) + len(frame) / self.rate
+                    self.carried[end] += len(frame)
                     if random.random() >= self.loss:
                         frames.append((free + self.delay, frame))
             while frames and frames[0][0] <= time.monotonic():

@@ -1,7 +1,7 @@
 /** What owners and tenants both see of hosting. */
 import type { ComponentChildren } from 'preact';
 import { useRef, useState } from 'preact/hooks';
-import { call, path } from '../api';
+import { call, path, Unreachable } from '../api';
 import { bytes, number } from '../i18n';
 import { begin, ended, notesOf } from '../jobs';
 import { useLive } from '../live';
@@ -147,6 +147,19 @@ function keepNotes(job: Job) {
   if (notes) toast(notes, 'bad');
 }
 
+/** Sends it again for two minutes if the connection breaks: its offset makes that safe. */
+async function sendPiece(name: string, piece: { offset: number; content: string }) {
+  for (let until: number | undefined; ; ) {
+    try {
+      return await call('POST', path`/v1/stacks/${name}/import/upload`, piece);
+    } catch (error) {
+      until ??= Date.now() + 120_000;
+      if (!(error instanceof Unreachable) || Date.now() > until) throw error;
+      await new Promise((again) => setTimeout(again, 3000));
+    }
+  }
+}
+
 /** Uploads an app that was downloaded from another node. */
 export function Bring() {
   const t = hosting();
@@ -159,7 +172,7 @@ export function Bring() {
       setSent(offset / file.size);
       const piece = new Uint8Array(await file.slice(offset, offset + PIECE).arrayBuffer());
       const content = btoa(Array.from(piece, (byte) => String.fromCharCode(byte)).join(''));
-      await call('POST', path`/v1/stacks/${name}/import/upload`, { offset, content });
+      await sendPiece(name, { offset, content });
     }
     const lines = String(given.get('answers') ?? '').matchAll(/^(\w+)=(.*)$/gm);
     const values = Object.fromEntries(Array.from(lines, (line) => line.slice(1)));

@@ -9,6 +9,7 @@ import community.cloudy.agent.api.stream.Waiting;
 import community.cloudy.agent.config.ApiConfig;
 import community.cloudy.agent.health.Certificates;
 import community.cloudy.agent.health.Issues;
+import community.cloudy.base.Deadline;
 import community.cloudy.base.Message;
 import community.cloudy.services.spi.web.HttpsRedirect;
 import community.cloudy.services.spi.web.SlowClients;
@@ -204,6 +205,8 @@ public final class ApiServer implements AutoCloseable {
     http.setSendServerVersion(false);
     http.setRequestHeaderSize(MAX_HEADER_BYTES);
     http.setOutputBufferSize(16 * 1024);
+    // While a request is served, so that an upload or a download outlasts an outage.
+    http.setIdleTimeout(Deadline.STALL.toMillis());
     return new HttpConnectionFactory(http);
   }
 

@@ -1,24 +1,32 @@
 package community.cloudy.agent.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import community.cloudy.base.Deadline;
 import community.cloudy.base.http.HttpConnection;
 import community.cloudy.base.http.HttpReply;
 import community.cloudy.services.spi.cli.Api;
 import community.cloudy.services.spi.cli.CliException;
 import community.cloudy.services.spi.json.Json;
+import community.cloudy.services.spi.web.StallTimeout;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.net.Socket;
 import java.nio.channels.AsynchronousCloseException;
+import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.nio.channels.UnresolvedAddressException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -29,7 +37,9 @@ import java.util.function.Supplier;
 final class ApiClient implements Api {
   private static final int MAX_ANSWER = 32 << 20;
   private static final int BUFFER = 16 * 1024;
-  private static final long PATIENCE = 3_600_000;
+  private static final Duration ANSWER = Duration.ofMinutes(1);
+  private static final Duration ARCHIVE = Duration.ofHours(1);
+  private static final Duration RETRY_PAUSE = Duration.ofSeconds(3);
   private static final int OK = 200;
   private static final int NOT_MODIFIED = 304;
   private static final int UNAUTHENTICATED = 401;
@@ -89,7 +99,7 @@ final class ApiClient implements Api {
   private Session login(String path, JsonNode body, Supplier<String> code) {
     return exchange(
         request("POST", path, JSON, Json.write(body)),
-        (reply, deadline) -> {
+        reply -> {
           HttpAnswer answer = HttpAnswer.read(reply, MAX_ANSWER);
           if (answer.json().has("ticket")) {
             return login(
@@ -113,7 +123,7 @@ final class ApiClient implements Api {
   /** Reads an answer as it comes. */
   @FunctionalInterface
   private interface Reading<T> {
-    T read(HttpReply reply, Watchdog deadline) throws IOException;
+    T read(HttpReply reply) throws IOException;
   }
 
   @Override
@@ -125,7 +135,7 @@ final class ApiClient implements Api {
   public String text(String path) {
     return exchange(
         request("GET", path, "*/*", new byte[0]),
-        (reply, deadline) -> {
+        reply -> {
           InputStream content = reply.content();
           if (reply.status() != OK) {
             checked(HttpAnswer.read(reply, MAX_ANSWER));
@@ -143,12 +153,12 @@ final class ApiClient implements Api {
    *
    * @throws UncheckedIOException if {@code out} takes no more
    */
-  void download(String path, OutputStream out) {
+  void download(String path, OutputStream out, LongConsumer moved) {
     long unused =
         exchange(
             request("GET", path, "*/*", new byte[0]),
-            PATIENCE,
-            (reply, deadline) -> {
+            ARCHIVE,
+            reply -> {
               InputStream content = reply.content();
               if (reply.status() != OK) {
                 checked(HttpAnswer.read(reply, MAX_ANSWER));
@@ -158,12 +168,32 @@ final class ApiClient implements Api {
               for (int read = content.read(buffer); read >= 0; read = content.read(buffer)) {
                 write(out, buffer, read);
                 all += read;
-                if (all % (64 * BUFFER) < read) {
-                  deadline.extend(PATIENCE);
-                }
+                moved.accept(read);
               }
               return all;
             });
+  }
+
+  /** Sends a piece of an upload, and again if the connection breaks: its offset makes that safe. */
+  JsonNode upload(String path, long offset, byte[] piece) {
+    JsonNode body =
+        Json.object()
+            .put("offset", offset)
+            .put("content", Base64.getEncoder().encodeToString(piece));
+    long firstFailure = 0;
+    for (int retries = 0; ; retries++) {
+      try {
+        return post(path, body);
+      } catch (CliException e) {
+        firstFailure = retries == 0 ? System.nanoTime() : firstFailure;
+        if (e.exitCode() != Cloudy.UNREACHABLE
+            || Thread.currentThread().isInterrupted()
+            || System.nanoTime() - firstFailure > Deadline.STALL.toNanos()) {
+          throw e;
+        }
+        LockSupport.parkNanos(retries == 0 ? 0 : RETRY_PAUSE.toNanos());
+      }
+    }
   }
 
   /** What the disk refuses is not the agent's fault. */
@@ -213,7 +243,7 @@ final class ApiClient implements Api {
   private void follow(Request request, String lastId, Consumer<ServerEvent> heard) {
     exchange(
         request,
-        (reply, deadline) -> {
+        reply -> {
           InputStream content = reply.content();
           if (!reply.field("content-type").orElse("").startsWith("text/event-stream")) {
             return checked(HttpAnswer.read(reply, MAX_ANSWER));
@@ -223,7 +253,6 @@ final class ApiClient implements Api {
               event.isPresent();
               event = events.next()) {
             heard.accept(event.get());
-            deadline.extend();
           }
           return Json.object();
         });
@@ -257,7 +286,7 @@ final class ApiClient implements Api {
   private String next(String path, String etag, Consumer<JsonNode> changed) {
     return exchange(
         request("GET", path, JSON, new byte[0]).with("If-None-Match", etag),
-        (reply, deadline) -> {
+        reply -> {
           if (reply.status() != NOT_MODIFIED) {
             changed.accept(checked(HttpAnswer.read(reply, MAX_ANSWER)));
           }
@@ -266,7 +295,7 @@ final class ApiClient implements Api {
   }
 
   private JsonNode call(Request request) {
-    return exchange(request, (reply, deadline) -> checked(HttpAnswer.read(reply, MAX_ANSWER)));
+    return exchange(request, reply -> checked(HttpAnswer.read(reply, MAX_ANSWER)));
   }
 
   private JsonNode checked(HttpAnswer answer) {
@@ -303,26 +332,36 @@ final class ApiClient implements Api {
   }
 
   private <T> T exchange(Request request, Reading<T> reading) {
-    return exchange(request, Watchdog.MILLIS, reading);
+    return exchange(request, request.body().length > BUFFER ? Deadline.STALL : ANSWER, reading);
   }
 
-  private <T> T exchange(Request request, long millis, Reading<T> reading) {
-    try (SocketChannel channel = SocketChannel.open(address.socket());
-        Watchdog deadline = new Watchdog(channel)) {
-      HttpConnection http =
-          address.tls()
-              ? HttpConnection.over(SecureSocket.over(channel.socket(), address, ca))
-              : HttpConnection.over(channel);
-      deadline.extend(millis);
+  private <T> T exchange(Request request, Duration silence, Reading<T> reading) {
+    try (SocketChannel channel = SocketChannel.open(address.socket())) {
+      HttpConnection http = connection(channel, silence);
       return reading.read(
-          http.call(request.method(), request.path(), request.fields(), request.body()), deadline);
+          http.call(request.method(), request.path(), request.fields(), request.body()));
     } catch (AsynchronousCloseException e) {
-      throw unreachable("it did not answer in " + Watchdog.MILLIS / 1000 + " s");
+      throw unreachable("it did not answer in " + silence.toSeconds() + " s");
     } catch (UnresolvedAddressException e) {
       throw unreachable("the host is not known");
     } catch (IOException e) {
       throw unreachable(String.valueOf(e.getMessage()));
     }
+  }
+
+  private HttpConnection connection(SocketChannel channel, Duration silence) throws IOException {
+    StallTimeout.Abort close = blocked -> channel.close();
+    StallTimeout timeout = new StallTimeout(() -> silence, close);
+    if (!address.tls()) {
+      return new HttpConnection(
+          timeout.input(Channels.newInputStream(channel)),
+          timeout.output(Channels.newOutputStream(channel)));
+    }
+    Socket tls =
+        new StallTimeout(() -> ANSWER, close)
+            .within(() -> SecureSocket.over(channel.socket(), address, ca));
+    return new HttpConnection(
+        timeout.input(tls.getInputStream()), timeout.output(tls.getOutputStream()));
   }
 
   private CliException unreachable(String reason) {

@@ -6,6 +6,7 @@ import community.cloudy.agent.backup.RestorePlan;
 import community.cloudy.agent.config.AgentConfig;
 import community.cloudy.agent.config.ConfigFiles;
 import community.cloudy.base.RefusedException;
+import community.cloudy.containers.Progress;
 import community.cloudy.containers.backup.BackupException;
 import community.cloudy.containers.backup.DiskFloor;
 import community.cloudy.containers.backup.FetchedBackups;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
@@ -44,10 +46,12 @@ final class NeighbourFetch {
   private final Path config;
   private final Path data;
   private final Teller teller;
+  private final Map<String, Long> sizes = new TreeMap<>();
 
   /** Hears of each thing that is fetched. */
   interface Teller {
-    void begin(String what);
+    /** Returns what hears the size of each piece that comes, of about so many bytes. */
+    LongConsumer begin(String what, long bytes);
 
     void end(String what, String asOf, Optional<Exception> failure, long begin);
   }
@@ -176,7 +180,7 @@ final class NeighbourFetch {
         Files.delete(file);
       }
     }
-    teller.begin("the node " + node.node());
+    session.onMoved(teller.begin("the node " + node.node(), Progress.UNKNOWN));
     Path beside = work.resolve(NODE + ".new");
     session.read(node, in -> packed(in, beside));
     Files.move(beside, file, StandardCopyOption.ATOMIC_MOVE);
@@ -220,7 +224,9 @@ final class NeighbourFetch {
     long size = 0;
     for (RestorePlan.Part part : plan.stacks()) {
       try {
-        size += part.backup().isPresent() ? 0 : size(copy(part, copies));
+        long bytes = part.backup().isPresent() ? 0 : size(copy(part, copies));
+        sizes.put(part.name(), bytes);
+        size += bytes;
       } catch (IOException e) {
         // What is wrong with it is told when it is fetched.
       }
@@ -244,7 +250,7 @@ final class NeighbourFetch {
       throws IOException {
     long begin = System.nanoTime();
     String what = "backup of " + part.name();
-    teller.begin(part.name());
+    session.onMoved(teller.begin(part.name(), sizes.getOrDefault(part.name(), Progress.UNKNOWN)));
     try {
       Copy copy = copy(part, copies);
       SavedStack saved =

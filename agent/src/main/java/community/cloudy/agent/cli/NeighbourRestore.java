@@ -27,6 +27,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 
 /**
  * Makes this box the node whose copies a neighbour has. All is fetched first, while the agent of
@@ -169,8 +170,9 @@ final class NeighbourRestore {
 
   private final class Told implements NeighbourFetch.Teller {
     @Override
-    public void begin(String what) {
+    public LongConsumer begin(String what, long bytes) {
       said("Fetching " + what);
+      return TransferLines.of(cloudy, "Fetching " + what, bytes);
     }
 
     @Override

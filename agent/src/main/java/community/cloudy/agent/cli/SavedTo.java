@@ -1,5 +1,6 @@
 package community.cloudy.agent.cli;
 
+import community.cloudy.containers.Progress;
 import community.cloudy.services.spi.cli.CliException;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -18,7 +19,11 @@ import java.util.Optional;
 record SavedTo(Cloudy cloudy, Path file) {
   /** Writes what is at {@code path} of the API. */
   void download(String path) {
-    write(out -> cloudy.client().download(path, out));
+    write(
+        out ->
+            cloudy
+                .client()
+                .download(path, out, TransferLines.of(cloudy, "Downloading", Progress.UNKNOWN)));
   }
 
   /** Writes a file's content. */

@@ -3,6 +3,7 @@ package community.cloudy.agent.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.base.Printable;
+import community.cloudy.containers.Progress;
 import community.cloudy.services.spi.cli.CliException;
 import community.cloudy.services.spi.cli.FollowedJob;
 import community.cloudy.services.spi.cli.RequestPath;
@@ -11,9 +12,9 @@ import community.cloudy.services.spi.json.Json;
 import community.cloudy.services.spi.settings.Size;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -137,15 +138,12 @@ final class StackCommand implements Runnable {
       plan = plan(name, body);
     }
     cloudy.err().println("Files to send: " + source.toUpload() + ".");
+    LongConsumer moved = TransferLines.of(cloudy, "Uploading", Progress.UNKNOWN);
     return source.upload(
-        (piece, offset) ->
-            cloudy
-                .client()
-                .post(
-                    path(name) + "/upload",
-                    Json.object()
-                        .put("offset", offset)
-                        .put("content", Base64.getEncoder().encodeToString(piece))));
+        (piece, offset) -> {
+          cloudy.client().upload(path(name) + "/upload", offset, piece);
+          moved.accept(piece.length);
+        });
   }
 
   private ObjectNode read(StackFileOptions files, boolean swarm) {

@@ -12,8 +12,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Base64;
 import java.util.Map;
+import java.util.function.LongConsumer;
 
 /**
  * Carries a stack between nodes as an exported backup, so that neither node needs to trust the
@@ -49,13 +49,11 @@ record StackTransfer(Cloudy cloudy) {
   JsonNode upload(
       ApiClient target, Path file, String stack, boolean takeOver, Map<String, String> values) {
     try (InputStream in = Files.newInputStream(file)) {
+      LongConsumer moved = TransferLines.of(cloudy, "Uploading", Files.size(file));
       long offset = 0;
       for (byte[] piece = in.readNBytes(PIECE); piece.length > 0; piece = in.readNBytes(PIECE)) {
-        target.post(
-            path(stack) + "/import/upload",
-            Json.object()
-                .put("offset", offset)
-                .put("content", Base64.getEncoder().encodeToString(piece)));
+        target.upload(path(stack) + "/import/upload", offset, piece);
+        moved.accept(piece.length);
         offset += piece.length;
       }
     } catch (IOException e) {

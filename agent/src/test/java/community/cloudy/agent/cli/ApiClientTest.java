@@ -100,4 +100,20 @@ final class ApiClientTest {
                 .with("near", List.of("x y")))
         .hasToString("/v1/services/a%2Fb%20c%2B%C3%A9?tag=a%26b%3Dc&tag=d&near=x+y");
   }
+
+  @Test
+  void anAnswerThatEndsAfterAChunkIsCutShortAndNotDamaged() {
+    String cut = "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n1\r\n{";
+
+    assertThatThrownBy(() -> asked(cut, api -> api.get("/x"))).hasMessageContaining("cut short");
+  }
+
+  @Test
+  void sendsAPieceAgainAfterABrokenConnection() throws IOException {
+    CompletableFuture<JsonNode> upload = new CompletableFuture<>();
+    new Thread(() -> upload.complete(client.upload("/x", 7, new byte[3]))).start();
+    server.accept().close();
+
+    assertThat(asked(OK, api -> upload.join())).endsWith("{\"offset\":7,\"content\":\"AAAA\"}");
+  }
 }

@@ -73,8 +73,10 @@ public final class WebAnswer implements Closeable {
         new FilterInputStream(socket.getInputStream()) {
           @Override
           public int read(byte[] buffer, int offset, int length) throws IOException {
-            socket.setSoTimeout(deadline.patience());
-            return super.read(buffer, offset, length);
+            socket.setSoTimeout(deadline.readMillis());
+            int read = super.read(buffer, offset, length);
+            deadline.moved(read);
+            return read;
           }
         };
     return new HttpConnection(patient, socket.getOutputStream(), maxHead);

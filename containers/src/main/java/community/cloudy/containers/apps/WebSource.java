@@ -6,7 +6,6 @@ import community.cloudy.base.RefusedException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
 
@@ -16,7 +15,6 @@ import java.util.Optional;
  */
 public final class WebSource implements CatalogueSource {
   private static final int MAX_REDIRECTS = 3;
-  private static final Duration WHOLE = Duration.ofMinutes(5);
 
   private final URI base;
   private final InetAddress host;
@@ -25,12 +23,12 @@ public final class WebSource implements CatalogueSource {
   private WebSource(URI base, InetAddress host, InstantSource clock) {
     this.base = base;
     this.host = host;
-    this.deadline = Deadline.after(WHOLE, clock);
+    this.deadline = Deadline.ofTransfer(clock);
   }
 
   /**
-   * Returns the catalogue whose {@code index.json} lies right beneath {@code address}; all of it
-   * must be read within five minutes from now.
+   * Returns the catalogue whose {@code index.json} lies right beneath {@code address}. Reading it
+   * may take any time while it makes progress.
    *
    * @param reach where this node may go
    * @throws AppException if the address is not one, does not resolve or may not be reached

@@ -1,5 +1,6 @@
 package community.cloudy.containers.stores;
 
+import community.cloudy.base.Deadline;
 import community.cloudy.containers.process.Command;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -18,7 +19,8 @@ import java.util.Map;
  * is given and follows no redirect.
  */
 final class GitClone {
-  private static final Duration PATIENCE = Duration.ofMinutes(10);
+  // Git itself ends a transfer that makes no progress; this is for a git that hangs.
+  private static final Duration PATIENCE = Duration.ofDays(1);
   private static final List<Path> PLACES = List.of(Path.of("/usr/bin/git"));
   // As Unpacking has it; the last line that fits counts.
   private static final List<String> WANTED =
@@ -39,7 +41,7 @@ final class GitClone {
               "%s:%d:%s".formatted(address.getHost(), port, host.getHostAddress())
             },
             new String[] {"http.lowSpeedLimit", "1000"},
-            new String[] {"http.lowSpeedTime", "30"},
+            new String[] {"http.lowSpeedTime", Long.toString(Deadline.STALL.toSeconds())},
             new String[] {"core.symlinks", "false"},
             new String[] {"core.hooksPath", "/dev/null"});
     environment = new HashMap<>();

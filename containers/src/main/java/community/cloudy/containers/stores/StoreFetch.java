@@ -13,7 +13,6 @@ import java.net.InetAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
 
@@ -23,11 +22,10 @@ import java.util.Optional;
  */
 final class StoreFetch implements AutoCloseable {
   private static final int MAX_REDIRECTS = 5;
-  private static final Duration WHOLE = Duration.ofMinutes(30);
 
   private final Path folder;
   private final Reach reach;
-  private final Deadline deadline;
+  private final InstantSource clock;
   private int places;
 
   /**
@@ -38,7 +36,7 @@ final class StoreFetch implements AutoCloseable {
   StoreFetch(Path folder, Reach reach, InstantSource clock) {
     this.folder = folder;
     this.reach = reach;
-    this.deadline = Deadline.after(WHOLE, clock);
+    this.clock = clock;
   }
 
   /**
@@ -101,6 +99,7 @@ final class StoreFetch implements AutoCloseable {
 
   private Optional<Fetched> web(String address, String known, Path place) throws IOException {
     URI uri = URI.create(address);
+    Deadline deadline = Deadline.ofTransfer(clock);
     for (int i = 0; i <= MAX_REDIRECTS; i++) {
       try (WebAnswer answer = WebAnswer.of(uri, reach.resolve(host(uri)), deadline)) {
         Optional<URI> next = answer.redirect();

@@ -224,11 +224,35 @@ final class WebSourceIT {
   }
 
   @Test
-  void endsWhenItsTimeIsOver() {
+  void endsWhenNothingComes() {
     Instant[] now = {Instant.parse("2026-11-24T12:00:00Z")};
     WebSource source = WebSource.at(address + "/catalogue/", LOCAL, () -> now[0]);
     now[0] = now[0].plus(Duration.ofMinutes(6));
     assertThatThrownBy(() -> source.read("index.json", 4096))
-        .hasMessageContaining("longer than 5 minutes");
+        .hasMessageContaining("no progress for 2 minutes");
+  }
+
+  @Test
+  void takesAnyTimeWhileFilesKeepComing() throws IOException {
+    Files.write(temp.resolve("app"), new byte[20_000]);
+    InstantSource minuteAFile = () -> Instant.EPOCH.plus(Duration.ofMinutes(asked.get()));
+    WebSource source = WebSource.at(address + "/catalogue/", LOCAL, minuteAFile);
+    for (int i = 0; i < 8; i++) {
+      assertThat(source.read("app", 20_000)).hasSize(20_000);
+    }
+  }
+
+  @Test
+  void endsWhenOnlyAFewBytesCome() throws IOException {
+    Files.write(temp.resolve("app"), new byte[1]);
+    InstantSource minuteAFile = () -> Instant.EPOCH.plus(Duration.ofMinutes(asked.get()));
+    WebSource source = WebSource.at(address + "/catalogue/", LOCAL, minuteAFile);
+    assertThatThrownBy(
+            () -> {
+              for (int i = 0; i < 3; i++) {
+                assertThat(source.read("app", 1)).hasSize(1);
+              }
+            })
+        .hasMessageContaining("no progress");
   }
 }

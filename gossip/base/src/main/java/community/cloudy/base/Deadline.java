@@ -6,28 +6,61 @@ import java.time.InstantSource;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/** The one moment by which all steps of something on the network must be done. */
+/** The moment by which something on the network must be done, or a transfer must have moved on. */
 public final class Deadline {
+  /**
+   * How long a transfer may make no progress. After an outage, TCP may wait as long again before it
+   * resends.
+   */
+  public static final Duration STALL = Duration.ofMinutes(2);
+
+  /** Fewer bytes than these in that time are no progress. */
+  private static final int LEAST_BYTES = 8 * 1024;
+
   private static final int LONGEST_STEP = 20_000;
 
   private final LongSupplier nanoTime;
-  private final long start;
   private final Duration whole;
+  private final boolean isTransfer;
+  private long start;
+  private long moved;
 
-  private Deadline(LongSupplier nanoTime, Duration whole) {
+  private Deadline(LongSupplier nanoTime, Duration whole, boolean isTransfer) {
     this.nanoTime = nanoTime;
     this.whole = whole;
+    this.isTransfer = isTransfer;
     start = nanoTime.getAsLong();
   }
 
   /** Returns one that is so long from now. */
   public static Deadline after(Duration whole) {
-    return new Deadline(System::nanoTime, whole);
+    return new Deadline(System::nanoTime, whole, false);
   }
 
   /** Returns the same by that clock. */
   public static Deadline after(Duration whole, InstantSource clock) {
-    return new Deadline(() -> TimeUnit.MILLISECONDS.toNanos(clock.millis()), whole);
+    return new Deadline(() -> TimeUnit.MILLISECONDS.toNanos(clock.millis()), whole, false);
+  }
+
+  /** Returns one for a transfer on one thread, which is {@link #STALL} after its last progress. */
+  public static Deadline ofTransfer(InstantSource clock) {
+    return new Deadline(() -> TimeUnit.MILLISECONDS.toNanos(clock.millis()), STALL, true);
+  }
+
+  /** Counts bytes, which postpone only a transfer's deadline. */
+  public void moved(int bytes) {
+    if (isTransfer && bytes > 0) {
+      moved += bytes;
+      if (moved >= LEAST_BYTES) {
+        moved = 0;
+        start = nanoTime.getAsLong();
+      }
+    }
+  }
+
+  /** Returns the milliseconds that the next read may take. */
+  public int readMillis() throws SocketTimeoutException {
+    return isTransfer ? leftMillis() : patience();
   }
 
   /**
@@ -38,7 +71,10 @@ public final class Deadline {
   public int leftMillis() throws SocketTimeoutException {
     long left = whole.toNanos() - (nanoTime.getAsLong() - start);
     if (left <= 0) {
-      throw new SocketTimeoutException("it took longer than " + text(whole));
+      throw new SocketTimeoutException(
+          isTransfer
+              ? Message.of("transfer-stalled", whole.toMinutes()).toString()
+              : "it took longer than " + text(whole));
     }
     return (int) (left / 1_000_000 + 1);
   }

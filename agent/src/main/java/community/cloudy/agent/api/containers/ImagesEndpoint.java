@@ -6,6 +6,7 @@ import community.cloudy.agent.api.jobs.Jobs;
 import community.cloudy.agent.containers.ContainerHost;
 import community.cloudy.base.Message;
 import community.cloudy.containers.Progress;
+import community.cloudy.containers.TransferMeter;
 import community.cloudy.containers.data.Carrier;
 import community.cloudy.containers.engine.Image;
 import community.cloudy.containers.engine.ImageReference;
@@ -77,11 +78,12 @@ final class ImagesEndpoint {
     if (!force) {
       host.apps().checkRoom("get " + image);
     }
+    Progress meter = new TransferMeter(progress);
     return host.engine()
         .images()
         .pull(
             image,
-            now -> progress.report(Message.uncoded(now.step()), now.done(), now.totalIfKnown()));
+            now -> meter.report(Message.uncoded(now.step()), now.done(), now.totalIfKnown()));
   }
 
   CompletableFuture<Reply> remove(Call call) {

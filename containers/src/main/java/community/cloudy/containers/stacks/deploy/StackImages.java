@@ -2,6 +2,7 @@ package community.cloudy.containers.stacks.deploy;
 
 import community.cloudy.base.Message;
 import community.cloudy.containers.Progress;
+import community.cloudy.containers.TransferMeter;
 import community.cloudy.containers.engine.EngineException;
 import community.cloudy.containers.engine.Image;
 import community.cloudy.containers.engine.ImageApi;
@@ -37,10 +38,11 @@ public final class StackImages {
   }
 
   public static Image pull(ImageApi images, String name, Progress progress) {
+    Progress meter = new TransferMeter(progress);
     return images.pull(
         ImageReference.parse(name),
         p ->
-            progress.report(
+            meter.report(
                 Message.of("step-get-image", name, Message.uncoded(p.step())),
                 p.done(),
                 p.totalIfKnown()));

@@ -64,13 +64,27 @@ public final class HttpConnection {
   private final int maxHead;
   private final SessionInputBufferImpl received;
   private final SessionOutputBufferImpl unsent = new SessionOutputBufferImpl(BUFFER);
+  private boolean hasEnded;
 
   /** Makes one that accepts response headers of {@code maxHead} bytes. */
   public HttpConnection(InputStream in, OutputStream out, int maxHead) {
-    this.in = in;
+    this.in =
+        new FilterInputStream(in) {
+          @Override
+          public int read(byte[] bytes, int offset, int length) throws IOException {
+            int count = super.read(bytes, offset, length);
+            hasEnded = count < 0;
+            return count;
+          }
+        };
     this.out = out;
     this.maxHead = maxHead;
     received = new SessionInputBufferImpl(BUFFER, 2 * maxHead);
+  }
+
+  /** Makes one that accepts 16 KiB of response headers. */
+  public HttpConnection(InputStream in, OutputStream out) {
+    this(in, out, USUAL_HEAD);
   }
 
   /** Returns one that accepts 16 KiB of response headers. */
@@ -233,7 +247,7 @@ public final class HttpConnection {
   }
 
   /** Closing the library's streams would read all the rest, which may be endless. */
-  private static final class Body extends InputStream {
+  private final class Body extends InputStream {
     private final InputStream decoder;
 
     Body(InputStream decoder) {
@@ -253,7 +267,7 @@ public final class HttpConnection {
       } catch (ConnectionClosedException | TruncatedChunkException e) {
         throw new EOFException(CUT);
       } catch (MalformedChunkCodingException e) {
-        throw new IOException("its answer is damaged", e);
+        throw new IOException(hasEnded ? CUT : "its answer is damaged", e);
       }
     }
   }

@@ -7,6 +7,7 @@ import community.cloudy.gossip.discovery.ServiceSpec;
 import community.cloudy.services.copies.neighbours.OwnCopies;
 import community.cloudy.services.copies.settings.CopiesSettings;
 import community.cloudy.services.copies.store.Store;
+import community.cloudy.services.spi.Issue;
 import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
@@ -150,6 +151,11 @@ final class Copies implements ServiceInstance<CopiesSettings>, AgreementHandler 
       own = new OwnCopies(wanted.own(), context);
     }
     settings = wanted;
+  }
+
+  @Override
+  public List<Issue> issues() {
+    return own.issues();
   }
 
   @Override

@@ -1,7 +1,6 @@
 package community.cloudy.services.images;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import community.cloudy.containers.engine.ImageReference;
@@ -101,9 +100,6 @@ final class ImagesTest {
     Node attic = village.add("attic");
     Digest layer = shelf.put(LAYER);
     shelf.cutOnce(100_000);
-    assertThatIOException()
-        .isThrownBy(() -> attic.get(shelf, layer))
-        .withMessageContaining("ended after 100000 of 440000 bytes");
 
     assertThat(attic.get(shelf, layer)).isEqualTo(LAYER);
 

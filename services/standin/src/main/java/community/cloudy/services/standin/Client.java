@@ -1,6 +1,7 @@
 package community.cloudy.services.standin;
 
 import community.cloudy.base.BoundedInput;
+import community.cloudy.base.Deadline;
 import community.cloudy.containers.backup.Parcel;
 import community.cloudy.gossip.discovery.Service;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
@@ -54,7 +55,9 @@ record Client(ModuleContext context, Seal seal, PeerClient http) {
     PeerClient.Destination to =
         new PeerClient.Destination(
             at.node(), new InetSocketAddress(endpoint.host(), endpoint.port()));
-    return http.call(to, PeerRequest.of("GET", path + "?" + query)).requireOk();
+    PeerRequest request = PeerRequest.of("GET", path + "?" + query);
+    return http.call(to, path.equals(Wire.PIECE) ? request.withSilence(Deadline.STALL) : request)
+        .requireOk();
   }
 
   /** Returns the first line of an answer, which vouches for the rest, and the rest. */

@@ -33,6 +33,7 @@ public final class Caller implements AutoCloseable {
   private final PeerClient client;
   private final AtomicBoolean watched = new AtomicBoolean();
   private final CountDownLatch closed = new CountDownLatch(1);
+  private volatile Duration uploadSilence = SILENCE;
 
   /** Makes one for a store's own port; {@code to} is asked at each call, because nodes move. */
   public Caller(Supplier<InetSocketAddress> to) {
@@ -87,6 +88,11 @@ public final class Caller implements AutoCloseable {
     }
   }
 
+  /** Sets how long the store may be silent during an upload. */
+  public void awaitUploads(Duration silence) {
+    uploadSilence = silence;
+  }
+
   /** Asks; blocks until the answer begins. */
   public Answer call(String method, String path, Map<String, String> fields, Optional<Sent> sent)
       throws IOException {
@@ -97,7 +103,9 @@ public final class Caller implements AutoCloseable {
     return new Answer(
         client.call(
             to.get(),
-            sent.map(it -> request.withContent(it.content(), it.length())).orElse(request)));
+            sent.map(
+                    it -> request.withContent(it.content(), it.length()).withSilence(uploadSilence))
+                .orElse(request)));
   }
 
   /** After either node has moved, the kernel would wait a quarter of an hour for an answer. */

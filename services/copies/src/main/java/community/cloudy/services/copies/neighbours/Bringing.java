@@ -1,6 +1,7 @@
 package community.cloudy.services.copies.neighbours;
 
 import community.cloudy.base.Message;
+import community.cloudy.containers.Progress;
 import community.cloudy.containers.backup.Form;
 import community.cloudy.containers.backup.ResticBackups;
 import community.cloudy.containers.backup.SavedStack;
@@ -90,6 +91,7 @@ final class Bringing {
 
   private void bring(List<Thing> things, Map<String, String> problems) throws IOException {
     if (errand.known().last().unfinished()) {
+      errand.session().startNarrow();
       errand.works().doing(Message.of("looking-for-copies-there", errand.node()));
       errand.session().call(restic -> restic.run("rebuild-index"));
     }
@@ -201,6 +203,11 @@ final class Bringing {
     long before = errand.session().sent();
     try {
       errand.session().allow(thing.isNode() ? Long.MAX_VALUE : allowed);
+      errand
+          .works()
+          .doing(
+              Message.of("copying", thing.name(), errand.node()),
+              size > 0 ? size : Progress.UNKNOWN);
       copy(thing, arrival);
       return 0;
     } catch (NoMoreException e) {
@@ -242,7 +249,7 @@ final class Bringing {
   }
 
   private void copy(Thing thing, long arrival) throws IOException {
-    errand.works().doing(Message.of("copying", thing.name(), errand.node()));
+
     long before = errand.session().sent();
     long bytes = thing.lent() ? copyPieces(thing, arrival) : copyTar(thing, arrival);
     long sent = errand.session().sent() - before;

@@ -3,6 +3,7 @@ package community.cloudy.services.copies.neighbours;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import community.cloudy.containers.backup.ResticKey;
+import community.cloudy.services.copies.http.Caller;
 import community.cloudy.services.copies.http.Caller.Answer;
 import community.cloudy.services.copies.http.Caller.Sent;
 import community.cloudy.services.copies.http.Wire;
@@ -24,6 +25,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.random.RandomGenerator;
 
 /**
@@ -44,6 +46,8 @@ final class Gate implements AutoCloseable {
   private final AtomicLong received = new AtomicLong();
   private final AtomicInteger run = new AtomicInteger();
   private final AtomicLong allowed = new AtomicLong(Long.MAX_VALUE);
+  private final UploadWindow window = new UploadWindow(System::nanoTime);
+  private volatile LongConsumer moved = bytes -> {};
   private volatile Optional<ResticKey> key = Optional.empty();
   private volatile Optional<Duration> patience = Optional.empty();
   private volatile OptionalLong silentSince = OptionalLong.empty();
@@ -95,6 +99,14 @@ final class Gate implements AutoCloseable {
     key = Optional.of(shown);
   }
 
+  void onMoved(LongConsumer heard) {
+    moved = heard;
+  }
+
+  UploadWindow window() {
+    return window;
+  }
+
   /** Returns how many bytes went to the neighbour. */
   long sent() {
     return sent.get();
@@ -143,7 +155,17 @@ final class Gate implements AutoCloseable {
         exchange.length() == 0
             ? Optional.empty()
             : Optional.of(new Sent(counted(exchange.content(), sent), exchange.length()));
-    Optional<Answer> answered = call(exchange, by, target, fields, content);
+    Optional<Answer> answered = Optional.empty();
+    if (isContent) {
+      window.enter();
+    }
+    try {
+      answered = call(exchange, by, target, fields, content);
+    } finally {
+      if (isContent) {
+        window.leave(answered.filter(it -> it.status() == 200).isPresent());
+      }
+    }
     if (answered.isEmpty()) {
       return;
     }
@@ -206,12 +228,23 @@ final class Gate implements AutoCloseable {
     return kept;
   }
 
-  private static InputStream counted(InputStream in, AtomicLong count) {
+  private InputStream counted(InputStream in, AtomicLong count) {
     return new FilterInputStream(in) {
+      private long all;
+
       @Override
       public int read(byte[] buffer, int from, int length) throws IOException {
         int read = super.read(buffer, from, length);
-        count.addAndGet(Math.max(0, read));
+        if (read > 0) {
+          count.addAndGet(read);
+          moved.accept(read);
+          window.moved(read);
+          all += read;
+          // Shorter content is sent without a sign of life from the neighbour.
+          if (all > Caller.SHORT) {
+            silentSince = OptionalLong.empty();
+          }
+        }
         return read;
       }
     };

@@ -2,6 +2,7 @@ package community.cloudy.services.copies.neighbours;
 
 import community.cloudy.base.Message;
 import community.cloudy.containers.FileTrouble;
+import community.cloudy.containers.Progress;
 import community.cloudy.containers.backup.SavedStack;
 import community.cloudy.gossip.discovery.Health;
 import community.cloudy.gossip.discovery.Service;
@@ -15,6 +16,7 @@ import community.cloudy.services.copies.neighbours.Ledger.Trial;
 import community.cloudy.services.copies.settings.OwnSettings;
 import community.cloudy.services.copies.store.DiskStore;
 import community.cloudy.services.copies.store.OwnStore;
+import community.cloudy.services.spi.Issue;
 import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.Resource.Work;
 import community.cloudy.services.spi.ServiceException;
@@ -392,6 +394,9 @@ public final class OwnCopies implements AutoCloseable {
       requests.recheck(node);
     }
     note(node, it -> it.problem(problem, context.clock().instant()));
+    if (!problem.equals(neighbour.last().problem())) {
+      context.changed();
+    }
     return visited.said();
   }
 
@@ -550,10 +555,15 @@ public final class OwnCopies implements AutoCloseable {
     AsOf wanted = AsOf.read(asOf, ZoneId.systemDefault());
     return work(
         () -> {
-          works.doing(Message.of("step-fetch-copy", stack, neighbour.node()));
+          works.doing(
+              Message.of("step-fetch-copy", stack, neighbour.node()),
+              Optional.ofNullable(neighbour.copies().get(Snapshot.ofStack(stack)))
+                  .map(Ledger.Copy::bytes)
+                  .orElse(Progress.UNKNOWN));
           isAsked = true;
           try (Session session = open(neighbour)) {
             open = Optional.of(session);
+            session.onMoved(works::moved);
             Snapshot copy =
                 wanted
                     .in(session.snapshots(), stack)
@@ -611,6 +621,13 @@ public final class OwnCopies implements AutoCloseable {
     }
     judged = now;
     return View.health(ledger.get(), now, awake);
+  }
+
+  /** Returns the failed transfers, unless {@link #health} fails already. */
+  public List<Issue> issues() {
+    return health().state() == Health.State.FAILING
+        ? List.of()
+        : View.issues(ledger.get(), context.clock().instant());
   }
 
   /** Returns the last lines of what happened. */

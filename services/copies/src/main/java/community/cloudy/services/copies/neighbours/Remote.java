@@ -14,6 +14,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -47,6 +48,10 @@ final class Remote implements AutoCloseable {
 
   Remote(String node, AccessKey access, Supplier<InetSocketAddress> at) {
     this(node, access, at, Peers.NONE);
+  }
+
+  void awaitUploads(Duration silence) {
+    caller.awaitUploads(silence);
   }
 
   /** Asks for something of the caller's own; blocks until the answer begins. */

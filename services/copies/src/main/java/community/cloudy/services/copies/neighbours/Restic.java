@@ -33,7 +33,7 @@ import java.util.function.Supplier;
  * #stop} may be called by others.
  */
 final class Restic {
-  private static final String FEW_AT_ONCE = "--option=rest.connections=3";
+  private static final String AT_ONCE = "--option=rest.connections=" + UploadWindow.MOST;
   // What a cut loses on a slow link is sent again within a minute.
   private static final String SMALL_FILES = "--pack-size=4";
   // Newer restics give a request up five minutes after its last write, when a slow link still has
@@ -257,9 +257,9 @@ final class Restic {
   }
 
   private Process start(List<String> arguments, Way way) throws IOException {
-    List<String> argv = new ArrayList<>(List.of(FEW_AT_ONCE));
+    List<String> argv = new ArrayList<>(List.of(AT_ONCE));
     if (knowsStuck()) {
-      argv.add(STUCK + "=2h");
+      argv.add(STUCK + "=24h");
     }
     Map<String, String> variables = new HashMap<>(environment);
     variables.put(REPOSITORY, repository.get());

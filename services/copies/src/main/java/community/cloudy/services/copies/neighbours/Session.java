@@ -27,6 +27,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.regex.Matcher;
@@ -114,8 +115,13 @@ public final class Session implements Copies {
       RecoveryKey key, Place place, OwnSettings settings, Path folder, RandomGenerator random)
       throws IOException {
     OwnStore store = new OwnStore(place.host(), place.node(), key.access().id(), random);
-    return new Session(
-        key, place.node(), store::at, settings, folder, random, Peers.NONE, Optional.of(store));
+    Session session =
+        new Session(
+            key, place.node(), store::at, settings, folder, random, Peers.NONE, Optional.of(store));
+    if (!place.host().startsWith("/")) {
+      session.remote.awaitUploads(OwnStore.REMOTE_UPLOAD);
+    }
+    return session;
   }
 
   private void refused(NoMoreException reason) {
@@ -154,6 +160,16 @@ public final class Session implements Copies {
     for (String lock : stock.names("locks")) {
       stock.remove("locks", lock);
     }
+  }
+
+  @Override
+  public void onMoved(LongConsumer listener) {
+    gate.onMoved(listener);
+  }
+
+  /** Sends one file at a time at first, over a link that has broken before. */
+  void startNarrow() {
+    gate.window().narrow();
   }
 
   /** Returns how many bytes went to the neighbour. */

@@ -3,6 +3,7 @@ package community.cloudy.services.copies.neighbours;
 import community.cloudy.base.Message;
 import community.cloudy.gossip.discovery.Health;
 import community.cloudy.services.copies.neighbours.Ledger.Neighbour;
+import community.cloudy.services.spi.Issue;
 import community.cloudy.services.spi.json.Doc;
 import community.cloudy.services.spi.json.Sentence;
 import java.time.Duration;
@@ -18,7 +19,7 @@ import java.util.Optional;
  * @param doing what is being done now; empty if nothing
  */
 public record View(
-    @Doc("What is being done now; empty if nothing.") @Sentence String doing,
+    @Doc("What is being done now; empty if nothing.") @Sentence Message doing,
     List<Place> neighbours,
     @Doc("How stacks did that were started from their copies, cut off from every network.")
         List<Tried> trials,
@@ -97,7 +98,7 @@ public record View(
       @Doc("How the test differed from a whole restore; empty if it did not.") @Sentence
           String limits) {}
 
-  static View of(Ledger ledger, String doing, List<String> unsaved) {
+  static View of(Ledger ledger, Message doing, List<String> unsaved) {
     return new View(
         doing,
         ledger.neighbours().stream().map(Place::of).toList(),
@@ -172,6 +173,22 @@ public record View(
     }
     boolean catchesUp = now.isBefore(awake.plus(CATCHING_UP));
     return new Health(catchesUp ? Health.State.UNKNOWN : Health.State.FAILING, behind.get(0));
+  }
+
+  /** Warns at once of each place whose last visit failed; {@link #health} fails only days later. */
+  static List<Issue> issues(Ledger ledger, Instant now) {
+    return ledger.neighbours().stream()
+        .filter(it -> it.terms().said() == Terms.Said.YES && !ledger.isResting(it, now))
+        .filter(it -> !it.last().problem().isEmpty())
+        .map(
+            it ->
+                Issue.warning(
+                        "copies " + it.node(),
+                        Message.of(
+                            "gets-not-all-copies", it.node(), Message.uncoded(it.last().problem())),
+                        it.last().since())
+                    .withFix(Message.of("copies-retried")))
+        .toList();
   }
 
   private static Message evidence(Ledger ledger, Instant now) {

@@ -1,5 +1,6 @@
 package community.cloudy.services.copies.neighbours;
 
+import community.cloudy.base.Deadline;
 import community.cloudy.base.Message;
 import community.cloudy.containers.backup.SavedStack;
 import community.cloudy.services.copies.neighbours.Ledger.Trial;
@@ -24,8 +25,6 @@ import java.util.stream.Collectors;
 final class Visit {
   private static final Duration DAY = Duration.ofHours(23);
   private static final Duration WEEK = Duration.ofDays(7);
-  // Enough for a restart. Restic would try for a quarter of an hour, while all other places wait.
-  private static final Duration SILENCE = Duration.ofMinutes(2);
 
   private final Errand errand;
   private final Listing listing;
@@ -36,7 +35,9 @@ final class Visit {
   /** Prepares one. */
   Visit(Errand errand) {
     this.errand = errand;
-    errand.session().giveUpAfter(SILENCE);
+    // Restic would try for a quarter of an hour, while all other places wait.
+    errand.session().giveUpAfter(Deadline.STALL);
+    errand.session().onMoved(errand.works()::moved);
     listing = new Listing(errand);
     room = new Room(errand, listing);
     bringing = new Bringing(errand, listing, room);

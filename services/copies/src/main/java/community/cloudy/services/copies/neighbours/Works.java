@@ -1,7 +1,9 @@
 package community.cloudy.services.copies.neighbours;
 
 import community.cloudy.base.Message;
+import community.cloudy.containers.CodedProgress;
 import community.cloudy.containers.Progress;
+import community.cloudy.containers.TransferMeter;
 import community.cloudy.gossip.serf.DaemonThreads;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
@@ -20,6 +22,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,7 +37,9 @@ final class Works implements AutoCloseable {
   private final InstantSource clock;
   private final Runnable changed;
   private final Deque<String> log = new ArrayDeque<>();
-  private volatile String doing = "";
+  private volatile Message doing = Message.EMPTY;
+  private LongConsumer meter = bytes -> {};
+  private volatile long reportedAt;
   private volatile Progress heard = Progress.NONE;
 
   /** Makes one; {@code changed} is called when other work is done than before. */
@@ -134,15 +140,37 @@ final class Works implements AutoCloseable {
 
   /** Notes what is being done, for people. */
   void doing(Message what) {
-    if (!what.toString().equals(doing)) {
-      doing = what.toString();
+    doing(what, Progress.UNKNOWN);
+  }
+
+  /** Notes a step that transfers about so many bytes. */
+  synchronized void doing(Message what, long total) {
+    Progress measured = new TransferMeter((CodedProgress) this::show);
+    AtomicLong done = new AtomicLong();
+    meter =
+        what.isEmpty() ? bytes -> {} : bytes -> measured.report(what, done.addAndGet(bytes), total);
+    show(what, 0, total);
+  }
+
+  /** Counts bytes of the present step. */
+  synchronized void moved(long bytes) {
+    meter.accept(bytes);
+  }
+
+  private void show(Message step, long done, long total) {
+    boolean isNew = !step.equals(doing);
+    if (isNew) {
+      doing = step;
       changed.run();
-      heard.report(what, 0, Progress.UNKNOWN);
+    }
+    if (isNew || System.nanoTime() - reportedAt > TimeUnit.SECONDS.toNanos(2)) {
+      reportedAt = System.nanoTime();
+      heard.report(step, done, total);
     }
   }
 
   /** Returns what is being done; empty if nothing. */
-  String doing() {
+  Message doing() {
     return doing;
   }
 

@@ -9,6 +9,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
@@ -18,6 +19,9 @@ import java.util.random.RandomGenerator;
  * is done there is done here in the same way. Only while it is open somebody answers, on loopback.
  */
 public final class OwnStore implements AutoCloseable {
+  /** Rclone buffers a file and is silent while it sends it. It ends a stalled transfer itself. */
+  public static final Duration REMOTE_UPLOAD = Duration.ofDays(1);
+
   private final String name;
   private final String access;
   private final Nonce nonce;

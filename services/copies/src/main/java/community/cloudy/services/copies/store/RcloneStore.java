@@ -208,6 +208,7 @@ final class RcloneStore implements OwnStore.Place {
     HttpURLConnection call = call(exchange.method(), path);
     exchange.field("range").ifPresent(range -> call.setRequestProperty("Range", range));
     if (exchange.method().equals("POST")) {
+      call.setReadTimeout((int) OwnStore.REMOTE_UPLOAD.toMillis());
       call.setDoOutput(true);
       call.setFixedLengthStreamingMode(exchange.length());
       try (OutputStream out = call.getOutputStream()) {

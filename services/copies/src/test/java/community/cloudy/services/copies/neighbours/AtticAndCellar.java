@@ -223,4 +223,16 @@ abstract class AtticAndCellar {
       file.write(before ^ 1);
     }
   }
+
+  /** The store's own count includes uploads that are under way, which a cut loses. */
+  long storedBytes() throws IOException {
+    String guest = "attic-" + Wire.subject(store.lodgers().get(0).key());
+    Path data = folder.resolve("cellar/store").resolve(guest).resolve("data");
+    if (!Files.exists(data)) {
+      return 0;
+    }
+    try (Stream<Path> files = Files.walk(data)) {
+      return files.filter(Files::isRegularFile).mapToLong(it -> it.toFile().length()).sum();
+    }
+  }
 }

@@ -89,4 +89,14 @@ final class LedgerTest {
     assertThat(health.state()).isEqualTo(Health.State.FAILING);
     assertThat(health.evidence()).startsWith("mill got nothing").endsWith("no answer");
   }
+
+  @Test
+  void aFailedTransferIsAnIssueAtOnceDespiteAnEarlierCopy() {
+    Neighbour mill = visitedWeeksAgo("mill").with(Snapshot.NODE, new Copy("2", NOW, NOW, 1, 1));
+
+    assertThat(View.issues(Ledger.NONE.with(mill), NOW)).isEmpty();
+    assertThat(View.issues(Ledger.NONE.with(mill.problem("no answer", NOW)), NOW))
+        .map(it -> it.evidence().toString())
+        .containsExactly("mill does not get all copies: no answer");
+  }
 }

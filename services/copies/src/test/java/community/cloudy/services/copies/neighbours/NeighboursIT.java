@@ -214,7 +214,7 @@ final class NeighboursIT extends AtticAndCellar {
     FutureTask<String> copying = new FutureTask<>(() -> done(copies.now()));
     Thread caller = new Thread(copying);
     caller.start();
-    await().atMost(Duration.ofMinutes(1)).until(() -> store.lodgers().get(0).used() > 50 * MIB);
+    await().atMost(Duration.ofMinutes(1)).until(() -> storedBytes() > 50 * MIB);
     end.accept(caller, copying);
     caller.join();
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import community.cloudy.services.copies.http.Wire;
 import community.cloudy.services.spi.settings.Size;
 import java.io.IOException;
 import java.io.InputStream;
@@ -146,17 +145,5 @@ final class PiecesIT extends AtticAndCellar {
 
     assertThat(held("wiki").bytes()).isEqualTo(21 * MIB);
     assertThat(albums()).isZero();
-  }
-
-  /** The store's own count includes uploads that are under way, which a cut loses. */
-  private long storedBytes() throws IOException {
-    String guest = "attic-" + Wire.subject(store.lodgers().get(0).key());
-    Path data = folder.resolve("cellar/store").resolve(guest).resolve("data");
-    if (!Files.exists(data)) {
-      return 0;
-    }
-    try (Stream<Path> files = Files.walk(data)) {
-      return files.filter(Files::isRegularFile).mapToLong(it -> it.toFile().length()).sum();
-    }
   }
 }

@@ -36,7 +36,7 @@ final class ResticTest {
   @Test
   void aResticThatGivesUpOnSlowRequestsIsToldToWait() throws IOException {
     assertThat(arguments("  --stuck-request-timeout duration"))
-        .contains("--stuck-request-timeout=2h");
+        .contains("--stuck-request-timeout=24h");
   }
 
   @Test

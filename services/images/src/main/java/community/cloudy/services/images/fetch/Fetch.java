@@ -1,5 +1,6 @@
 package community.cloudy.services.images.fetch;
 
+import community.cloudy.base.Deadline;
 import community.cloudy.services.images.store.BlobStore;
 import community.cloudy.services.images.store.Digest;
 import community.cloudy.services.images.store.Ledger;
@@ -11,6 +12,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
@@ -40,6 +42,7 @@ final class Fetch {
   private final Set<String> givers = new HashSet<>();
   private final Set<String> liars = new HashSet<>();
   private boolean isHeld;
+  private long furthest;
 
   /**
    * Where it may come from.
@@ -81,10 +84,17 @@ final class Fetch {
       if (liars.contains(source.name)) {
         continue;
       }
+      long before = part.toFile().length();
       try {
         take(source, part);
       } catch (IOException e) {
-        reasons.put(source.name, String.valueOf(e.getMessage()));
+        boolean isFirst = reasons.put(source.name, String.valueOf(e.getMessage())) == null;
+        long here = part.toFile().length();
+        // After the others, a source goes on for as long as it gets further.
+        if (here > Math.max(before, furthest) + (isFirst ? 0 : BUFFER)) {
+          furthest = here;
+          left.addLast(source);
+        }
         continue;
       }
       if (digest.names(part)) {
@@ -148,6 +158,7 @@ final class Fetch {
     long most = size.orElse(incoming.total() >= 0 ? incoming.total() : Manifest.MOST);
     long done = incoming.start();
     Pulse pulse = new Pulse(done);
+    Deadline deadline = Deadline.ofTransfer(InstantSource.system());
     try (InputStream in = incoming.content()) {
       for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
         done += read;
@@ -159,7 +170,9 @@ final class Fetch {
           int unused = file.write(bytes);
         }
         transfer.grows(read);
-        if (source.node.isPresent()) {
+        deadline.moved(read);
+        int unusedMillis = deadline.leftMillis();
+        if (source.node.isPresent() && !reasons.containsKey(source.name)) {
           pulse.check(done);
         }
       }
@@ -172,7 +185,7 @@ final class Fetch {
     }
   }
 
-  /** Sees that a neighbour is no slower than is any help. */
+  /** Ends a slow neighbour's first attempt, because another source may be faster. */
   private static final class Pulse {
     private long looked = System.nanoTime();
     private long then;

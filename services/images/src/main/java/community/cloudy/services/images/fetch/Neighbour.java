@@ -1,5 +1,6 @@
 package community.cloudy.services.images.fetch;
 
+import community.cloudy.base.Deadline;
 import community.cloudy.services.images.store.Digest;
 import community.cloudy.services.spi.peer.PeerClient;
 import community.cloudy.services.spi.peer.PeerRequest;
@@ -26,8 +27,6 @@ public record Neighbour(String node, InetAddress address, int port) {
   public static final String HELD = "Cloudy-Held";
 
   static final Duration QUICK = Duration.ofSeconds(2);
-  // While the neighbour waits for the registry.
-  private static final Duration PATIENT = Duration.ofMinutes(1);
 
   /** Whether a neighbour has something. */
   enum Has {
@@ -75,7 +74,7 @@ public record Neighbour(String node, InetAddress address, int port) {
             client,
             PeerRequest.of("GET", wanted.path() + (fetch ? "?" + FETCH : ""))
                 .withFields(Incoming.range(from))
-                .withSilence(PATIENT)));
+                .withSilence(Deadline.STALL)));
   }
 
   private PeerResponse call(PeerClient client, PeerRequest request) throws IOException {

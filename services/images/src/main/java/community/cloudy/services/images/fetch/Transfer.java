@@ -1,5 +1,6 @@
 package community.cloudy.services.images.fetch;
 
+import community.cloudy.base.Deadline;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * might wait for each other. Thread-safe.
  */
 public final class Transfer {
-  private static final long STALLED_NANOS = TimeUnit.MINUTES.toNanos(2);
+  private static final long STALLED_NANOS = Deadline.STALL.toNanos();
 
   private final Wanted wanted;
   private final Path part;

@@ -1,5 +1,6 @@
 package community.cloudy.services.images.fetch;
 
+import community.cloudy.base.Deadline;
 import community.cloudy.services.images.settings.Registry;
 import community.cloudy.services.images.store.Digest;
 import java.io.IOException;
@@ -16,7 +17,7 @@ import java.util.function.LongSupplier;
 /** The way to the registries themselves, as anybody who has no name there. Thread-safe. */
 public final class Uplink {
   private static final int CONNECT_MILLIS = 5_000;
-  private static final int READ_MILLIS = 30_000;
+  private static final int READ_MILLIS = (int) Deadline.STALL.toMillis();
   private static final int REDIRECTS = 5;
   private static final long SILENCE_NANOS = 30_000_000_000L;
   private static final String MANIFESTS =

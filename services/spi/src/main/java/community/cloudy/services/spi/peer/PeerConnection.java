@@ -2,6 +2,7 @@ package community.cloudy.services.spi.peer;
 
 import community.cloudy.base.http.HttpConnection;
 import community.cloudy.base.http.HttpReply;
+import community.cloudy.services.spi.web.StallTimeout;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -21,12 +22,26 @@ public final class PeerConnection implements AutoCloseable {
   private final Socket tcp;
   private final Socket stream;
   private final HttpConnection http;
+  private Duration silence = Duration.ZERO;
+  private volatile int unread;
+  private volatile boolean isStalled;
 
   /** {@code stream} is {@code tcp} itself, or TLS over it. */
   PeerConnection(Socket tcp, Socket stream) throws IOException {
     this.tcp = tcp;
     this.stream = stream;
-    http = HttpConnection.over(stream);
+    StallTimeout writes = new StallTimeout(() -> silence, blocked -> closeUnlessReported());
+    http = new HttpConnection(stream.getInputStream(), writes.output(stream.getOutputStream()));
+  }
+
+  /** Large buffers block a writer for long, while the other node reports that it still reads. */
+  private void closeUnlessReported() throws IOException {
+    int before = unread;
+    unread = tcp.getInputStream().available();
+    if (unread == before) {
+      isStalled = true;
+      close();
+    }
   }
 
   static Socket dial(Optional<InetAddress> source, InetSocketAddress to, Duration timeout)
@@ -47,12 +62,18 @@ public final class PeerConnection implements AutoCloseable {
 
   HttpReply exchange(PeerRequest request, String module) throws IOException {
     tcp.setSoTimeout((int) request.silence().toMillis());
-    return http.exchange(
-        request.method(),
-        request.target(),
-        request.fieldsFor(module),
-        request.content(),
-        request.length());
+    silence = request.silence();
+    unread = 0;
+    try {
+      return http.exchange(
+          request.method(),
+          request.target(),
+          request.fieldsFor(module),
+          request.content(),
+          request.length());
+    } catch (IOException e) {
+      throw isStalled ? new SocketTimeoutException("Write timed out") : e;
+    }
   }
 
   /** An idle connection has nothing to read, not even its end. */

@@ -5,6 +5,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
+import java.util.function.LongConsumer;
 
 /** A node's copies at one place, opened. To be used by one thread. */
 public interface Copies extends Closeable {
@@ -26,4 +27,9 @@ public interface Copies extends Closeable {
 
   /** Returns what copies such a backup back into a repository here. */
   ResticBackups.Coming coming(Copy copy);
+
+  /**
+   * Tells {@code listener} from now on the size of each piece that is transferred, on any thread.
+   */
+  default void onMoved(LongConsumer listener) {}
 }

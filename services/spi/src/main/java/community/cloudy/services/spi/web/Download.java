@@ -1,6 +1,7 @@
 package community.cloudy.services.spi.web;
 
 import community.cloudy.base.BoundedInput;
+import community.cloudy.base.Deadline;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -59,7 +60,7 @@ public final class Download implements Closeable {
   private static HttpURLConnection ask(URI at, String version) throws IOException {
     HttpURLConnection connection = (HttpURLConnection) at.toURL().openConnection();
     connection.setConnectTimeout(MILLIS);
-    connection.setReadTimeout(MILLIS);
+    connection.setReadTimeout((int) Deadline.STALL.toMillis());
     connection.setInstanceFollowRedirects(false);
     if (!version.isEmpty()) {
       boolean isTag = version.startsWith("\"") || version.startsWith("W/");

@@ -69,9 +69,11 @@ public final class HttpDoor implements AutoCloseable {
   }
 
   HttpDoor(HttpHandler pages, Optional<SSLContext> tls, int atOnce, Duration stalled) {
+    // An interrupt closes the channel.
+    StallTimeout timeout = new StallTimeout(() -> stalled, Thread::interrupt);
     this.pages =
         exchange -> {
-          exchange.setStreams(null, new WriteTimeout(exchange.getResponseBody(), stalled));
+          exchange.setStreams(null, timeout.output(exchange.getResponseBody()));
           pages.handle(exchange);
         };
     this.tls = tls;

@@ -1,5 +1,6 @@
 package community.cloudy.services.spi.web;
 
+import community.cloudy.base.Deadline;
 import community.cloudy.base.Message;
 import community.cloudy.gossip.serf.DaemonThreads;
 import java.io.ByteArrayInputStream;
@@ -71,7 +72,7 @@ public final class Listener implements AutoCloseable {
    * @param tls with a certificate; empty for no TLS
    */
   public Listener(Handler handler, int atOnce, Optional<SSLContext> tls) {
-    this(handler, atOnce, tls, Duration.ofMinutes(2), Duration.ofMinutes(1));
+    this(handler, atOnce, tls, Deadline.STALL, Duration.ofMinutes(1));
   }
 
   Listener(

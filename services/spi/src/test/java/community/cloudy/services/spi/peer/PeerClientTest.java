@@ -14,6 +14,9 @@ import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.nio.charset.StandardCharsets;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.KeyStore;
@@ -171,5 +174,24 @@ final class PeerClientTest {
                     .call(cellar, endless.within(Duration.ofMillis(300)))
                     .transferTo(OutputStream.nullOutputStream()))
         .isInstanceOf(IOException.class);
+  }
+
+  @Test
+  @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+  void anUploadThatNobodyReadsIsGivenUp() throws IOException {
+    int size = 16 << 20;
+    PeerRequest upload =
+        PeerRequest.of("POST", "/").withContent(new byte[size]).withSilence(Duration.ofMillis(200));
+    try (ServerSocket server = new ServerSocket(0, 1, FREE.getAddress());
+        Socket here = new Socket(FREE.getAddress(), server.getLocalPort());
+        Socket there = server.accept();
+        PeerConnection connection = new PeerConnection(here, here)) {
+      there
+          .getOutputStream()
+          .write("HTTP/1.1 100 Continue\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+
+      assertThatThrownBy(() -> connection.exchange(upload, "test"))
+          .isInstanceOf(SocketTimeoutException.class);
+    }
   }
 }
