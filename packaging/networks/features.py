@@ -161,7 +161,7 @@ def second_neighbour(street: Street) -> None:
     # Only now: a node stays with the second tunnel if the first drops once, and earlier checks name the hub.
     for box in (it for it in street.homes if it.router):
         agree(box, street.hubs[1], "tunnel")
-        until(f"{box.name} has two tunnels", lambda: box.sh("pgrep -cx ssh") == "2\n")
+        until(f"{box.name} has two tunnels", lambda: box.sh("pgrep -cf '^/usr/bin/ssh .*:7946 '") == "2\n")
     reached(attic, "tunnel")
     first = next(it for it in street.hubs if it.name == attic.api("/v1/network").get("through"))
     first.cut_power()

@@ -14,9 +14,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -75,8 +79,9 @@ final class OpenSsh implements AutoCloseable {
       """;
 
   private final Path folder;
-  private volatile Optional<Process> process = Optional.empty();
-  private volatile String lastError = "";
+  private final Map<List<String>, Running> running = new ConcurrentHashMap<>();
+
+  private record Running(Process process, CompletableFuture<String> lastLine) {}
 
   OpenSsh(Path folder) {
     this.folder = folder.toAbsolutePath();
@@ -137,77 +142,99 @@ final class OpenSsh implements AutoCloseable {
             .collect(Collectors.joining(" "));
     String config =
         SERVER.formatted(folder, text(at), folder.toString().replace("%", "%%"), permitted, user());
-    start(
-        config, checkedKey(guestKey), SSHD, "-D", "-e", "-f", folder.resolve("config").toString());
+    runOnly(
+        config,
+        checkedKey(guestKey),
+        List.of(List.of(SSHD, "-D", "-e", "-f", folder.resolve("config").toString())));
   }
 
-  /** {@code forwards} has the local endpoint for each one at the neighbour. */
+  /**
+   * Keeps one TCP connection for each of {@code connections}, which has the local endpoint for each
+   * one at the neighbour. Those that are unchanged stay open.
+   */
   void connect(
       InetSocketAddress server,
       String user,
       String hostKey,
-      Map<InetSocketAddress, InetSocketAddress> forwards)
+      List<Map<InetSocketAddress, InetSocketAddress>> connections)
       throws IOException {
     if (!user.matches("[A-Za-z_][A-Za-z0-9_.-]{0,31}")) {
       throw new IllegalArgumentException("not the name of an account");
     }
-    StringBuilder config =
-        new StringBuilder(
-            CLIENT.formatted(server.getAddress().getHostAddress(), server.getPort(), user));
-    forwards.forEach(
-        (there, here) -> config.append("RemoteForward %s %s\n".formatted(text(there), text(here))));
-    start(
-        config.toString(),
+    runOnly(
+        CLIENT.formatted(server.getAddress().getHostAddress(), server.getPort(), user),
         "neighbour " + checkedKey(hostKey),
-        SSH,
-        "-N",
-        "-F",
-        "config",
-        "neighbour");
+        connections.stream().map(OpenSsh::clientCommand).toList());
+  }
+
+  private static List<String> clientCommand(Map<InetSocketAddress, InetSocketAddress> forwards) {
+    List<String> command = new ArrayList<>(List.of(SSH, "-N", "-F", "config"));
+    forwards.forEach((there, here) -> command.add("-R" + text(there) + ":" + text(here)));
+    command.add("neighbour");
+    return command;
   }
 
   private static String text(InetSocketAddress at) {
     return "[%s]:%d".formatted(at.getAddress().getHostAddress(), at.getPort());
   }
 
-  private void start(String config, String otherKey, String... command) throws IOException {
-    close();
+  private void runOnly(String config, String otherKey, List<List<String>> commands)
+      throws IOException {
+    running.keySet().stream().filter(it -> !commands.contains(it)).forEach(this::stop);
     Files.writeString(folder.resolve("config"), config);
     Files.writeString(folder.resolve("other"), otherKey + "\n");
+    for (List<String> command : commands) {
+      if (!running.containsKey(command)) {
+        start(command);
+      }
+    }
+  }
+
+  private void start(List<String> command) throws IOException {
     ProcessBuilder builder =
         new ProcessBuilder(
-            Stream.concat(Stream.of("setpriv", "--pdeathsig", "KILL"), Stream.of(command))
-                .toList());
+            Stream.concat(Stream.of("setpriv", "--pdeathsig", "KILL"), command.stream()).toList());
     builder.environment().clear();
     Process started = builder.directory(folder.toFile()).redirectErrorStream(true).start();
-    process = Optional.of(started);
+    CompletableFuture<String> lastLine = new CompletableFuture<>();
+    running.put(command, new Running(started, lastLine));
     DaemonThreads.start(
         "tunnel-log",
         () -> {
           try (BufferedReader output = started.inputReader(StandardCharsets.UTF_8)) {
-            output
-                .lines()
-                .filter(line -> !line.isBlank())
-                .forEach(line -> lastError = Printable.cut(Printable.of(line), 200));
+            lastLine.complete(
+                output.lines().reduce("", (last, line) -> line.isBlank() ? last : line));
           } catch (IOException | UncheckedIOException e) {
-            lastError = "stopped";
+            lastLine.complete("");
           }
         });
   }
 
   void requireRunning() throws IOException {
-    if (process.filter(Process::isAlive).isEmpty()) {
-      throw new IOException(
-          lastError.isBlank()
-              ? Message.of("tunnel-ssh-stopped").toString()
-              : "OpenSSH: " + lastError);
+    if (running.isEmpty()) {
+      throw new IOException("it was stopped");
+    }
+    for (Running one : running.values()) {
+      if (!one.process().isAlive()) {
+        // A session that outlives sshd keeps the output open.
+        String said = one.lastLine().completeOnTimeout("", 1, TimeUnit.SECONDS).join();
+        throw new IOException(
+            said.isEmpty()
+                ? Message.of("tunnel-ssh-stopped").toString()
+                : "OpenSSH: " + Printable.cut(Printable.of(said), 200));
+      }
     }
   }
 
   /** Ends it with its connections, which have sessions of their own. */
   @Override
   public void close() {
-    process
+    running.keySet().forEach(this::stop);
+  }
+
+  private void stop(List<String> command) {
+    Optional.ofNullable(running.remove(command))
+        .map(Running::process)
         .filter(Process::isAlive)
         .ifPresent(
             it -> {

@@ -25,6 +25,7 @@ import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -193,13 +194,20 @@ final class TunnelClient implements AutoCloseable {
             : setup.peers().locate(host, it -> it.address().equals(listen)).address();
     int first = greeting.path("port").asInt();
     Map<Integer, Integer> mapping = new TreeMap<>();
-    Map<InetSocketAddress, InetSocketAddress> forwards = new LinkedHashMap<>();
+    List<Map<InetSocketAddress, InetSocketAddress>> forwards = new ArrayList<>();
     for (int i = 0; i < ports.size(); i++) {
       mapping.put(ports.get(i), first + 1 + i);
+      // The peer port shares gossip's connection. A module's port has its own, so that no page
+      // waits behind a backup.
+      if (i != 1) {
+        forwards.add(new LinkedHashMap<>());
+      }
       // Not to loopback, whose callers some services trust.
-      forwards.put(
-          new InetSocketAddress(listen, first + 1 + i),
-          new InetSocketAddress(setup.gossip().local().getAddress(), ports.get(i)));
+      forwards
+          .get(forwards.size() - 1)
+          .put(
+              new InetSocketAddress(listen, first + 1 + i),
+              new InetSocketAddress(setup.gossip().local().getAddress(), ports.get(i)));
     }
     ssh.connect(
         new InetSocketAddress(neighbour, first),
