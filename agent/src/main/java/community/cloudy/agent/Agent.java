@@ -256,6 +256,7 @@ final class Agent implements AutoCloseable {
                 courier.send(
                     to, alert.forOwner(alerts.config().language(), DashboardUrl.forOwner(node))),
             api::problems,
+            community::listenAddress,
             state.file("alerts.json")));
     Notices notices = Notices.of(community, config.discovery(), clock);
     parts.add(notices.tidy());

@@ -269,8 +269,8 @@ final class OutagesIT {
     eventually(
         () -> {
           assertThat(checks("failing")).isEmpty();
-          assertThat(json(Files.exists(told) ? Files.readString(told) : "{}"))
-              .allMatch(JsonNode::isEmpty);
+          assertThat(json(Files.exists(told) ? Files.readString(told) : "{}").properties())
+              .allMatch(it -> it.getValue().isEmpty() || it.getKey().startsWith("address:"));
         });
   }
 }

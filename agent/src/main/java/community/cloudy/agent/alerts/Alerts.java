@@ -7,8 +7,11 @@ import community.cloudy.base.Message;
 import community.cloudy.base.state.StateFile;
 import community.cloudy.base.state.StateFormat;
 import community.cloudy.gossip.serf.DaemonThreads;
+import community.cloudy.gossip.serf.HostAddress;
 import community.cloudy.services.spi.json.Json;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.SocketException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,6 +19,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -41,7 +45,13 @@ public final class Alerts implements AutoCloseable {
   /** In the file, precedes the name of a check. Older releases take that for an unused address. */
   private static final String CHECK = "check:";
 
+  /** In the file, precedes a place, and holds the box's address as it was last told there. */
+  private static final String ADDRESS = "address:";
+
   private final String node;
+  private final Supplier<InetAddress> address;
+  private final Map<String, String> addressByPlace = new HashMap<>();
+  private String addressBefore = "";
   private final Supplier<List<URI>> to;
   private final Sender sender;
   private final Supplier<Observation> problems;
@@ -68,8 +78,10 @@ public final class Alerts implements AutoCloseable {
       Supplier<List<URI>> to,
       Sender sender,
       Supplier<Observation> problems,
+      Supplier<InetAddress> address,
       Path file) {
     this.node = node;
+    this.address = address;
     this.to = to;
     this.sender = sender;
     this.problems = problems;
@@ -83,6 +95,7 @@ public final class Alerts implements AutoCloseable {
    * Begins to look, whenever there is somebody to tell.
    *
    * @param problems runs the checks
+   * @param address the box's own
    * @param file what was told before
    */
   public static Alerts start(
@@ -90,8 +103,9 @@ public final class Alerts implements AutoCloseable {
       Supplier<List<URI>> to,
       Sender sender,
       Supplier<Observation> problems,
+      Supplier<InetAddress> address,
       Path file) {
-    Alerts alerts = new Alerts(node, to, sender, problems, file);
+    Alerts alerts = new Alerts(node, to, sender, problems, address, file);
 
     var unused =
         Recurring.begin(
@@ -104,6 +118,11 @@ public final class Alerts implements AutoCloseable {
     if (to.get().isEmpty()) {
       return;
     }
+    InetAddress own = address.get();
+    if (!own.isLoopbackAddress()) {
+      to.get().forEach(place -> tellAddress(place, own.getHostAddress()));
+    }
+    addressBefore = own.getHostAddress();
     Observation seen = problems.get();
     Map<String, Message> now = new HashMap<>();
     Map<String, Outcome> outcomes = new HashMap<>();
@@ -124,6 +143,33 @@ public final class Alerts implements AutoCloseable {
     to.get().forEach(place -> tell(place, now, outcomes));
     before = now;
     outcomesBefore = outcomes;
+  }
+
+  /** Tells once of each address that has replaced another. The sender adds the new link. */
+  private void tellAddress(URI place, String now) {
+    String known = addressByPlace.getOrDefault(place.toString(), "");
+    // IPv6 often comes before the lease.
+    boolean awaitsLease = now.contains(":") && known.contains(".");
+    if (now.equals(known) || awaitsLease || isStillHere(known)) {
+      return;
+    }
+
+    Message text = Message.of("box-address-changed", known, now);
+    Alert alert =
+        new Alert(
+            node, new TreeMap<>(Map.of("box-address", text)), new TreeSet<>(), new TreeSet<>());
+    if (known.isEmpty() || (now.equals(addressBefore) && isSent(place, alert))) {
+      addressByPlace.put(place.toString(), now);
+      write();
+    }
+  }
+
+  private static boolean isStillHere(String known) {
+    try {
+      return HostAddress.all().stream().anyMatch(it -> it.address().getHostAddress().equals(known));
+    } catch (SocketException e) {
+      return false;
+    }
   }
 
   private void tell(URI place, Map<String, Message> now, Map<String, Outcome> outcomes) {
@@ -194,6 +240,8 @@ public final class Alerts implements AutoCloseable {
       place.getValue().forEach(name -> names.add(name.asText()));
       if (place.getKey().startsWith(CHECK)) {
         names.forEach(name -> checkBySubject.put(name, place.getKey().substring(CHECK.length())));
+      } else if (place.getKey().startsWith(ADDRESS)) {
+        names.forEach(it -> addressByPlace.put(place.getKey().substring(ADDRESS.length()), it));
       } else {
         told.put(place.getKey(), names);
       }
@@ -203,6 +251,8 @@ public final class Alerts implements AutoCloseable {
   private void write() {
     ObjectNode json = Json.object();
     for (URI place : to.get()) {
+      Optional.ofNullable(addressByPlace.get(place.toString()))
+          .ifPresent(it -> json.putArray(ADDRESS + place).add(it));
       told.getOrDefault(place.toString(), Set.of()).stream()
           .sorted()
           .forEach(json.withArrayProperty(place.toString())::add);

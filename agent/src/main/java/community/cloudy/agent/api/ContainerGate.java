@@ -8,15 +8,12 @@ import java.net.InetAddress;
 import java.net.SocketException;
 import java.util.List;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 
 /**
  * Refuses callers who sit in a container on this machine: an app must not manage the node that runs
  * it. Docker gives its bridges known names; virtual machines may call.
  */
 final class ContainerGate {
-  private static final Pattern BRIDGE =
-      Pattern.compile("docker[0-9]+|docker_gwbridge|br-[0-9a-f]{12}");
 
   private final Supplier<List<HostAddress>> addresses;
 
@@ -44,7 +41,7 @@ final class ContainerGate {
       return;
     }
     if (addresses.get().stream()
-        .anyMatch(own -> BRIDGE.matcher(own.link()).matches() && own.isNextTo(caller))) {
+        .anyMatch(own -> HostAddress.isDockerBridge(own.link()) && own.isNextTo(caller))) {
       throw new ApiException(ProblemCode.FORBIDDEN, Message.of("api-closed-to-containers"));
     }
   }

@@ -184,14 +184,17 @@ public final class SerfCommunity implements Community {
       return gossip.bind();
     }
     try {
+      List<HostAddress> all = HostAddress.all();
       Set<Boolean> isIpv6 =
-          HostAddress.all().stream()
+          all.stream()
               .filter(
                   it -> it.use() == HostAddress.Use.OTHERS || it.use() == HostAddress.Use.TUNNEL)
               .map(it -> it.address() instanceof Inet6Address)
               .collect(Collectors.toSet());
       boolean needsKey = !gossip.keys().isEmpty() && gossip.verifyIncoming();
-      return isIpv6.contains(true) && (needsKey || !isIpv6.contains(false))
+      // Loopback counts, because the other addresses may come after the start.
+      boolean supportsIpv6 = all.stream().anyMatch(it -> it.address() instanceof Inet6Address);
+      return (needsKey ? supportsIpv6 : isIpv6.equals(Set.of(true)))
           ? new HostPort("::", gossip.bind().port())
           : gossip.bind();
     } catch (SocketException e) {

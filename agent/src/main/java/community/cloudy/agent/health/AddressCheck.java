@@ -21,7 +21,7 @@ public record AddressCheck(Community community, GossipConfig config) {
               isGone(own.address()) ? Diagnosis.ADDRESS_GONE : Diagnosis.ADDRESS_CONFIGURED;
           case MEMBERS -> Diagnosis.ADDRESS_MEMBERS;
           case DEFAULT_ROUTE -> Diagnosis.ADDRESS_ROUTE;
-          case LEFT_OVER -> Diagnosis.ADDRESS_GUESSED;
+          case LEFT_OVER -> own.isMissing() ? Diagnosis.ADDRESS_MISSING : Diagnosis.ADDRESS_GUESSED;
         };
     return new Finding("address", diagnosis, seen);
   }

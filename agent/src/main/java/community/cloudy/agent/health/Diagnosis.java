@@ -84,6 +84,8 @@ public enum Diagnosis {
       Message.of(
           "doctor-release-tried", "node", "newer", "version", "well", "week", "failed", "newer")),
   ADDRESS_CONFIGURED(State.OK, Message.of("doctor-address-configured", "address")),
+  ADDRESS_MISSING(
+      State.FAILING, Message.of("doctor-address-missing"), Message.of("doctor-network-down-fix")),
   ADDRESS_GONE(
       State.FAILING,
       Message.of("doctor-address-gone", "address"),

@@ -108,7 +108,8 @@ public final class Doctor {
     }
     Finding gossip = gossip();
     boolean isMissed =
-        gossip.is(Diagnosis.GOSSIP_SILENT)
+        node.community().ownAddress().isMissing()
+            || gossip.is(Diagnosis.GOSSIP_SILENT)
             || (gossip.is(Diagnosis.GOSSIP_ALONE)
                 && !node.community().ownAddress().address().isLoopbackAddress());
     return isMissed

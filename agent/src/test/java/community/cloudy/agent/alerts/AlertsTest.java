@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import community.cloudy.base.Message;
 import community.cloudy.containers.apps.Language;
+import community.cloudy.settings.Hosts;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -29,6 +30,7 @@ final class AlertsTest {
   private final List<URI> cut = new ArrayList<>();
   private final Map<String, Outcome> outcomeByCheck = new TreeMap<>();
   private Alerts alerts;
+  private String address = "203.0.113.7";
 
   @BeforeEach
   void start() {
@@ -38,6 +40,7 @@ final class AlertsTest {
             () -> List.of(ANA, CHAT),
             this::send,
             this::observe,
+            () -> Hosts.address(address),
             folder.resolve("alerts.json"));
   }
 
@@ -185,5 +188,25 @@ final class AlertsTest {
             "Dispositiu mast",
             "no respon. En depenen: a, b, c i 9 més.",
             "El senyal de wlan0 de mast");
+  }
+
+  @Test
+  void tellsOnceOfEachNewAddressThatLastsAlsoAfterARestart() {
+    assertThat(look(3)).isEmpty();
+    for (String lease : List.of("203.0.113.8", "203.0.113.9")) {
+      start();
+      for (String early : List.of("127.255.255.254", "2001:db8::1")) {
+        address = early;
+        assertThat(look(5)).isEmpty();
+      }
+      address = "203.0.113.99";
+      assertThat(look(1)).isEmpty();
+      address = lease;
+      cut.add(CHAT);
+      assertThat(look(5)).containsExactly("mailto attic: box-address");
+      start();
+      cut.clear();
+      assertThat(look(5)).containsExactly("https attic: box-address");
+    }
   }
 }

@@ -26,6 +26,7 @@ final class ContainerGateTest {
   @ParameterizedTest
   @CsvSource({
     "docker0, 172.17.0.1, 16, 172.17.3.4",
+    "clt-0, 172.31.240.1, 26, 172.31.240.2",
     "br-0123456789ab, 172.20.0.1, 20, 172.20.15.255",
     "docker_gwbridge, fd00:1::1, 64, fd00:1::2"
   })

@@ -5,6 +5,7 @@ import community.cloudy.containers.data.UnnamedVolumes;
 import community.cloudy.containers.policy.Quantity;
 import community.cloudy.containers.policy.Refusal;
 import community.cloudy.containers.policy.Yaml;
+import community.cloudy.gossip.serf.HostAddress;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -33,7 +34,7 @@ public record TenantPolicy(Tenant tenant, String stack, Yaml.Fields model) {
   static final int SLOTS = 3000;
 
   /** The root service's firewall knows tenants' bridges by this prefix. */
-  static final String BRIDGE = "clt-";
+  static final String BRIDGE = HostAddress.TENANT_BRIDGE;
 
   static final String BRIDGE_NAME = "com.docker.network.bridge.name";
 

@@ -31,6 +31,10 @@ final class AddressWatch {
   private final Scheduler scheduler;
   private final Cluster cluster;
   private List<HostAddress> seen = List.of();
+
+  /** The members that were last seen alive, or else those known at the start. */
+  private List<Endpoint> known = List.of();
+
   private int looks;
   private volatile OwnAddress own;
   private volatile Optional<InetSocketAddress> outside;
@@ -75,7 +79,8 @@ final class AddressWatch {
   }
 
   /** Begins to look. An address that the configuration names stays, but may be a router's. */
-  void start(InetAddress bound) {
+  void start(InetAddress bound, List<Endpoint> expected) {
+    known = expected;
     if (own.reason() != OwnAddress.Reason.CONFIGURED) {
       scheduler.schedule(LOOK, this::look);
     } else if (mayBeRouter(own.address(), bound)) {
@@ -116,8 +121,13 @@ final class AddressWatch {
     try {
       List<HostAddress> all = HostAddress.all();
       if (!all.equals(seen) || ++looks % LOOKS_A_MINUTE == 0) {
+        List<Endpoint> alive = members();
+        known = alive.isEmpty() ? known : alive;
+        // A mesh that is down takes its routes along, which is no reason to move.
+        if (!all.equals(seen) || !alive.isEmpty()) {
+          choose(all, known, Optional.of(own.address())).ifPresent(this::move);
+        }
         seen = all;
-        choose(all, members(), Optional.of(own.address())).ifPresent(this::move);
       }
     } catch (SocketException e) {
       LOG.warn("could not list the network interfaces reason={}", e.getMessage());

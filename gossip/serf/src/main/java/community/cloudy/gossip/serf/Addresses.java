@@ -86,10 +86,9 @@ final class Addresses {
    * Returns the address to tell others: the one the configuration names, or the best of the host.
    *
    * @param bound where the node listens
-   * @param previous where members were before a restart
-   * @throws SerfException if it listens on all interfaces and none has a usable address
+   * @param known where members are expected
    */
-  static OwnAddress own(SerfConfig config, InetAddress bound, List<Endpoint> previous) {
+  static OwnAddress own(SerfConfig config, InetAddress bound, List<Endpoint> known) {
     if (config.advertise().isPresent()) {
       InetAddress told = resolve(config.advertise().orElseThrow(), 0).getAddress();
       return new OwnAddress(told, "", OwnAddress.Reason.CONFIGURED);
@@ -97,22 +96,20 @@ final class Addresses {
     if (!bound.isAnyLocalAddress()) {
       return new OwnAddress(bound, "", OwnAddress.Reason.CONFIGURED);
     }
+    try {
+      return AddressWatch.choose(HostAddress.all(), known, Optional.empty())
+          .orElse(OwnAddress.MISSING);
+    } catch (SocketException e) {
+      // Java also throws if no interface has an address.
+      return OwnAddress.MISSING;
+    }
+  }
+
+  /** Returns where members were before a restart, and those to join. */
+  static List<Endpoint> known(SerfConfig config, List<Endpoint> previous) {
     List<Endpoint> others = new ArrayList<>(previous);
     config.join().forEach(text -> literal(text).ifPresent(others::add));
-    try {
-      return AddressWatch.choose(HostAddress.all(), others, Optional.empty())
-          .orElseThrow(
-              () ->
-                  new SerfException(
-                      SerfException.Code.BIND,
-                      "Could not find an address to advertise: no interface has one that others"
-                          + " can use. Set gossip.advertise."));
-    } catch (SocketException e) {
-      throw new SerfException(
-          SerfException.Code.BIND,
-          "Could not list the network interfaces: " + e.getMessage() + ". Set gossip.advertise.",
-          e);
-    }
+    return others;
   }
 
   /** Returns the port to tell others, for a node that listens on {@code bound}. */

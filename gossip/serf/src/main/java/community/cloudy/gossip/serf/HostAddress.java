@@ -23,9 +23,16 @@ import java.util.regex.Pattern;
  * @param outward whether the default route leaves by its link
  */
 public record HostAddress(String link, InetAddress address, int prefix, Use use, boolean outward) {
+  /** What the names of the bridges of tenants' networks begin with. */
+  public static final String TENANT_BRIDGE = "clt-";
+
   /** Docker names its bridges after networks; OpenWrt's br-lan is a bridge of cards. */
+  private static final Pattern DOCKER =
+      Pattern.compile("docker[0-9]+|docker_gwbridge|br-[0-9a-f]{12}|" + TENANT_BRIDGE + ".+");
+
   private static final Pattern CONTAINERS =
-      Pattern.compile("(docker|veth|br-[0-9a-f]{12}|virbr|lxcbr|lxdbr|podman|cni|flannel|cali).*");
+      Pattern.compile(
+          DOCKER.pattern() + "|(docker|veth|virbr|lxcbr|lxdbr|podman|cni|flannel|cali).*");
 
   private static final Pattern TUNNELS = Pattern.compile("(tun|tap|wg|ppp|tailscale|zt|tinc).*");
   private static final Path ROUTES = Path.of("/proc/net/route");
@@ -96,6 +103,13 @@ public record HostAddress(String link, InetAddress address, int prefix, Use use,
   /** Tells whether a link called {@code name} only leads to containers of this host. */
   public static boolean isForContainers(String name) {
     return CONTAINERS.matcher(name).matches();
+  }
+
+  /**
+   * Tells whether such a link is a bridge of Docker, and not of virtual machines or another engine.
+   */
+  public static boolean isDockerBridge(String name) {
+    return DOCKER.matcher(name).matches();
   }
 
   static Use use(String link, InetAddress address) {

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * The address at which a node says that it is, and why that one.
@@ -15,6 +16,18 @@ import java.util.Optional;
  * @param reason why it was chosen
  */
 public record OwnAddress(InetAddress address, String link, Reason reason) {
+  /**
+   * Stands in until the host has an address. It is not 127.0.0.1, which people write for what must
+   * stay on loopback after the node has moved.
+   */
+  static final OwnAddress MISSING =
+      new OwnAddress(Addresses.resolve("127.255.255.254", 0).getAddress(), "", Reason.LEFT_OVER);
+
+  /** Tells whether the host has had no address since the start, so that the node is on loopback. */
+  public boolean isMissing() {
+    return equals(MISSING);
+  }
+
   /** Why an address was chosen. */
   public enum Reason {
     /** The configuration names it. */
@@ -36,12 +49,14 @@ public record OwnAddress(InetAddress address, String link, Reason reason) {
    */
   static Optional<OwnAddress> choose(
       List<HostAddress> all, List<InetAddress> sources, Optional<InetAddress> present) {
+    Predicate<HostAddress> isPresent = a -> present.equals(Optional.of(a.address()));
     Comparator<HostAddress> best =
         Comparator.<HostAddress>comparingInt(a -> -Collections.frequency(sources, a.address()))
             .thenComparing(a -> a.use() == HostAddress.Use.TUNNEL)
-            .thenComparing(a -> !present.equals(Optional.of(a.address())))
+            .thenComparing(a -> !(isPresent.test(a) && sources.contains(a.address())))
             .thenComparing(a -> !a.outward())
-            .thenComparingInt(OwnAddress::rank);
+            .thenComparingInt(OwnAddress::rank)
+            .thenComparing(a -> !isPresent.test(a));
     return all.stream()
         .filter(a -> a.use() == HostAddress.Use.OTHERS || a.use() == HostAddress.Use.TUNNEL)
         .min(best)

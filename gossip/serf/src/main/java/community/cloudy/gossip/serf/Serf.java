@@ -139,7 +139,8 @@ public final class Serf implements AutoCloseable {
       Optional<Memory> memory = config.snapshot().map(file -> Memory.open(file, name));
       List<Endpoint> previous = memory.map(Memory::previous).orElse(List.of());
       InetSocketAddress bound = transport.localAddress();
-      OwnAddress own = Addresses.own(config, bound.getAddress(), previous);
+      List<Endpoint> known = Addresses.known(config, previous);
+      OwnAddress own = Addresses.own(config, bound.getAddress(), known);
       int port = Addresses.port(config, bound.getPort());
       Optional<InetSocketAddress> announced = outside.apply(own.address());
       Swim.Parts parts =
@@ -178,7 +179,7 @@ public final class Serf implements AutoCloseable {
             inbound.connect(plain.before(cluster.inbound()));
             cluster.start(tags, memory.map(Memory::clocks).orElse(Clocks.Times.NONE), previous);
             memory.ifPresent(open -> open.watch(loop, cluster));
-            watch.start(bound.getAddress());
+            watch.start(bound.getAddress(), known);
             return true;
           });
       return serf;

@@ -6,6 +6,7 @@ import community.cloudy.gossip.serf.HostAddress.Use;
 import community.cloudy.gossip.serf.OwnAddress.Reason;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -58,6 +59,7 @@ class OwnAddressTest {
     "br-lan, 192.168.1.10, OTHERS",
     "br-0123456789ab, 172.18.0.1, CONTAINERS",
     "docker0, 172.17.0.1, CONTAINERS",
+    "clt-0, 172.31.240.1, CONTAINERS",
     "virbr0, 192.168.122.1, CONTAINERS",
     "tun0, 10.8.0.1, TUNNEL",
     "wg0, 10.8.0.1, TUNNEL",
@@ -93,7 +95,8 @@ class OwnAddressTest {
   @Test
   void staysWhereAnotherIsNoBetter() {
     List<HostAddress> all = List.of(LAN, MESH);
-    assertThat(chosen(all, Optional.of(MESH))).contains(because(MESH, Reason.LEFT_OVER));
+    assertThat(chosen(List.of(on("eth0", "192.168.1.10", false), MESH), Optional.of(MESH)))
+        .contains(because(MESH, Reason.LEFT_OVER));
     assertThat(chosen(all, Optional.of(MESH), LAN, MESH)).contains(because(MESH, Reason.MEMBERS));
     assertThat(chosen(all, Optional.of(MESH), LAN)).contains(because(LAN, Reason.MEMBERS));
   }
@@ -109,5 +112,35 @@ class OwnAddressTest {
   void prefersIpv4ForThereAreOldNodes() {
     assertThat(choose(List.of(SIX, LAN))).isEqualTo(because(LAN, Reason.DEFAULT_ROUTE));
     assertThat(choose(List.of(SIX))).isEqualTo(because(SIX, Reason.DEFAULT_ROUTE));
+  }
+
+  @Test
+  void everyOrderOfEventsAtBootEndsAtTheLease() {
+    HostAddress tenants = on("clt-0", "172.31.240.1", false);
+    HostAddress formerLease = on("eth0", "192.168.1.50", true);
+    List<HostAddress> events = List.of(tenants, BRIDGE, SIX, MESH, TUNNEL, formerLease, LAN);
+    for (List<HostAddress> order : orders(events).toList()) {
+      List<HostAddress> all = new ArrayList<>(List.of(LOOPBACK));
+      Optional<InetAddress> present = Optional.empty();
+      for (HostAddress next : order) {
+        all.add(next);
+        if (all.contains(LAN)) {
+          all.remove(formerLease);
+        }
+        present = OwnAddress.choose(all, List.of(), present).map(OwnAddress::address);
+        assertThat(present).isNotIn(Optional.of(tenants.address()), Optional.of(BRIDGE.address()));
+      }
+      assertThat(present).as("%s", order).contains(LAN.address());
+    }
+  }
+
+  private static Stream<List<HostAddress>> orders(List<HostAddress> all) {
+    return all.isEmpty()
+        ? Stream.of(all)
+        : all.stream()
+            .flatMap(
+                first ->
+                    orders(all.stream().filter(it -> !it.equals(first)).toList())
+                        .map(rest -> Stream.concat(Stream.of(first), rest.stream()).toList()));
   }
 }

@@ -1,5 +1,6 @@
 package community.cloudy.services.images.door;
 
+import community.cloudy.gossip.serf.HostAddress;
 import community.cloudy.services.images.fetch.Fetcher;
 import community.cloudy.services.images.fetch.Transfer;
 import community.cloudy.services.images.fetch.Wanted;
@@ -20,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,7 +33,6 @@ public final class LibraryDoor implements Listener.Handler {
   private static final Logger log = LoggerFactory.getLogger(LibraryDoor.class);
   private static final String PATH = "/library/";
   private static final String STATE = "state";
-  private static final Pattern BRIDGE = Pattern.compile("docker[0-9]+|br-[0-9a-f]{12}");
 
   private final Function<String, Optional<Registry>> sites;
   private final Function<Wanted, Optional<Digest>> hashes;
@@ -102,11 +101,12 @@ public final class LibraryDoor implements Listener.Handler {
         .orElseGet(() -> "coming: %d of %d bytes".formatted(transfer.done(), transfer.total()));
   }
 
-  /** Tells whether somebody is on this machine, or in one of its containers. */
+  /** Tells whether somebody is on this machine, or in one of its owner's containers. */
   private static boolean isHere(InetAddress address) throws SocketException {
     return address.isLoopbackAddress()
         || NetworkInterface.networkInterfaces()
-            .filter(one -> BRIDGE.matcher(one.getName()).matches())
+            .filter(one -> HostAddress.isDockerBridge(one.getName()))
+            .filter(one -> !one.getName().startsWith(HostAddress.TENANT_BRIDGE))
             .flatMap(one -> one.getInterfaceAddresses().stream())
             .map(one -> new Network(one.getAddress(), one.getNetworkPrefixLength()))
             .anyMatch(network -> network.holds(address));
