@@ -254,6 +254,7 @@ interface Pin {
   node: string;
   key_fingerprint: string;
   claimed_fingerprint?: string;
+  agreements: string[];
 }
 
 /** Nodes that another key claims to be, which is so after a new installation. */
@@ -264,6 +265,9 @@ function useKeys(again: () => Promise<void>): Line[] {
     if (await ask(t.newKey(pin.node), t.newKeyHow, t.allow)) {
       const key_fingerprint = pin.claimed_fingerprint;
       await call('POST', '/v1/trust', { node: pin.node, key_fingerprint });
+      if (pin.agreements.length > 0 && (await ask(t.oldKey, t.oldKeyHow, t.oldKeyEnd))) {
+        await call('POST', '/v1/agreements/end', { node: pin.key_fingerprint });
+      }
       await again().then(live.reload);
     }
   };

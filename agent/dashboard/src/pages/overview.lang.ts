@@ -29,6 +29,9 @@ export const overview = texts(
     newKey: (node: string) => `${node} has a new key`,
     newKeyHow:
       'Its services are hidden until you allow the key. Do so only if the node was reinstalled.',
+    oldKey: 'End the agreements with its old key?',
+    oldKeyHow: 'Keep them if its owner still needs to restore a backup.',
+    oldKeyEnd: 'End',
     allow: 'Allow',
     appsNone: 'No apps yet',
     appsNoneHow: 'Install photos, files, a wiki or a chat from the app store in a few minutes.',
@@ -98,6 +101,9 @@ export const overview = texts(
     newKey: (node) => `${node} té una clau nova`,
     newKeyHow:
       'Els seus serveis s’amaguen fins que permeteu la clau. Feu-ho només si el node s’ha reinstal·lat.',
+    oldKey: 'Voleu acabar els acords amb la clau antiga?',
+    oldKeyHow: 'Manteniu-los si el propietari encara ha de restaurar una còpia.',
+    oldKeyEnd: 'Acaba',
     allow: 'Permet',
     appsNone: 'Encara no hi ha aplicacions',
     appsNoneHow:
@@ -172,6 +178,9 @@ export const overview = texts(
     newKey: (node) => `${node} tiene una clave nueva`,
     newKeyHow:
       'Sus servicios se ocultan hasta que permita la clave. Hágalo solo si el nodo se ha reinstalado.',
+    oldKey: '¿Terminar los acuerdos con su clave antigua?',
+    oldKeyHow: 'Manténgalos si su propietario aún debe restaurar una copia.',
+    oldKeyEnd: 'Terminar',
     allow: 'Permitir',
     appsNone: 'Todavía no hay aplicaciones',
     appsNoneHow:

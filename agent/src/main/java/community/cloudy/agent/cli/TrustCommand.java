@@ -3,6 +3,7 @@ package community.cloudy.agent.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import community.cloudy.services.spi.cli.Table;
 import community.cloudy.services.spi.json.Json;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -46,10 +47,31 @@ final class TrustCommand implements Runnable {
               paramLabel = "FINGERPRINT",
               description = "The key's fingerprint, 64 hexadecimal digits.")
           String fingerprint) {
+    String offer =
+        cloudy
+            .client()
+            .get(PATH)
+            .path("nodes")
+            .valueStream()
+            .filter(it -> it.path("node").asText().equals(node) && !it.path("agreements").isEmpty())
+            .map(TrustCommand::offerToEnd)
+            .collect(Collectors.joining());
     JsonNode answer =
         cloudy
             .client()
             .post(PATH, Json.object().put("node", node).put("key_fingerprint", fingerprint));
-    cloudy.print(answer, "The name " + node + " now belongs to the key " + fingerprint + ".");
+    cloudy.print(
+        answer, "The name " + node + " now belongs to the key " + fingerprint + "." + offer);
+  }
+
+  private static String offerToEnd(JsonNode former) {
+    return " Its old key still has agreements (%s). Unless its owner needs them for a restore, end them: cloudy agreements end %s"
+        .formatted(
+            former
+                .path("agreements")
+                .valueStream()
+                .map(JsonNode::asText)
+                .collect(Collectors.joining(", ")),
+            former.path("key_fingerprint").asText());
   }
 }

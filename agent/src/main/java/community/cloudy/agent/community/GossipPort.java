@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -28,17 +29,22 @@ public final class GossipPort {
 
   private final Serf serf;
   private final Path file;
+  private final AtomicBoolean hasYielded = new AtomicBoolean();
 
   GossipPort(Serf serf, Path file) {
     this.serf = serf;
     this.file = file;
   }
 
-  /** Returns what was announced last, if the host still has the address that it had then. */
-  static Optional<InetSocketAddress> saved(Path file, InetAddress own) {
+  /**
+   * Returns what was announced last, if the host still has the address that it had then. A tunnel,
+   * which has another port, does not depend on that.
+   */
+  static Optional<InetSocketAddress> saved(Path file, InetAddress own, int port) {
     try {
       String[] words = Files.exists(file) ? Files.readString(file).split(" ", -1) : new String[0];
-      return words.length == 3 && words[0].equals(own.getHostAddress())
+      return words.length == 3
+              && (words[0].equals(own.getHostAddress()) || Integer.parseInt(words[2]) != port)
           ? Optional.of(new InetSocketAddress(Hosts.address(words[1]), Integer.parseInt(words[2])))
           : Optional.empty();
     } catch (IOException | IllegalArgumentException e) {
@@ -77,6 +83,13 @@ public final class GossipPort {
       SafeFile.write(file, text.getBytes(StandardCharsets.UTF_8), "rw-------");
     } catch (IOException e) {
       log.warn("Could not save the announced address reason={}", e.getMessage());
+    }
+  }
+
+  /** Keeps this node out of gossip while another box runs as it. */
+  public void yieldName(boolean now) {
+    if (hasYielded.getAndSet(now) != now) {
+      serf.yieldName(now);
     }
   }
 

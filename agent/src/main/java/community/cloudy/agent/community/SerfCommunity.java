@@ -90,7 +90,7 @@ public final class SerfCommunity implements Community {
             own ->
                 gossip.advertise().isPresent()
                     ? Optional.empty()
-                    : GossipPort.saved(announced, own));
+                    : GossipPort.saved(announced, own, gossip.bind().port()));
     try {
       SerfCommunity community =
           start(serf, queries, gossip, discovery, new OtherNetworks(lists), news, left);

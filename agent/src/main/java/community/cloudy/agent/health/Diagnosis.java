@@ -122,6 +122,14 @@ public enum Diagnosis {
       State.WARNING,
       Message.of("doctor-catalogue-full", "distant"),
       Message.of("doctor-catalogue-full-fix")),
+  KEY_UNACCEPTED(
+      State.WARNING,
+      Message.of("doctor-key-unaccepted"),
+      Message.of("doctor-key-unaccepted-fix", "node", "fingerprint")),
+  KEY_REPLACED(
+      State.UNKNOWN,
+      Message.of("doctor-key-replaced"),
+      Message.of("doctor-key-unaccepted-fix", "node", "fingerprint")),
   KEY_CLAIMED(
       State.WARNING,
       Message.of("doctor-key-claimed", "node"),

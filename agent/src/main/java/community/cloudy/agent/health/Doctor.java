@@ -21,6 +21,7 @@ import community.cloudy.auth.Lockouts;
 import community.cloudy.base.Message;
 import community.cloudy.base.Printable;
 import community.cloudy.containers.stacks.Compose;
+import community.cloudy.gossip.discovery.Discovery;
 import community.cloudy.gossip.serf.Member;
 import community.cloudy.gossip.serf.MemberStatus;
 import community.cloudy.gossip.serf.transport.Endpoint;
@@ -142,17 +143,26 @@ public final class Doctor {
 
   private List<Finding> community() {
     List<Finding> found = new ArrayList<>();
-    found.add(gossip().needing(List.of("address")));
+    found.add(gossip().needing(List.of("address", "node")));
     catalogue().ifPresent(found::add);
     found.add(address.look());
     node.community().services().pins().stream()
         .filter(pin -> pin.claimed().isPresent())
-        .map(pin -> Printable.of(pin.node()))
-        .forEach(
-            name ->
-                found.add(
-                    new Finding("gossip " + name, Diagnosis.KEY_CLAIMED, Map.of("node", name))));
+        .forEach(pin -> found.add(claimed(pin)));
     return found;
+  }
+
+  private Finding claimed(Discovery.Pin pin) {
+    String name = Printable.of(pin.node());
+    if (!pin.node().equals(node.community().localMember().name())) {
+      return new Finding("gossip " + name, Diagnosis.KEY_CLAIMED, Map.of("node", name));
+    }
+    // Neighbours check the ports only for a key that they accept.
+    boolean isAccepted = node.peers().status().way() != NetworkStatus.Way.UNKNOWN;
+    return new Finding(
+        "gossip " + name,
+        isAccepted ? Diagnosis.KEY_REPLACED : Diagnosis.KEY_UNACCEPTED,
+        Map.of("node", name, "fingerprint", pin.key().fingerprint()));
   }
 
   private List<Finding> apps() {

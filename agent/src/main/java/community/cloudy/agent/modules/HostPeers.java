@@ -48,6 +48,7 @@ public final class HostPeers implements Peers {
   private final Map<String, NodeAddress> worked = new ConcurrentHashMap<>();
 
   private volatile boolean isReached;
+  private volatile boolean isUnreachable;
   private @Nullable PeerTls tls;
 
   private volatile Optional<InetSocketAddress> ownPort = Optional.empty();
@@ -77,6 +78,16 @@ public final class HostPeers implements Peers {
   /** Notes whether neighbours are known to reach this node's peer port. */
   public void reached(boolean now) {
     isReached = now;
+  }
+
+  /** Notes whether neighbours reach this node neither directly nor through a tunnel. */
+  public void unreachable(boolean now) {
+    isUnreachable = now;
+  }
+
+  @Override
+  public boolean isUnreachable() {
+    return isUnreachable;
   }
 
   @Override

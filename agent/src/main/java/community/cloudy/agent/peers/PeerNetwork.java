@@ -46,6 +46,7 @@ final class PeerNetwork implements AutoCloseable {
   private final GossipRedirects redirects;
   private final AgreementExchange exchange;
   private final Reachability reachability;
+  private final CloneCheck clones;
   private final TunnelHost host;
   private final Tunnels tunnels;
   private final PeerServer server;
@@ -92,7 +93,8 @@ final class PeerNetwork implements AutoCloseable {
                 node.clock()),
             router,
             fixed);
-    host = new TunnelHost(modules.agreements(), gossip, node.folder());
+    clones = new CloneCheck(community, gossip, calls);
+    host = new TunnelHost(modules.agreements(), modules.peers(), gossip, node.folder());
     tunnels =
         new Tunnels(
             new TunnelClient.Setup(
@@ -104,6 +106,8 @@ final class PeerNetwork implements AutoCloseable {
             Map.of(
                 ReachProtocol.PATH,
                 reach::answer,
+                CloneCheck.PATH,
+                clones::answer,
                 TunnelHost.PATH,
                 host::answer,
                 AgreementExchange.PATH,
@@ -148,10 +152,22 @@ final class PeerNetwork implements AutoCloseable {
         if (!fixed) {
           chooseWay();
         }
+        noteUnreachable();
       } finally {
         publish(ports, port.getAsInt());
       }
     }
+  }
+
+  /** While no neighbour answers, the last finding stays. */
+  private void noteUnreachable() {
+    tunnel
+        .map(any -> false)
+        .or(
+            () ->
+                result()
+                    .map(it -> !it.reaches(ReachResult.GOSSIP) && !it.reaches(ReachResult.PEER)))
+        .ifPresent(node.modules().peers()::unreachable);
   }
 
   /** The first handshake takes a small box seconds, longer than modules wait for a neighbour. */
@@ -183,6 +199,7 @@ final class PeerNetwork implements AutoCloseable {
             .filter(it -> needsTunnel && it.granted())
             .toList();
     tunnel = tunnels.keep(wanted);
+    gossip.yieldName(tunnel.isEmpty() && tunnels.heldAt().isPresent());
     tunnel
         .map(Route::gossip)
         .or(() -> found.filter(it -> it.reaches(ReachResult.GOSSIP)).map(ReachResult::at))
@@ -253,6 +270,10 @@ final class PeerNetwork implements AutoCloseable {
     }
   }
 
+  void checkForClone() {
+    clones.askIfDue();
+  }
+
   void sendAgreements() {
     exchange.send();
   }
@@ -269,6 +290,12 @@ final class PeerNetwork implements AutoCloseable {
     Instant now = node.clock().instant();
     List<Issue> issues = new ArrayList<>(tunnels.issues(tunnel, now));
     issues.addAll(exchange.issues(now));
+    clones
+        .found()
+        .or(() -> tunnels.heldAt().map(it -> Message.of("tunnel-held", it)))
+        .ifPresent(
+            it ->
+                issues.add(Issue.failing("node", it, now).withFix(Message.of("node-cloned-fix"))));
     if (port.isEmpty() && !server.problem().isEmpty()) {
       issues.add(
           Issue.failing(
@@ -278,7 +305,7 @@ final class PeerNetwork implements AutoCloseable {
               .withFix(Message.of("peer-port-fix")));
     }
     result()
-        .filter(any -> tunnel.isEmpty())
+        .filter(any -> tunnel.isEmpty() && tunnels.heldAt().isEmpty())
         .flatMap(ReachResult::issue)
         .ifPresent(
             closed -> {

@@ -114,6 +114,7 @@ public final class PeerService implements AutoCloseable {
               open -> {
                 inBackground("check reachability", () -> open.checkReach(false));
                 inBackground("find members nearby", open::redirectGossip);
+                inBackground("check for a clone", open::checkForClone);
                 open.step();
               });
           List<Agreement> all = node.modules().agreements().all();

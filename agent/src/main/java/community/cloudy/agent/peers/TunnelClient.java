@@ -57,6 +57,7 @@ final class TunnelClient implements AutoCloseable {
   private final PeerClient client;
   private final OpenSsh ssh;
   private final CountDownLatch closed = new CountDownLatch(1);
+  private volatile int status;
   private volatile Optional<Route> route = Optional.empty();
   private volatile Optional<String> problem = Optional.empty();
   private volatile boolean hasUdp;
@@ -116,6 +117,22 @@ final class TunnelClient implements AutoCloseable {
     return problem;
   }
 
+  /** Tells whether the neighbour's last answer was that another box has this tunnel. */
+  boolean isHeld() {
+    return status == TunnelHost.HELD;
+  }
+
+  private PeerResponse ask(PeerRequest request) throws IOException {
+    int answered = 0;
+    try {
+      PeerResponse response = client.call(node, request);
+      answered = response.status();
+      return response.requireOk();
+    } finally {
+      status = answered;
+    }
+  }
+
   private void run() {
     long pause = 0;
     while (waited(pause)) {
@@ -149,9 +166,10 @@ final class TunnelClient implements AutoCloseable {
   private void hold() throws IOException {
     PeerRequest request =
         PeerRequest.of("POST", TunnelHost.PATH)
-            .withContent(Json.write(Json.object().put("key", ssh.newKey())))
+            .withContent(
+                Json.write(Json.object().put("key", ssh.newKey()).put("run", CloneCheck.RUN)))
             .withSilence(SILENCE);
-    try (PeerResponse in = client.call(node, request).requireOk()) {
+    try (PeerResponse in = ask(request)) {
       JsonNode greeting = NodeCalls.read(in.field(TunnelHost.SERVER_FIELD).orElse(""));
       CompletableFuture<String> ended = new CompletableFuture<>();
       DaemonThreads.start("tunnel-gossip", () -> ended.complete(deliver(in)));

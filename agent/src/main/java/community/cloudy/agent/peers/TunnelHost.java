@@ -2,7 +2,9 @@ package community.cloudy.agent.peers;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import community.cloudy.agent.community.GossipPort;
+import community.cloudy.agent.modules.HostPeers;
 import community.cloudy.base.Message;
+import community.cloudy.gossip.serf.DaemonThreads;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.json.Json;
 import community.cloudy.services.spi.peer.Agreement;
@@ -18,10 +20,13 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketTimeoutException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -41,6 +46,9 @@ final class TunnelHost implements AutoCloseable {
   /** Ports of one guest: sshd, gossip, the peer port, and those of modules. */
   static final int PORTS = 8;
 
+  /** The status for a guest whose tunnel another box with its key uses. */
+  static final int HELD = 409;
+
   /** The header field that describes the sshd. */
   static final String SERVER_FIELD = "Cloudy-Ssh";
 
@@ -50,12 +58,16 @@ final class TunnelHost implements AutoCloseable {
   private static final String SLOT = "first_port";
   private static final int HEARTBEAT_MILLIS = 2000;
 
+  /** Less than a guest waits for its answer. */
+  private static final Duration PROBE = Duration.ofSeconds(10);
+
   private final Agreements agreements;
+  private final HostPeers peers;
   private final GossipPort gossip;
   private final Path folder;
   private final Map<Integer, Lease> leases = new ConcurrentHashMap<>();
 
-  private record Lease(Peer guest, DatagramSocket udp, OpenSsh sshd, JsonNode greeting)
+  private record Lease(Peer guest, String run, DatagramSocket udp, OpenSsh sshd, JsonNode greeting)
       implements AutoCloseable {
     @Override
     public void close() {
@@ -64,8 +76,9 @@ final class TunnelHost implements AutoCloseable {
     }
   }
 
-  TunnelHost(Agreements agreements, GossipPort gossip, Path folder) {
+  TunnelHost(Agreements agreements, HostPeers peers, GossipPort gossip, Path folder) {
     this.agreements = agreements;
+    this.peers = peers;
     this.gossip = gossip;
     this.folder = folder;
   }
@@ -108,8 +121,14 @@ final class TunnelHost implements AutoCloseable {
       exchange.answer(403, "the owner has not agreed");
       return;
     }
-    String key = OpenSsh.checkedKey(NodeCalls.read(exchange.text()).path("key").asText());
-    try (Lease lease = open(guest, key, firstPort(agreed.get()))) {
+    JsonNode request = NodeCalls.read(exchange.text());
+    String key = OpenSsh.checkedKey(request.path("key").asText());
+    String run = request.path("run").asText();
+    if (isHeldByAnother(guest, run, firstPort(agreed.get()))) {
+      exchange.answer(HELD, "another box with this node key uses the tunnel");
+      return;
+    }
+    try (Lease lease = open(guest, run, key, firstPort(agreed.get()))) {
       OutputStream out = exchange.with(SERVER_FIELD, Json.text(lease.greeting())).stream();
       for (byte[] message = TurnIndications.keepAlive(); ; message = nextMessage(lease.udp())) {
         lease.sshd().requireRunning();
@@ -121,8 +140,32 @@ final class TunnelHost implements AutoCloseable {
     }
   }
 
+  /**
+   * A box that has restarted no longer answers through its former tunnel. Older guests name no run.
+   */
+  private boolean isHeldByAnother(Peer guest, String run, int first) {
+    Lease lease = leases.get(first);
+    if (lease == null || lease.udp().isClosed() || (!run.isEmpty() && run.equals(lease.run()))) {
+      return false;
+    }
+    InetSocketAddress peerPort = new InetSocketAddress(gossip.local().getAddress(), first + 2);
+    CompletableFuture<Boolean> answers = new CompletableFuture<>();
+    DaemonThreads.start("tunnel-probe", () -> answers.complete(answersAt(peerPort, guest)));
+    return answers.completeOnTimeout(false, PROBE.toSeconds(), TimeUnit.SECONDS).join();
+  }
+
+  private boolean answersAt(InetSocketAddress peerPort, Peer guest) {
+    try {
+      peers.tls().connect(peerPort, it -> it.key().equals(guest.key()), PROBE).close();
+      return true;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
   /** A guest that comes again has lost its former connection. */
-  private synchronized Lease open(Peer guest, String guestKey, int first) throws IOException {
+  private synchronized Lease open(Peer guest, String run, String guestKey, int first)
+      throws IOException {
     Optional.ofNullable(leases.remove(first)).ifPresent(Lease::close);
     InetAddress address = gossip.local().getAddress();
     OpenSsh sshd = new OpenSsh(folder.resolve("sshd-" + first));
@@ -132,7 +175,7 @@ final class TunnelHost implements AutoCloseable {
             .put("user", OpenSsh.user())
             .put("listen", address.getHostAddress())
             .put("port", first);
-    Lease lease = new Lease(guest, new DatagramSocket(first + 1, address), sshd, greeting);
+    Lease lease = new Lease(guest, run, new DatagramSocket(first + 1, address), sshd, greeting);
     leases.put(first, lease);
     lease.udp().setSoTimeout(HEARTBEAT_MILLIS);
     sshd.serve(

@@ -48,12 +48,21 @@ final class Tunnels implements AutoCloseable {
         .or(() -> open.stream().filter(any -> areAllTried).findFirst());
   }
 
+  /** Returns a neighbour at which another box with this node's key has the tunnel. */
+  synchronized Optional<String> heldAt() {
+    return clients.entrySet().stream()
+        .filter(it -> it.getValue().isHeld())
+        .map(it -> it.getKey().node())
+        .findFirst();
+  }
+
   synchronized List<Issue> issues(Optional<Route> used, Instant now) {
     List<Issue> issues = new ArrayList<>();
     clients.forEach(
         (agreement, client) ->
             client
                 .problem()
+                .filter(any -> !client.isHeld())
                 .ifPresent(
                     reason ->
                         issues.add(

@@ -15,6 +15,11 @@ public final class Recurring {
 
   private Recurring() {}
 
+  /** Returns a pause at the pace of this process. */
+  public static Duration paced(Duration pause) {
+    return pause.dividedBy(PACE);
+  }
+
   /**
    * Begins it. What fails is logged, and done again at its next time.
    *

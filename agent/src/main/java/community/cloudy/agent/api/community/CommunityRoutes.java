@@ -43,7 +43,8 @@ public final class CommunityRoutes {
     AnnouncementsEndpoint own =
         new AnnouncementsEndpoint(
             node.community().services(), node.containers().map(ContainerHost::shared));
-    TrustEndpoint trust = new TrustEndpoint(node.community());
+    TrustEndpoint trust =
+        new TrustEndpoint(node.community(), () -> node.modules().agreements().all());
     return List.of(
         Route.get("members", VIEWER, "/v1/members", MembersEndpoint.PARAMETERS, members::answer),
         Route.post(

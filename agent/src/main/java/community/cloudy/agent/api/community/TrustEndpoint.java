@@ -7,17 +7,21 @@ import community.cloudy.agent.community.Services;
 import community.cloudy.gossip.discovery.Discovery;
 import community.cloudy.gossip.discovery.NodeKey;
 import community.cloudy.services.spi.json.Doc;
+import community.cloudy.services.spi.peer.Agreement;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /** Tells whose key each node's name belongs to, and lets a person accept another. */
 final class TrustEndpoint {
   private final Services services;
 
   private final Community community;
+  private final Supplier<List<Agreement>> agreements;
 
-  TrustEndpoint(Community community) {
+  TrustEndpoint(Community community, Supplier<List<Agreement>> agreements) {
+    this.agreements = agreements;
     this.community = community;
     services = community.services();
   }
@@ -29,15 +33,28 @@ final class TrustEndpoint {
       String keyFingerprint,
       boolean trusted,
       boolean revoked,
-      @Doc("Of another key that signs with this name.") Optional<String> claimedFingerprint) {
-    static TrustedNode of(Discovery.Pin pin, boolean revoked) {
-      return new TrustedNode(
-          pin.node(),
-          pin.key().fingerprint(),
-          pin.trusted() && !revoked,
-          revoked,
-          pin.claimed().map(NodeKey::fingerprint));
-    }
+      @Doc("Of another key that signs with this name.") Optional<String> claimedFingerprint,
+      @Doc("While another key claims the name: the kinds of agreements with the pinned one.")
+          List<String> agreements) {}
+
+  private TrustedNode describe(Discovery.Pin pin) {
+    boolean revoked = community.revoked().containsKey(pin.key());
+    // Nobody is to give this node's own name away; the doctor reports such a claim.
+    Optional<NodeKey> claimed =
+        pin.claimed().filter(any -> !pin.node().equals(community.localMember().name()));
+    return new TrustedNode(
+        pin.node(),
+        pin.key().fingerprint(),
+        pin.trusted() && !revoked,
+        revoked,
+        claimed.map(NodeKey::fingerprint),
+        claimed.stream()
+            .flatMap(any -> agreements.get().stream())
+            .filter(it -> it.pursued() && it.key().equals(pin.key().fingerprint()))
+            .map(Agreement::kind)
+            .distinct()
+            .sorted()
+            .toList());
   }
 
   record RefusedSource(String address, long count) {}
@@ -47,9 +64,7 @@ final class TrustEndpoint {
   Reply answer() {
     return Reply.json(
         new Trust(
-            services.pins().stream()
-                .map(pin -> TrustedNode.of(pin, community.revoked().containsKey(pin.key())))
-                .toList(),
+            services.pins().stream().map(this::describe).toList(),
             services.refusedSources().entrySet().stream()
                 .map(source -> new RefusedSource(source.getKey(), source.getValue()))
                 .toList()));

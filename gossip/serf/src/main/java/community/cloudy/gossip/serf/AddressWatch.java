@@ -138,7 +138,8 @@ final class AddressWatch {
     boolean elsewhere = !chosen.address().equals(own.address());
     own = chosen;
     if (elsewhere) {
-      announce(Optional.empty());
+      // A tunnel, which has another port, does not depend on this host's address.
+      announce(outside.filter(at -> at.getPort() != port));
     }
   }
 

@@ -245,6 +245,15 @@ public final class Serf implements AutoCloseable {
     return watch.local();
   }
 
+  /** Falls silent as after a lost vote on this node's name, or takes part again. */
+  public void yieldName(boolean yields) {
+    call(
+        () -> {
+          cluster.yieldName(yields);
+          return true;
+        });
+  }
+
   /** Returns the port on which this node listens. */
   public int listenPort() {
     return transport.localAddress().getPort();
@@ -252,7 +261,7 @@ public final class Serf implements AutoCloseable {
 
   /**
    * Moves to an endpoint that leads here, such as a router's, until this host's address changes;
-   * with none, back to this host's own.
+   * one with another port stays even then; with none, back to this host's own.
    */
   public void announce(Optional<InetSocketAddress> outside) {
     call(

@@ -111,15 +111,14 @@ record Lodging(ModuleContext context, int port) {
           .ifPresent(link -> said.put(Delegation.LINK, link));
       return Optional.of(spec(id, Delegation.ANSWERS, "Stands in for " + terms.id(), said));
     }
+    Map<String, String> away = new TreeMap<>(terms.delegation().away());
+    if (seat.isUnreachable()) {
+      away.put(Delegation.UNREACHABLE, "yes");
+    }
     return seat.isHome()
-            && (!seat.claim().isHome() || seat.isDown())
+            && (!seat.claim().isHome() || seat.isDown() || seat.isUnreachable())
             && !terms.names().certificate().isEmpty()
-        ? Optional.of(
-            spec(
-                id,
-                Delegation.AWAY,
-                terms.app() + " is at a neighbour's",
-                terms.delegation().away()))
+        ? Optional.of(spec(id, Delegation.AWAY, terms.app() + " is at a neighbour's", away))
         : Optional.empty();
   }
 

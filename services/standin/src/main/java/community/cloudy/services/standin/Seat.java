@@ -53,6 +53,7 @@ final class Seat {
   private volatile Optional<Word> last = Optional.empty();
   private volatile long heardAt;
   private volatile boolean isHeard;
+  private volatile boolean isUnreachable;
   private volatile boolean moving;
   private volatile boolean over;
   private long waitsSince;
@@ -459,6 +460,16 @@ final class Seat {
 
   boolean isDown() {
     return outage.isDown();
+  }
+
+  /** Notes whether neighbours have found that they cannot call this node. */
+  void unreachable(boolean now) {
+    isUnreachable = now;
+  }
+
+  /** Tells whether the app runs at home, where only the household reaches it, and has a standby. */
+  boolean isUnreachable() {
+    return isUnreachable && isHome && claim().isHome() && pact().terms().promise().standsIn();
   }
 
   boolean isMoving() {

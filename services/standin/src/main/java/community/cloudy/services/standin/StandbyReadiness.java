@@ -50,7 +50,8 @@ record StandbyReadiness(Seat seat) {
     Pact standby = standby().orElseThrow();
     if (!promise.standsIn()) {
       return standby.proof().seconds() == 0 ? State.PREPARING : State.MOVABLE;
-    } else if (seat.isDown() && standby.turn().phase() == Pact.Phase.SHOWS) {
+    } else if ((seat.isDown() || seat.isUnreachable())
+        && standby.turn().phase() == Pact.Phase.SHOWS) {
       return State.SHOWN;
     } else if (standby.held().isThere() && isStale(standby)) {
       return State.STALE;

@@ -3,6 +3,8 @@ package community.cloudy.services.standin;
 import community.cloudy.base.Message;
 import community.cloudy.gossip.discovery.Service;
 import community.cloudy.services.spi.ModuleContext;
+import community.cloudy.services.spi.carry.Delegation;
+import community.cloudy.services.spi.peer.Peers;
 import community.cloudy.services.standin.Pact.Consent;
 import java.io.IOException;
 import java.time.Duration;
@@ -37,11 +39,25 @@ final class Talk {
 
   /** Counts a look. */
   void look() {
+    seat.unreachable(Peers.of(context).isUnreachable());
     // The silence of a revoked node is no reason to stand in for it.
-    seat.look(isRevoked() || context.catalogue().address(seat.other()).isPresent());
+    seat.look(
+        isRevoked() || (context.catalogue().address(seat.other()).isPresent() && !onlyCallsOut()));
     if (unasked.incrementAndGet() >= AT_REST) {
       stir();
     }
+  }
+
+  /**
+   * Such a node refutes each report of its failure. Its own finding counts only together with
+   * failed calls from here, because either alone may come from one bad link.
+   */
+  private boolean onlyCallsOut() {
+    return seat.theirs().isEmpty()
+        && context.catalogue().of(seat.other()).stream()
+            .filter(it -> it.offer().type().equals(Delegation.AWAY) && it.key().isPresent())
+            .filter(it -> Wire.party(it).equals(seat.party()))
+            .anyMatch(it -> it.offer().attributes().containsKey(Delegation.UNREACHABLE));
   }
 
   private boolean isRevoked() {
@@ -60,8 +76,10 @@ final class Talk {
       note(Message.of("standin-key-revoked").toString());
       return;
     }
-    boolean isThere = context.catalogue().address(seat.other()).isPresent();
-    if (isThere && !hasNews.getAndSet(false) && !seat.isAsking()) {
+    // An unreachable node gets no news, and may believe that all others have failed.
+    boolean isUnreachable = Peers.of(context).isUnreachable();
+    boolean isThere = isUnreachable || context.catalogue().address(seat.other()).isPresent();
+    if (isThere && !hasNews.getAndSet(false) && !seat.isAsking() && !isUnreachable) {
       return;
     }
     // Only now, for it goes through all services of the community.

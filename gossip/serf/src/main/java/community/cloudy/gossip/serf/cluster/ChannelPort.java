@@ -32,11 +32,19 @@ final class ChannelPort implements ChannelLink {
   private @Nullable Swim swim;
   private @Nullable Channel handler;
   private Bytes tag = Bytes.EMPTY;
+  private boolean paused;
 
   ChannelPort(Members members, int retransmitMult, int depth, Runnable wake) {
     this.members = members;
     this.depth = depth;
     news = new BroadcastQueue(retransmitMult, members::size, wake);
+  }
+
+  /**
+   * While it is paused, requests fail, so that they do not contradict another node with this name.
+   */
+  void pause(boolean now) {
+    paused = now;
   }
 
   void connect(Swim under) {
@@ -92,6 +100,10 @@ final class ChannelPort implements ChannelLink {
 
   @Override
   public void request(Endpoint to, Bytes request, Consumer<Optional<Bytes>> done) {
+    if (paused) {
+      done.accept(Optional.empty());
+      return;
+    }
     swim()
         .request(
             to,
@@ -105,7 +117,7 @@ final class ChannelPort implements ChannelLink {
 
   @Override
   public Optional<Endpoint> anybody() {
-    return swim().anybody(peer -> isSpokenBy(peer.name()));
+    return swim().anybody(peer -> !paused && isSpokenBy(peer.name()));
   }
 
   boolean isSpokenBy(Bytes member) {

@@ -54,6 +54,7 @@ public final class Cluster {
   private final ChannelPort channel;
   private SortedMap<Bytes, Bytes> tags = new TreeMap<>();
   private boolean ignoringOldEvents;
+  private boolean hasYielded;
   private boolean newcomer;
   private Phase phase = Phase.MEMBER;
 
@@ -224,6 +225,17 @@ public final class Cluster {
     reconnector.arrived();
   }
 
+  /** Falls silent as after a lost vote on this node's name, or takes part again. */
+  public void yieldName(boolean yields) {
+    hasYielded = yields;
+    channel.pause(yields);
+    if (yields) {
+      nameLost();
+    } else {
+      nameRegained();
+    }
+  }
+
   private void nameLost() {
     if (phase == Phase.MEMBER) {
       silence();
@@ -236,7 +248,7 @@ public final class Cluster {
   }
 
   private void nameRegained() {
-    if (phase == Phase.NAMELESS) {
+    if (phase == Phase.NAMELESS && !hasYielded) {
       LOG.info("name free again name={}", name);
       phase = Phase.MEMBER;
       members.holdName(true);

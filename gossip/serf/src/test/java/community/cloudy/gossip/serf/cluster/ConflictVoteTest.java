@@ -119,6 +119,17 @@ class ConflictVoteTest {
     assertThat(rig.transport.sent).anyMatch(sent -> sent.to().equals(at(2)));
   }
 
+  @Test
+  void aNameThatWasYieldedIsNotTakenAgainByItself() {
+    loseName();
+    rig.cluster.yieldName(true);
+    rig.silent.add(at(66));
+    rig.time.pass(SECONDS.toNanos(120));
+    assertThat(rig.cluster.localMember().status()).isEqualTo(MemberStatus.FAILED);
+    rig.cluster.yieldName(false);
+    assertThat(rig.cluster.localMember().status()).isEqualTo(MemberStatus.ALIVE);
+  }
+
   private void loseName() {
     QueryMessage question = claimOurNameFrom(66);
     vote(question, "b", at(66));

@@ -108,7 +108,7 @@ public final class CommunityZone {
     Map<Delegation, Service> former = delegations;
     try {
       distant = Set.of();
-      followDelegations(labels);
+      followDelegations(node, labels);
       distant = catalogue.distant(labels.stream().flatMap(this::nodes).collect(Collectors.toSet()));
       Map<String, Set<Record>> made =
           make(
@@ -197,8 +197,8 @@ public final class CommunityZone {
   }
 
   /** Checks permits again only if a node has changed that takes part in one. */
-  private void followDelegations(Set<String> labels) {
-    List<Service> now = catalogue.ofTypes(Delegation.ANSWERS, Delegation.AWAY);
+  private void followDelegations(String self, Set<String> labels) {
+    List<Service> now = Delegation.announcedTo(self, catalogue);
     Set<String> involved =
         Stream.concat(claims.stream(), now.stream())
             .flatMap(it -> Stream.of(it.node(), it.offer().attributes().getOrDefault("for", "")))
@@ -213,7 +213,8 @@ public final class CommunityZone {
                       now.stream(),
                       involved.stream()
                           .flatMap(it -> services(it).stream())
-                          .filter(it -> !it.offer().type().equals(Delegation.ANSWERS)))
+                          .filter(it -> !it.offer().type().equals(Delegation.ANSWERS))
+                          .filter(it -> !it.offer().type().equals(Delegation.AWAY)))
                   .toList(),
               catalogue);
     }

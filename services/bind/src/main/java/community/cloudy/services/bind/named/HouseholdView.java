@@ -72,8 +72,7 @@ public record HouseholdView(String zone, HostAddress lan, Map<String, InetAddres
     Catalogue catalogue = context.catalogue();
     Map<String, InetAddress> carried = new TreeMap<>();
     for (Delegation one :
-        Delegation.among(catalogue.ofTypes(Delegation.ANSWERS, Delegation.AWAY), catalogue)
-            .keySet()) {
+        Delegation.among(Delegation.announcedTo(context.node(), catalogue), catalogue).keySet()) {
       if (one.node().equals(context.node())) {
         catalogue
             .address(one.to())

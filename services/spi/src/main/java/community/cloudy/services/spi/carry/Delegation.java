@@ -34,6 +34,11 @@ public record Delegation(String node, String to, List<String> labels) {
   /** The attribute of {@link #ANSWERS} with the URL at which the owner can take the app over. */
   public static final String LINK = "link";
 
+  /**
+   * The attribute of {@link #AWAY} of a node that still runs the app, but that others cannot call.
+   */
+  public static final String UNREACHABLE = "unreachable";
+
   /** Checks the labels. */
   public Delegation {
     labels = List.copyOf(labels);
@@ -71,6 +76,16 @@ public record Delegation(String node, String to, List<String> labels) {
   /** Reads one; throws {@code IllegalArgumentException} if it is none. */
   public static NodeKey key(String text) {
     return new NodeKey(Bytes.wrap(Base64.getDecoder().decode(text)));
+  }
+
+  /**
+   * Returns the announcements that count for the DNS server of {@code self}. Whoever can ask an
+   * unreachable node can also open the apps that it still runs.
+   */
+  public static List<Service> announcedTo(String self, Catalogue catalogue) {
+    return catalogue.ofTypes(ANSWERS, AWAY).stream()
+        .filter(it -> !it.node().equals(self) || !it.offer().attributes().containsKey(UNREACHABLE))
+        .toList();
   }
 
   /** Returns those that hold now, each with the announcement of who answers. */

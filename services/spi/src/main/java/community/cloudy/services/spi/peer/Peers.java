@@ -40,4 +40,11 @@ public interface Peers {
   default boolean needOlderPorts() {
     return true;
   }
+
+  /**
+   * Tells whether neighbours have found that they cannot call this node, although it calls them.
+   */
+  default boolean isUnreachable() {
+    return false;
+  }
 }
