@@ -154,9 +154,10 @@ class Village:
             file.write(json.dumps(over) + "\n")
 
     def alerts(self) -> list[dict[str, Any]]:
-        """Returns all that their owners were sent."""
+        """Returns all that their owners were sent, except new addresses, which are no trouble that ends."""
         file = self.folder / "alerts"
-        return [json.loads(line) for line in file.read_text().splitlines()] if file.exists() else []
+        sent = [json.loads(line) for line in file.read_text().splitlines()] if file.exists() else []
+        return [alert for alert in sent if "box-address" not in alert["begun"]]
 
     def close(self) -> None:
         for program in self.programs:
