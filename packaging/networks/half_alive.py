@@ -117,6 +117,7 @@ def tunnel(lab: Lab) -> None:
         raise Failure("a restart counts as a clone")
     clone(shed, copy, hub, f"{hub.ip}:7801")
     shed.cut_power()
+    until("the hub misses it", lambda: not sees(hub, f"{hub.ip}:7801"))
     reinstall(fresh, hub)
 
 
