@@ -4,7 +4,7 @@ import { chmodSync, existsSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { after, before, describe, it } from 'node:test';
-import { button, card, field, goTo, visit } from '../browser.mjs';
+import { button, card, field, goTo, sure, visit } from '../browser.mjs';
 import { Agent, cloudy, freePorts, until } from '../community.mjs';
 import { looked, stage } from '../stage.mjs';
 import { words } from '../words.mjs';
@@ -119,6 +119,22 @@ describe(
     });
 
     it('is empty on a healthy node, though a module has nothing to do', allWell);
+
+    it('offers to end the agreements of a key that was replaced', async () => {
+      const pin = { node: 'shed', key_fingerprint: 'old', claimed_fingerprint: 'new' };
+      const nodes = [{ ...pin, agreements: ['tunnel'] }];
+      const paths = /v1\/(trust|agreements\/end)$/;
+      await page.route(paths, (route) => route.fulfill({ json: { nodes } }));
+      await page.reload();
+      await sure(page, button(card(page, t.needs), t.allow), t.allow, t.newKeyHow);
+      await page.getByRole('dialog').getByText(t.oldKeyHow).waitFor();
+      nodes.pop();
+      const ended = page.waitForRequest('**/v1/agreements/end');
+      await button(page.getByRole('dialog'), t.oldKeyEnd).click();
+      assert.deepEqual((await ended).postDataJSON(), { node: 'old' });
+      await allWell();
+      await page.unroute(paths);
+    });
 
     it('has a module whose port is taken', async () => {
       await barn.call('POST', '/v1/modules/graphs/stop', {});
