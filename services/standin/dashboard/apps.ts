@@ -46,6 +46,8 @@ export interface Shared {
   kept: string[];
   problem?: string;
   problem_said?: Said;
+  transfer?: string;
+  transfer_said?: Said;
 }
 
 export interface Asked {

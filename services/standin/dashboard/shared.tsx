@@ -31,6 +31,7 @@ export function SharedApp({ one, reload }: Props) {
         />
       </p>
       {one.problem && <p class="remedy">{said(one.problem, one.problem_said)}</p>}
+      {one.transfer && <p class="dim">{said(one.transfer, one.transfer_said)}</p>}
       {isMine && <p>{one.silence_minutes ? t.agreeing(home) : t.agreeingMove(home)}</p>}
       <Facts
         facts={[

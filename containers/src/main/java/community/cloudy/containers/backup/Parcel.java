@@ -75,6 +75,21 @@ public interface Parcel {
   interface Source {
     /** Returns the content of one. To be closed. */
     InputStream open(Piece piece) throws IOException;
+
+    /** Returns the same from a byte on. */
+    default InputStream open(Piece piece, long offset) throws IOException {
+      InputStream content = open(piece);
+      try {
+        content.skipNBytes(offset);
+        return content;
+      } catch (IOException e) {
+        content.close();
+        throw e;
+      }
+    }
+
+    /** Hears how many bytes are about to be asked for. */
+    default void expect(long bytes) {}
   }
 
   /**

@@ -24,6 +24,7 @@ import java.util.stream.Collectors;
 /** Makes a restic repository like another by its files, each of which is named by its hash. */
 record Mirror(Path repository, Path work, DiskFloor floor) {
   private static final String CONFIG = "config";
+  private static final String COMING = "partial";
 
   /** In this order a repository is sound whenever the power fails. */
   private static final List<String> PARTS = List.of("data", "index", "snapshots", "keys", CONFIG);
@@ -62,13 +63,17 @@ record Mirror(Path repository, Path work, DiskFloor floor) {
     }
     List<Piece> missing =
         pieces.stream().filter(it -> !Files.exists(repository.resolve(it.path()))).toList();
-    floor.check(
-        Message.of("action-import-copy"),
-        repository,
-        missing.stream().mapToLong(Piece::size).sum());
+    long bytes = missing.stream().mapToLong(it -> it.size() - partial(it).toFile().length()).sum();
+    floor.check(Message.of("action-import-copy"), repository, bytes);
+    source.expect(bytes);
     for (String part : PARTS) {
       bring(of(missing, part), source);
     }
+  }
+
+  /** What has come of a piece stays, because a link may drop more often than a piece takes. */
+  private Path partial(Piece piece) {
+    return work.resolve(COMING).resolve(piece.sha256());
   }
 
   private static List<Piece> of(List<Piece> pieces, String part) {
@@ -76,12 +81,18 @@ record Mirror(Path repository, Path work, DiskFloor floor) {
   }
 
   private void bring(List<Piece> pieces, Parcel.Source source) throws IOException {
-    Path coming = work.resolve("coming");
+
     Set<Path> folders = new HashSet<>();
     for (Piece piece : pieces) {
-      Files.deleteIfExists(coming);
-      try (InputStream in = source.open(piece);
-          FileOutputStream out = new FileOutputStream(coming.toFile())) {
+      Path coming = partial(piece);
+      long here = coming.toFile().length();
+      if (here == 0 || here >= piece.size()) {
+        here = 0;
+        SafeFile.deleteTree(work.resolve(COMING));
+        SafeFile.createFolder(work.resolve(COMING));
+      }
+      try (InputStream in = source.open(piece, here);
+          FileOutputStream out = new FileOutputStream(coming.toFile(), true)) {
         in.transferTo(out);
         out.getFD().sync();
       }

@@ -108,4 +108,10 @@ final class Attempts {
     failures.values().removeIf(it -> looks.getAsLong() > it.until() + LONGEST);
     return failures.values().stream().map(Failure::reason).findFirst().orElse("");
   }
+
+  /** Keeps the pauses short for work that fails, but gets further each time. */
+  void gotFurther(Kind kind) {
+    failures.computeIfPresent(
+        kind, (any, last) -> new Failure(last.reason(), FIRST / 2, last.until()));
+  }
 }

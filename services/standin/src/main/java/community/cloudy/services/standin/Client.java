@@ -121,7 +121,8 @@ record Client(ModuleContext context, Seal seal, PeerClient http) {
       Parcel.Copy copy,
       Parcel into,
       Runnable arrived,
-      LongConsumer checkSize)
+      LongConsumer checkSize,
+      ReplicaProgress progress)
       throws IOException {
     Service at =
         Wire.announced(context, from).orElseThrow(() -> new IOException(from.node() + " is gone"));
@@ -135,16 +136,49 @@ record Client(ModuleContext context, Seal seal, PeerClient http) {
     }
     List<Parcel.Piece> pieces = answer.get(1).lines().map(Wire::piece).toList();
     checkSize.accept(pieces.stream().mapToLong(Parcel.Piece::size).sum());
-    into.fetch(
-        copy,
-        pieces,
-        piece -> {
-          Map<String, String> one =
-              Map.of("id", terms.id(), "ticket", ticket, "piece", Wire.line(piece));
-          InputStream content = new BoundedInput(open(at, Wire.PIECE, one), piece.size());
-          context.tally().got(Tally.Kind.BYTES, from.node(), piece.size());
-          return content;
-        },
-        arrived);
+    try {
+      into.fetch(copy, pieces, new Pieces(this, at, terms, progress), arrived);
+    } finally {
+      progress.end();
+    }
+  }
+
+  private record Pieces(Client client, Service at, Terms terms, ReplicaProgress progress)
+      implements Parcel.Source {
+    @Override
+    public InputStream open(Parcel.Piece piece) throws IOException {
+      return open(piece, 0);
+    }
+
+    @Override
+    public InputStream open(Parcel.Piece piece, long offset) throws IOException {
+      Map<String, String> asked =
+          Map.of(
+              "id",
+              terms.id(),
+              "ticket",
+              Wire.ticket(terms),
+              "piece",
+              Wire.line(piece),
+              "offset",
+              Long.toString(offset));
+      PeerResponse content = client.open(at, Wire.PIECE, asked);
+      try {
+        // An older release sends all of it.
+        content.skipNBytes(content.length() == piece.size() ? offset : 0);
+      } catch (IOException e) {
+        content.close();
+        throw e;
+      }
+      if (offset == 0) {
+        client.context().tally().got(Tally.Kind.BYTES, at.node(), piece.size());
+      }
+      return progress.counting(new BoundedInput(content, piece.size() - offset));
+    }
+
+    @Override
+    public void expect(long bytes) {
+      progress.begin(bytes);
+    }
   }
 }

@@ -15,6 +15,7 @@ final class Copies {
   private final Ledger ledger;
   private final Parcel parcel;
   private final Fetcher fetcher;
+  private final ReplicaProgress progress;
   private final InstantSource clock;
   private final LongSupplier looks;
 
@@ -25,13 +26,21 @@ final class Copies {
   @FunctionalInterface
   interface Fetcher {
     /** Calls {@code arrived} as {@link Parcel#fetch} does. */
-    void fetch(Parcel.Copy copy, Parcel into, Runnable arrived) throws IOException;
+    void fetch(Parcel.Copy copy, Parcel into, ReplicaProgress progress, Runnable arrived)
+        throws IOException;
   }
 
-  Copies(Ledger ledger, Parcel parcel, Fetcher fetcher, InstantSource clock, LongSupplier looks) {
+  Copies(
+      Ledger ledger,
+      Parcel parcel,
+      Fetcher fetcher,
+      ReplicaProgress progress,
+      InstantSource clock,
+      LongSupplier looks) {
     this.ledger = ledger;
     this.parcel = parcel;
     this.fetcher = fetcher;
+    this.progress = progress;
     this.clock = clock;
     this.looks = looks;
     isOld(now() - ledger.get().held().made());
@@ -74,6 +83,7 @@ final class Copies {
     fetcher.fetch(
         held.copy(),
         parcel,
+        progress,
         () -> {
           if (keep) {
             keep(held.copy());
@@ -98,5 +108,9 @@ final class Copies {
     return base.changes().fingerprint().equals(pact.turn().claim().base())
         && mine.sameOutsideDatabase(base.changes())
         && parcel.hasSameDatabase(base, pact.place().stack());
+  }
+
+  ReplicaProgress progress() {
+    return progress;
   }
 }

@@ -80,8 +80,9 @@ final class Seat {
     this.isHome = isHome;
     this.ledger = ledger;
     this.apps = apps;
-    copies = new Copies(ledger, parcel, fetcher, clock, looks::get);
     attempts = new Attempts(looks::get);
+    ReplicaProgress progress = new ReplicaProgress(() -> attempts().gotFurther(Kind.COPY));
+    copies = new Copies(ledger, parcel, fetcher, progress, clock, looks::get);
     supply = new Supply(isHome, ledger, apps, copies, attempts);
     outage = new Outage(apps, looks::get);
     standBy = new StandBy(ledger, apps, copies, attempts);
@@ -505,6 +506,7 @@ final class Seat {
         attempts.problem(),
         copies.now(),
         isDown(),
-        standBy.rehearsal().report());
+        standBy.rehearsal().report(),
+        copies.progress().text());
   }
 }

@@ -106,9 +106,15 @@ final class Seats {
             new Ledger(pact, this::keep),
             context.apps(),
             context.apps().parcel(terms.file(), terms.password()),
-            (copy, into, arrived) ->
+            (copy, into, progress, arrived) ->
                 client.fetch(
-                    terms, other, copy, into, arrived, isHome ? any -> {} : this::checkSize),
+                    terms,
+                    other,
+                    copy,
+                    into,
+                    arrived,
+                    isHome ? any -> {} : this::checkSize,
+                    progress),
             context.clock());
     seats.put(terms.id(), seat);
     return seat;

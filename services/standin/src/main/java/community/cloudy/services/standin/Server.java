@@ -88,7 +88,11 @@ record Server(ModuleContext context, Seats seats) implements Listener.Handler {
       } else if (exchange.path().equals(Wire.PIECES)) {
         pieces(exchange, seat.get(), asked);
       } else {
-        piece(exchange, seat.get(), Wire.piece(asked.getOrDefault("piece", "")));
+        piece(
+            exchange,
+            seat.get(),
+            Wire.piece(asked.getOrDefault("piece", "")),
+            asked.getOrDefault("offset", ""));
       }
     } catch (IllegalArgumentException | NoSuchFileException e) {
       exchange.answer(404, "There is no such piece.");
@@ -105,9 +109,12 @@ record Server(ModuleContext context, Seats seats) implements Listener.Handler {
     exchange.answer(200, mac + "\n" + list);
   }
 
-  private void piece(Exchange exchange, Seat seat, Parcel.Piece piece) throws IOException {
+  private void piece(Exchange exchange, Seat seat, Parcel.Piece piece, String from)
+      throws IOException {
+    long offset = from.matches("[0-9]{1,12}") ? Math.min(Long.parseLong(from), piece.size()) : 0;
     try (InputStream content = seat.copies().parcel().open(piece)) {
-      long sent = content.transferTo(exchange.answer(200, Map.of(), piece.size()));
+      content.skipNBytes(offset);
+      long sent = content.transferTo(exchange.answer(200, Map.of(), piece.size() - offset));
       context.tally().gave(Tally.Kind.BYTES, seat.other(), sent);
     }
   }

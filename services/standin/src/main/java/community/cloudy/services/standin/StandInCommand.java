@@ -84,6 +84,9 @@ final class StandInCommand implements Runnable {
   }
 
   private void more(JsonNode one) {
+    if (one.has("transfer")) {
+      cloudy.say(id(one) + ": " + one.path("transfer").asText());
+    }
     if (one.has("problem")) {
       cloudy.say(id(one) + ": " + one.path("problem").asText());
     }

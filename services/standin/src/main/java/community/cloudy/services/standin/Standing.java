@@ -37,7 +37,9 @@ record Standing(
     @Doc("Whether it takes changes after the silence without a password.") boolean writable,
     @Doc("When the neighbour last rehearsed it with success; none from older releases.")
         Optional<Instant> rehearsed,
-    @Doc("The neighbour's page for it, where the owner can take it over.") Optional<String> link) {
+    @Doc("The neighbour's page for it, where the owner can take it over.") Optional<String> link,
+    @Doc("How far the replica is that either node fetches now.") @Sentence
+        Optional<String> transfer) {
 
   @Doc(name = "SharedAppState")
   enum State {
@@ -111,7 +113,9 @@ record Standing(
         state == State.NOT_READY ? readiness.blocker() : failure(seat),
         promise.writable(),
         neighbours.map(Pact::proof).filter(it -> it.held().isThere()).flatMap(it -> time(it.at())),
-        text(readiness.report().link()));
+        text(readiness.report().link()),
+        text(seat.copies().progress().text())
+            .or(() -> seat.theirs().flatMap(it -> text(it.transfer()))));
   }
 
   /** The neighbour says how its data are before its copy has come. */

@@ -62,12 +62,20 @@ final class Wire {
   /** What the messages and files of older releases lack. */
   private static final Map<String, Object> ADDED =
       Map.of(
-          "/terms/names/logins", Doorway.Logins.NONE,
-          "/terms/names/rules", ReadRules.NONE,
-          "/held/copy/imageIds", Map.of(),
-          "/proof/held", Pact.Held.NONE,
-          "/proof/names", "",
-          "/readiness", Rehearsal.Report.NONE);
+          "/terms/names/logins",
+          Doorway.Logins.NONE,
+          "/terms/names/rules",
+          ReadRules.NONE,
+          "/held/copy/imageIds",
+          Map.of(),
+          "/proof/held",
+          Pact.Held.NONE,
+          "/proof/names",
+          "",
+          "/transfer",
+          "",
+          "/readiness",
+          Rehearsal.Report.NONE);
 
   private Wire() {}
 

@@ -10,6 +10,7 @@ import community.cloudy.base.Printable;
  * @param problem what it could not do; empty if all went well
  * @param now its clock, in Unix time: the age of a copy is the difference on one clock
  * @param down whether it has lost its engine or its disk, and asks the standby to serve the app
+ * @param transfer how far it is with fetching a replica; empty if it fetches none
  */
 record Word(
     Pact pact,
@@ -18,15 +19,17 @@ record Word(
     String problem,
     long now,
     boolean down,
-    Rehearsal.Report readiness) {
+    Rehearsal.Report readiness,
+    String transfer) {
   private static final int MAX_PROBLEM = 600;
 
   Word {
     problem = Printable.cut(Printable.plain(problem), MAX_PROBLEM);
+    transfer = Printable.cut(Printable.plain(transfer), MAX_PROBLEM);
   }
 
   Word timeless() {
-    return new Word(pact, wants, door, problem, 0, down, readiness);
+    return new Word(pact, wants, door, problem, 0, down, readiness, "");
   }
 
   Pact.Turn turn() {

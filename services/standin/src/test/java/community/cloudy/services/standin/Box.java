@@ -71,7 +71,14 @@ final class Box implements Apps, Parcel {
     }
     try {
       Ledger ledger = new Ledger(Wire.read(kept, Pact.class), this::note);
-      seat = new Seat(isHome, ledger, this, this, this::bring, () -> pair.now.plus(clockOff));
+      seat =
+          new Seat(
+              isHome,
+              ledger,
+              this,
+              this,
+              (copy, into, progress, arrived) -> bring(copy, into, arrived),
+              () -> pair.now.plus(clockOff));
     } catch (IOException e) {
       throw new AssertionError(e);
     }

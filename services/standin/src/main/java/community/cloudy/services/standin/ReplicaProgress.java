@@ -1,0 +1,56 @@
+package community.cloudy.services.standin;
+
+import community.cloudy.base.Message;
+import community.cloudy.containers.Progress;
+import community.cloudy.containers.TransferMeter;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+
+/** How far the replica is that this node fetches. One thread counts; any may read. */
+final class ReplicaProgress {
+  private static final Message STEP = Message.of("standin-copying");
+
+  private final Runnable gotFurther;
+  private volatile String text = "";
+  private Progress meter = Progress.NONE;
+  private long total;
+  private long done;
+
+  /** Runs {@code gotFurther} when an attempt begins with less to fetch than the one before. */
+  ReplicaProgress(Runnable gotFurther) {
+    this.gotFurther = gotFurther;
+  }
+
+  void begin(long bytes) {
+    if (bytes < total) {
+      gotFurther.run();
+    }
+    total = bytes;
+    done = 0;
+    // A quick transfer says nothing: the other node would show it for a minute.
+    meter =
+        new TransferMeter((step, moved, all) -> text = step.equals(STEP.toString()) ? "" : step);
+  }
+
+  InputStream counting(InputStream content) {
+    return new FilterInputStream(content) {
+      @Override
+      public int read(byte[] buffer, int from, int length) throws IOException {
+        int read = super.read(buffer, from, length);
+        done += Math.max(0, read);
+        meter.report(STEP, done, total);
+        return read;
+      }
+    };
+  }
+
+  void end() {
+    text = "";
+  }
+
+  /** Returns the words for people; empty while nothing is fetched. */
+  String text() {
+    return text;
+  }
+}
