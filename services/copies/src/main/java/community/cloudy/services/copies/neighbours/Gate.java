@@ -47,6 +47,7 @@ final class Gate implements AutoCloseable {
   private final AtomicInteger run = new AtomicInteger();
   private final AtomicLong allowed = new AtomicLong(Long.MAX_VALUE);
   private final UploadWindow window = new UploadWindow(System::nanoTime);
+  private volatile Optional<IOException> silence = Optional.empty();
   private volatile LongConsumer moved = bytes -> {};
   private volatile Optional<ResticKey> key = Optional.empty();
   private volatile Optional<Duration> patience = Optional.empty();
@@ -101,6 +102,13 @@ final class Gate implements AutoCloseable {
 
   void onMoved(LongConsumer heard) {
     moved = heard;
+  }
+
+  /** Returns why the neighbour did not answer, where restic knows only of this gate's status. */
+  IOException cause(IOException ofRestic) {
+    return silence
+        .filter(any -> String.valueOf(ofRestic.getMessage()).contains(NOT_NOW + " Bad Gateway"))
+        .orElse(ofRestic);
   }
 
   UploadWindow window() {
@@ -209,9 +217,11 @@ final class Gate implements AutoCloseable {
       throws IOException {
     try {
       Answer answer = remote.call(exchange.method(), target, fields, content);
+      silence = Optional.empty();
       silentSince = OptionalLong.empty();
       return Optional.of(answer);
     } catch (IOException e) {
+      silence = Optional.of(e);
       if (isGivenUp()) {
         refuse(exchange, by, NOT_NOW, String.valueOf(e.getMessage()));
       } else {

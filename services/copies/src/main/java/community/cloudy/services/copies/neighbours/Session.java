@@ -199,7 +199,7 @@ public final class Session implements Copies {
       return deed.with(restic);
     } catch (IOException e) {
       cut = true;
-      throw refusal.<IOException>map(reason -> reason).orElse(e);
+      throw refusal.<IOException>map(reason -> reason).orElseGet(() -> gate.cause(e));
     }
   }
 
