@@ -215,9 +215,9 @@ final class TunnelClient implements AutoCloseable {
     List<Map<InetSocketAddress, InetSocketAddress>> forwards = new ArrayList<>();
     for (int i = 0; i < ports.size(); i++) {
       mapping.put(ports.get(i), first + 1 + i);
-      // The peer port shares gossip's connection. A module's port has its own, so that no page
-      // waits behind a backup.
-      if (i != 1) {
+      // Gossip, the peer port and invitations share a connection. A module's port has its own, so
+      // that no page waits behind a backup.
+      if (i == 0 || i > 2) {
         forwards.add(new LinkedHashMap<>());
       }
       // Not to loopback, whose callers some services trust.
