@@ -12,23 +12,31 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.StandardSocketOptions;
 import java.nio.channels.AsynchronousCloseException;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.nio.channels.UnresolvedAddressException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import jdk.net.ExtendedSocketOptions;
 
 /**
  * Calls an agent's API, one connection a call. The JDK's client does not speak over unix sockets.
@@ -154,24 +162,52 @@ final class ApiClient implements Api {
    * @throws UncheckedIOException if {@code out} takes no more
    */
   void download(String path, OutputStream out, LongConsumer moved) {
+    MessageDigest received = sha256();
+    AtomicLong all = new AtomicLong();
+    Reading<Long> rest =
+        reply -> {
+          InputStream content = reply.content();
+          if (reply.status() != OK) {
+            checked(HttpAnswer.read(reply, MAX_ANSWER));
+          }
+          byte[] buffer = new byte[BUFFER];
+          for (int read = content.read(buffer); read >= 0; read = content.read(buffer)) {
+            write(out, buffer, read);
+            received.update(buffer, 0, read);
+            all.addAndGet(read);
+            moved.accept(read);
+          }
+          return all.get();
+        };
     long unused =
-        exchange(
-            request("GET", path, "*/*", new byte[0]),
-            ARCHIVE,
-            reply -> {
-              InputStream content = reply.content();
-              if (reply.status() != OK) {
-                checked(HttpAnswer.read(reply, MAX_ANSWER));
-              }
-              byte[] buffer = new byte[BUFFER];
-              long all = 0;
-              for (int read = content.read(buffer); read >= 0; read = content.read(buffer)) {
-                write(out, buffer, read);
-                all += read;
-                moved.accept(read);
-              }
-              return all;
-            });
+        retrying(
+            all::get,
+            () ->
+                exchange(
+                    request("GET", resumed(path, all.get(), received), "*/*", new byte[0]),
+                    ARCHIVE,
+                    rest));
+  }
+
+  private static MessageDigest sha256() {
+    try {
+      return MessageDigest.getInstance("SHA-256");
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  private static String resumed(String path, long bytes, MessageDigest received) {
+    try {
+      String after =
+          "after="
+              + bytes
+              + "-"
+              + HexFormat.of().formatHex(((MessageDigest) received.clone()).digest());
+      return bytes == 0 ? path : path + (path.contains("?") ? "&" : "?") + after;
+    } catch (CloneNotSupportedException e) {
+      throw new IllegalStateException(e);
+    }
   }
 
   /** Sends a piece of an upload, and again if the connection breaks: its offset makes that safe. */
@@ -180,18 +216,27 @@ final class ApiClient implements Api {
         Json.object()
             .put("offset", offset)
             .put("content", Base64.getEncoder().encodeToString(piece));
-    long firstFailure = 0;
-    for (int retries = 0; ; retries++) {
+    return retrying(() -> offset + piece.length, () -> post(path, body));
+  }
+
+  /** Repeats a transfer whose connection breaks, once it has begun and until it stalls. */
+  private static <T> T retrying(LongSupplier bytes, Supplier<T> transfer) {
+    long known = 0;
+    long since = 0;
+    while (true) {
       try {
-        return post(path, body);
+        return transfer.get();
       } catch (CliException e) {
-        firstFailure = retries == 0 ? System.nanoTime() : firstFailure;
+        boolean hasMoved = bytes.getAsLong() > known;
+        known = bytes.getAsLong();
+        since = hasMoved ? System.nanoTime() : since;
         if (e.exitCode() != Cloudy.UNREACHABLE
+            || known == 0
             || Thread.currentThread().isInterrupted()
-            || System.nanoTime() - firstFailure > Deadline.STALL.toNanos()) {
+            || System.nanoTime() - since > Deadline.STALL.toNanos()) {
           throw e;
         }
-        LockSupport.parkNanos(retries == 0 ? 0 : RETRY_PAUSE.toNanos());
+        LockSupport.parkNanos(hasMoved ? 0 : RETRY_PAUSE.toNanos());
       }
     }
   }
@@ -350,6 +395,13 @@ final class ApiClient implements Api {
   }
 
   private HttpConnection connection(SocketChannel channel, Duration silence) throws IOException {
+    if (address.socket() instanceof InetSocketAddress) {
+      // An archive may be silent for long, so only these notice that a router has dropped the
+      // connection.
+      channel.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
+      channel.setOption(ExtendedSocketOptions.TCP_KEEPIDLE, 30);
+      channel.setOption(ExtendedSocketOptions.TCP_KEEPINTERVAL, 15);
+    }
     StallTimeout.Abort close = blocked -> channel.close();
     StallTimeout timeout = new StallTimeout(() -> silence, close);
     if (!address.tls()) {

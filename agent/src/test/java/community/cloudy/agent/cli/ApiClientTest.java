@@ -4,17 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.sun.net.httpserver.HttpServer;
+import community.cloudy.agent.api.stream.Resumption;
 import community.cloudy.services.spi.cli.CliException;
 import community.cloudy.services.spi.cli.RequestPath;
 import community.cloudy.services.spi.json.Json;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -115,5 +121,42 @@ final class ApiClientTest {
     server.accept().close();
 
     assertThat(asked(OK, api -> upload.join())).endsWith("{\"offset\":7,\"content\":\"AAAA\"}");
+  }
+
+  @Test
+  void resumesADownloadWhoseStartIsTheSame() throws IOException {
+    byte[] whole = "0123456789".getBytes(StandardCharsets.UTF_8);
+    List<Optional<String>> asked = new CopyOnWriteArrayList<>();
+    HttpServer dropping = HttpServer.create(new InetSocketAddress(server.getInetAddress(), 0), 0);
+    dropping.createContext(
+        "/",
+        call -> {
+          Optional<String> after =
+              Optional.ofNullable(call.getRequestURI().getQuery())
+                  .map(it -> it.replace("after=", ""));
+          asked.add(after);
+          ByteArrayOutputStream rest = new ByteArrayOutputStream();
+          Resumption.of(after, out -> out.write(whole)).write(rest);
+          call.sendResponseHeaders(200, rest.size());
+          call.getResponseBody().write(rest.toByteArray(), 0, Math.min(4, rest.size()));
+          call.getResponseBody().flush();
+          throw new IOException("the link drops");
+        });
+    dropping.start();
+    ByteArrayOutputStream saved = new ByteArrayOutputStream();
+    try {
+      new ApiClient(ApiAddress.parse("http://127.0.0.1:" + dropping.getAddress().getPort()))
+          .download("/x", saved, bytes -> {});
+    } finally {
+      dropping.stop(0);
+    }
+
+    assertThat(asked).hasSize(3);
+    for (int length : List.of(2, 10)) {
+      assertThatThrownBy(
+              () -> Resumption.of(asked.get(1), out -> out.write(new byte[length])).write(saved))
+          .hasMessageContaining("cannot be resumed");
+    }
+    assertThat(saved.toByteArray()).isEqualTo(whole);
   }
 }

@@ -282,6 +282,11 @@ final class RepositoryIT {
     node.backups().writePlain(saved.id(), plain);
     ByteArrayOutputStream again = new ByteArrayOutputStream();
     node.backups().writePlain(saved.id(), again);
+    ByteArrayOutputStream zip = new ByteArrayOutputStream();
+    node.backups().export(saved.id(), zip, Progress.NONE);
+    assertThat(elsewhere.resolve(saved.id() + ".zip"))
+        .as("a download can be resumed")
+        .hasBinaryContent(zip.toByteArray());
     // What neighbours have already is not sent again.
     assertThat(again.toByteArray()).isEqualTo(plain.toByteArray());
     Path brought = Files.createDirectories(temp.resolve("brought"));

@@ -120,8 +120,14 @@ public final class AppRoutes {
             backups::create),
         Route.get("backup", VIEWER, "/v1/backups/{id}", backups::one),
         // They hold passwords.
-        Route.get("exportBackup", OPERATOR, "/v1/backups/{id}/archive", backups::export),
-        Route.get("backupFile", OPERATOR, "/v1/backups/{id}/file", Set.of("path"), backups::file),
+        Route.get(
+            "exportBackup", OPERATOR, "/v1/backups/{id}/archive", Set.of("after"), backups::export),
+        Route.get(
+            "backupFile",
+            OPERATOR,
+            "/v1/backups/{id}/file",
+            Set.of("path", "after"),
+            backups::file),
         // What files are called tells of the people who have them.
         Route.get(
             "backupFiles",

@@ -82,9 +82,10 @@ public final class AppWords {
         "Tells what a backup holds, by its manifest.",
         BackupsEndpoint.BackupContent.class);
     api.sends(
-        "exportBackup",
-        "Sends a backup as the archive that any node can restore, whatever its form here.",
-        "application/octet-stream");
+            "exportBackup",
+            "Sends a backup as the archive that any node can restore, whatever its form here.",
+            "application/octet-stream")
+        .asks(BackupsEndpoint.ArchiveAsked.class);
     api.sends("backupFile", "Sends one file of a backup.", "application/octet-stream")
         .asks(BackupsEndpoint.BackupFileAsked.class);
     api.tells(

@@ -7,6 +7,7 @@ import community.cloudy.agent.api.call.Reply;
 import community.cloudy.agent.api.containers.EngineCalls;
 import community.cloudy.agent.api.jobs.Jobs;
 import community.cloudy.agent.api.stream.Download;
+import community.cloudy.agent.api.stream.Resumption;
 import community.cloudy.agent.containers.AppsHost;
 import community.cloudy.base.Message;
 import community.cloudy.base.Printable;
@@ -146,7 +147,10 @@ final class BackupsEndpoint {
       @Doc(
               "The file's path within a volume, such as /2026/roof.jpg; if several volumes have it,"
                   + " with the volume's name before it.")
-          String path) {}
+          String path,
+      @Doc(Resumption.DOC) Optional<String> after) {}
+
+  record ArchiveAsked(@Doc(Resumption.DOC) Optional<String> after) {}
 
   record BackupId(String id) {}
 
@@ -223,14 +227,18 @@ final class BackupsEndpoint {
   CompletableFuture<Download> export(Call call) {
     String id = call.at("id");
     Backups backups = calls.host().apps().backups();
-    return Download.begin(out -> backups.export(id, out, Progress.NONE));
+    return Download.begin(
+        Resumption.of(
+            call.query().as(ArchiveAsked.class).after(),
+            out -> backups.export(id, out, Progress.NONE)));
   }
 
   CompletableFuture<Download> file(Call call) {
     String id = call.at("id");
-    String path = call.query().as(BackupFileAsked.class).path();
+    BackupFileAsked asked = call.query().as(BackupFileAsked.class);
     Backups backups = calls.host().apps().backups();
-    return Download.begin(out -> backups.writeFile(id, path, out));
+    return Download.begin(
+        Resumption.of(asked.after(), out -> backups.writeFile(id, asked.path(), out)));
   }
 
   private record Checked(List<String> incomplete, Optional<Instant> damagedAt) {}

@@ -4,6 +4,7 @@ import community.cloudy.containers.backup.Manifest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.time.LocalDateTime;
 import java.util.function.LongConsumer;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
@@ -24,7 +25,7 @@ public final class ZipParts implements Parts {
   @Override
   public Manifest.Part add(String name, InputStream content, LongConsumer written)
       throws IOException {
-    zip.putNextEntry(new ZipEntry(name));
+    zip.putNextEntry(entry(name));
     Manifest.Part part = Parts.copy(name, content, zip, written);
     zip.closeEntry();
     return part;
@@ -32,10 +33,17 @@ public final class ZipParts implements Parts {
 
   /** Ends the archive with its manifest. */
   public void end(Manifest manifest) throws IOException {
-    zip.putNextEntry(new ZipEntry(Manifest.NAME));
+    zip.putNextEntry(entry(Manifest.NAME));
     zip.write(manifest.write());
     zip.closeEntry();
     zip.finish();
     zip.flush();
+  }
+
+  /** The same backup gives the same bytes, so that its download can be resumed. */
+  private static ZipEntry entry(String name) {
+    ZipEntry entry = new ZipEntry(name);
+    entry.setTimeLocal(LocalDateTime.of(2000, 1, 1, 0, 0));
+    return entry;
   }
 }
