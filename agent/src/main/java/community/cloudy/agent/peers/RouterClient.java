@@ -65,7 +65,7 @@ record RouterClient(Function<List<String>, String> programs, String url) {
           .orElseThrow(() -> refused(find("failed : (.+)", said)));
     }
     // Some routers would give us another device's port without a word.
-    if (leadsElsewhere(local, port, outer)) {
+    if (listed(port, outer).filter(it -> !it.equals(local + ":" + port.number())).isPresent()) {
       throw RefusedMappingException.taken();
     }
     Function<String, String> add =
@@ -102,9 +102,20 @@ record RouterClient(Function<List<String>, String> programs, String url) {
   }
 
   private boolean leadsElsewhere(String local, NetworkPort port, int outer) {
-    return find("\\d " + port.protocol().name() + " +" + outer + "->(\\S+)", run("-l"))
-        .filter(it -> !it.equals(local + ":" + port.number()))
-        .isPresent();
+    Optional<String> target = listed(port, outer);
+    if (target.isPresent()) {
+      return !target.get().equals(local + ":" + port.number());
+    }
+    // A router that lists nothing tells whose a port is when it is asked for it again.
+    try {
+      return map(local, port, outer) != outer;
+    } catch (RefusedMappingException e) {
+      return e.isTaken;
+    }
+  }
+
+  private Optional<String> listed(NetworkPort port, int outer) {
+    return find("\\d " + port.protocol().name() + " +" + outer + "->(\\S+)", run("-l"));
   }
 
   private static RefusedMappingException refused(Optional<String> reason) {

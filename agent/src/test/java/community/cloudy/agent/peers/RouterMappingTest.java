@@ -67,8 +67,10 @@ final class RouterMappingTest {
     return Map.of("TCP 7946", local + ":7946", "UDP 7946", local + ":7946");
   }
 
-  @Test
-  void removesItsOwnPermanentMappingsAfterARestart() {
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void removesItsOwnPermanentMappingsAfterARestart(boolean lists) {
+    router.lists = lists;
     request(BOX);
     assertThat(router.table).isEqualTo(gossipAt(BOX));
     router.table.put("UDP 7946", OTHER);
