@@ -171,6 +171,7 @@ def test_a_second_box_announces_the_ports_that_the_router_grants(lab: Lab) -> No
         box.sh("cloudy network map")
         reached(box, "forwarded")
     stay_alive(homes.first, attic, shed)
+    homes.box("new", homes.here, 60).sh(f"cloudy setup --yes {invitation(shed)}")
     back_up(homes.first, shed)
     back_up(shed, attic)
 

@@ -69,7 +69,7 @@ public final class Guest {
     } catch (SocketException | SocketTimeoutException | EOFException e) {
       // The door is open only as long as somebody is expected.
       throw new IOException(
-          "at %s nobody expects it: it is used or over, or that node is off (%s)"
+          "at %s nobody expects it: it is used or over, or that node is off, or its router does not forward that port (%s)"
               .formatted(door, e.getMessage()),
           e);
     }

@@ -16,10 +16,12 @@ import java.util.stream.Stream;
 /** Where this node may be reached, for its signed record and for invitations. */
 public final class OwnAddresses {
   private final Community community;
+  private final RouterMapping router;
   private final Optional<Route> tunnel;
   private final List<InetAddress> interfaces;
 
-  OwnAddresses(PeerService.Parts node, Optional<Route> tunnel) {
+  OwnAddresses(PeerService.Parts node, Optional<Route> tunnel, RouterMapping router) {
+    this.router = router;
     this.tunnel = tunnel;
     community = node.community();
     InetAddress bound = new InetSocketAddress(node.config().gossip().bind().host(), 0).getAddress();
@@ -63,8 +65,18 @@ public final class OwnAddresses {
         at -> tunnel.filter(it -> it.gossip().getPort() == at.port()).isPresent();
     return gossip().stream()
         .filter(it -> !isTunnel.test(it) || carried.isPresent() || interfaces.isEmpty())
-        .map(it -> new HostPort(it.host(), isTunnel.test(it) ? carried.orElse(port) : port))
+        .map(
+            it ->
+                new HostPort(
+                    it.host(), isTunnel.test(it) ? carried.orElse(port) : portAt(it, port)))
         .distinct()
         .toList();
+  }
+
+  private int portAt(HostPort at, int port) {
+    boolean isRouter =
+        !community.address().equals(community.listenAddress())
+            && at.host().equals(community.address().getHostAddress());
+    return isRouter ? router.outerPort(NetworkPort.tcp(port)) : port;
   }
 }

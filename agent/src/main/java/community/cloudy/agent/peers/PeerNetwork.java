@@ -232,7 +232,7 @@ final class PeerNetwork implements AutoCloseable {
     lines.put(HostPeers.PORT_ATTRIBUTE, Integer.toString(told));
     lines.put(
         NodeAddress.ATTRIBUTE,
-        NodeAddress.write(new OwnAddresses(node, tunnel).all(peerPort, told)));
+        NodeAddress.write(new OwnAddresses(node, tunnel, router).all(peerPort, told)));
     if (!mapping.isEmpty()) {
       lines.put(
           HostPeers.TUNNEL_ATTRIBUTE,

@@ -196,7 +196,7 @@ public final class PeerService implements AutoCloseable {
 
   /** Returns where this node may be reached now. */
   public OwnAddresses addresses() {
-    return new OwnAddresses(node, network.flatMap(PeerNetwork::tunnel));
+    return new OwnAddresses(node, network.flatMap(PeerNetwork::tunnel), router);
   }
 
   /** Has neighbours check the ports now; blocks. */

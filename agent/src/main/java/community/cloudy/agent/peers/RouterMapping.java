@@ -1,5 +1,6 @@
 package community.cloudy.agent.peers;
 
+import community.cloudy.agent.invite.InviteCode;
 import community.cloudy.agent.peers.RouterClient.RefusedMappingException;
 import community.cloudy.base.Message;
 import community.cloudy.base.SafeFile;
@@ -135,7 +136,10 @@ final class RouterMapping {
                     RouterClient.discoverUpnp(programs, local).stream()
                         .filter(it -> facesCommunity(it, seen))
                         .findFirst());
-    router.ifPresent(it -> mapAll(it, local, seen.ports()));
+    Map<NetworkPort, String> ports = new LinkedHashMap<>(seen.ports());
+    // Beforehand, so that a code can name it. Nothing listens there while no invitation is open.
+    ports.putIfAbsent(NetworkPort.tcp(InviteCode.PORT), ReachResult.PEER);
+    router.ifPresent(it -> mapAll(it, local, ports));
     return router.isPresent();
   }
 

@@ -64,7 +64,8 @@ final class RouterMappingTest {
   }
 
   private static Map<String, String> gossipAt(String local) {
-    return Map.of("TCP 7946", local + ":7946", "UDP 7946", local + ":7946");
+    return Map.of(
+        "TCP 7946", local + ":7946", "UDP 7946", local + ":7946", "TCP 7947", local + ":7947");
   }
 
   @ParameterizedTest
@@ -115,7 +116,9 @@ final class RouterMappingTest {
                 "TCP 7956",
                 BOX + ":7946",
                 "UDP 7956",
-                BOX + ":7946"));
+                BOX + ":7946",
+                "TCP 7947",
+                BOX + ":7947"));
     assertThat(mapping.problem().orElseThrow().toString()).contains("8080/tcp: another device");
     assertThat(new RouterMapping(folder, router::run).outerPort(NetworkPort.udp(7946)))
         .isEqualTo(7956);
@@ -153,6 +156,7 @@ final class RouterMappingTest {
     request(BOX, 8080);
 
     assertThat(mapping.outerPort(NetworkPort.udp(7946))).isEqualTo(7948);
-    assertThat(leases).isEqualTo(Map.of("7946TCP", "3600", "7946UDP", "3600", "8080TCP", "0"));
+    assertThat(leases)
+        .isEqualTo(Map.of("7946TCP", "3600", "7946UDP", "3600", "8080TCP", "0", "7947TCP", "3600"));
   }
 }
