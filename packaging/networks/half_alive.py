@@ -56,12 +56,15 @@ def begin(lab: Lab) -> tuple[Host, Host]:
 
 
 def clone(shed: Host, copy: Host, hub: Host, address: str) -> None:
+    agree(shed, hub, "backup", "--room 1g")
+    until("it has a backup", lambda: "has copies of all" in shed.sh("cloudy copies now"))
     for folder in ("/etc/cloudy", "/var/lib/cloudy"):
         run("cp", "-aT", shed.path(folder), copy.path(folder))
     ended = hub.log("agent").count("tunnel ended")
     copy.start_agent(PACE)
     until("both boxes name the clone", lambda: is_cloned(shed) and is_cloned(copy))
     print(copy.sh("cloudy doctor || true"))
+    until("the clone sends none", lambda: "nothing is sent" in copy.sh("cloudy copies now 2>&1 || true"))
     if within(30, lambda: not (sees(hub, address) and is_cloned(shed) and is_cloned(copy))):
         raise Failure("the original lost its address, or an issue ended")
     agree(hub, shed, "backup", "--room 1g")

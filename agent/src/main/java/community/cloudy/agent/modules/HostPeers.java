@@ -49,6 +49,7 @@ public final class HostPeers implements Peers {
 
   private volatile boolean isReached;
   private volatile boolean isUnreachable;
+  private volatile boolean isCloned;
   private @Nullable PeerTls tls;
 
   private volatile Optional<InetSocketAddress> ownPort = Optional.empty();
@@ -88,6 +89,16 @@ public final class HostPeers implements Peers {
   @Override
   public boolean isUnreachable() {
     return isUnreachable;
+  }
+
+  /** Notes whether a second box runs as this node. */
+  public void cloned(boolean now) {
+    isCloned = now;
+  }
+
+  @Override
+  public boolean isCloned() {
+    return isCloned;
   }
 
   @Override

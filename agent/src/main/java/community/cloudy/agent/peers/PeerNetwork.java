@@ -153,6 +153,7 @@ final class PeerNetwork implements AutoCloseable {
           chooseWay();
         }
         noteUnreachable();
+        node.modules().peers().cloned(clones.found().isPresent() || tunnels.heldAt().isPresent());
       } finally {
         publish(ports, port.getAsInt());
       }

@@ -1,14 +1,18 @@
 package community.cloudy.services.copies.neighbours;
 
+import community.cloudy.base.Message;
+import community.cloudy.containers.backup.SavedStack;
 import community.cloudy.services.copies.neighbours.Ledger.Copy;
 import community.cloudy.services.copies.neighbours.Ledger.Listed;
 import community.cloudy.services.copies.neighbours.Ledger.Neighbour;
 import java.io.IOException;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Holds what this node believes to have at a neighbour against what is there. */
@@ -48,6 +52,30 @@ final class Listing {
             });
     errand.note(it -> it.without(absent));
     return lost;
+  }
+
+  /** Says by stack where a restore would take another copy than the one that this box sent last. */
+  Map<String, String> superseded() {
+    Neighbour known = errand.known();
+    Map<String, String> found = new TreeMap<>();
+    for (SavedStack saved : errand.archives().newest()) {
+      String what = Snapshot.ofStack(saved.stack());
+      Copy sent = known.copies().get(what);
+      of(known, what).stream()
+          .reduce((earlier, later) -> later)
+          .filter(last -> sent != null && !sent.is(last.made()))
+          .ifPresent(
+              last ->
+                  found.put(
+                      saved.stack(),
+                      Message.of(
+                              "copy-superseded",
+                              saved.stack(),
+                              last.made().truncatedTo(ChronoUnit.SECONDS),
+                              saved.stack())
+                          .toString()));
+    }
+    return found;
   }
 
   private static List<Listed> of(Neighbour known, String what) {

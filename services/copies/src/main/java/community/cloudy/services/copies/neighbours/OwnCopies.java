@@ -416,7 +416,11 @@ public final class OwnCopies implements AutoCloseable {
     } else if (!terms.open()) {
       return new Visited(Message.of("takes-copies-at", terms.hours()).toString(), "");
     }
-    String problem = visitor(node, session).run(isAsked);
+    // A restore takes what arrived last, and either box may have the older data.
+    String problem =
+        Peers.of(context).isCloned() && !known(node).host().startsWith("/")
+            ? Message.of("copies-paused-for-clone").toString()
+            : visitor(node, session).run(isAsked);
     Terms then = session.remote().terms();
     note(node, it -> it.with(then));
     return new Visited(problem.isEmpty() ? COPIED : problem, problem);

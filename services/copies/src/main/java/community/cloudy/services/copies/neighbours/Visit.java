@@ -60,6 +60,7 @@ final class Visit {
       replaceDamaged();
     }
     Map<String, String> problems = bringing.all(isAsked);
+    listing.superseded().forEach(problems::putIfAbsent);
     tidy();
     if (lost.isEmpty() && errand.known().proof().last().plus(DAY).isBefore(errand.now())) {
       proving.read(errand.known().proof().next());

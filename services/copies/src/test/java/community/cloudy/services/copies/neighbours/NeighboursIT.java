@@ -11,6 +11,8 @@ import community.cloudy.services.spi.settings.Size;
 import community.cloudy.services.spi.settings.Times;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -261,5 +263,26 @@ final class NeighboursIT extends AtticAndCellar {
 
     assertThat(copies.health().state()).isEqualTo(Health.State.FAILING);
     assertThat(copies.health().evidence()).contains("album", "its database is empty");
+  }
+
+  @Test
+  void saysWhenARestoreWouldTakeWhatACloneHasSent() throws Exception {
+    archives.save("album", FIRST, photos(100));
+    agree("100m");
+    assertThat(done(copies.now())).isEqualTo(COPIED);
+    Path ledger = attic.folder().resolve("copies.json");
+    byte[] own = Files.readAllBytes(ledger);
+    archives.save("album", FIRST.plusSeconds(86_400), photos(50));
+    assertThat(done(copies.now())).isEqualTo(COPIED);
+
+    copies.close();
+    Files.write(ledger, own);
+    archives.save("album", FIRST, photos(100));
+    copies = new OwnCopies(own(Optional.empty()), attic);
+    assertThat(done(copies.now())).contains("another box has sent", "cloudy backup create album");
+    assertThat(copies.issues()).hasSize(1);
+
+    archives.save("album", FIRST.plusSeconds(90_000), photos(100));
+    assertThat(done(copies.now())).isEqualTo(COPIED);
   }
 }

@@ -47,4 +47,9 @@ public interface Peers {
   default boolean isUnreachable() {
     return false;
   }
+
+  /** Tells whether a second box is known to run with this node's key. */
+  default boolean isCloned() {
+    return false;
+  }
 }
