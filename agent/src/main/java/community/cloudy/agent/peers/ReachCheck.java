@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -62,7 +63,10 @@ record ReachCheck(
     try (TunnelPorts tunnels = new TunnelPorts()) {
       Plan plan = plan(listening(declared, local, port), port, fixed);
       plan.probesOf(ReachResult.TUNNELS).forEach(it -> tunnels.answer(local, it));
-      return run(plan, fixed);
+      InetSocketAddress before = gossip.announced();
+      Optional<ReachResult> found = run(plan, fixed);
+      // Neighbours may have probed the new address, which says nothing of the former.
+      return before.equals(gossip.announced()) ? found : run(plan, fixed);
     }
   }
 
@@ -249,7 +253,23 @@ record ReachCheck(
         log.debug("No reachability report node={} reason={}", nodes.get(i), e.getMessage());
       }
     }
-    return reports;
+    return fromOutside(
+        reports,
+        node -> community.services().node(node).map(it -> Community.addressOf(it.member())));
+  }
+
+  /**
+   * Leaves out members that announce the address from which others see this node call. They are
+   * behind the same router, and reach what nobody else does.
+   */
+  static List<Report> fromOutside(
+      List<Report> reports, Function<String, Optional<InetAddress>> announced) {
+    Set<InetAddress> seen = reports.stream().map(Report::seen).collect(Collectors.toSet());
+    List<Report> outside =
+        reports.stream()
+            .filter(it -> announced.apply(it.node()).filter(seen::contains).isEmpty())
+            .toList();
+    return outside.isEmpty() ? reports : outside;
   }
 
   /** Returns some members to ask. An unreachable node may believe that all have failed. */
