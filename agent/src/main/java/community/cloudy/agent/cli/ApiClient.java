@@ -230,7 +230,8 @@ final class ApiClient implements Api {
         boolean hasMoved = bytes.getAsLong() > known;
         known = bytes.getAsLong();
         since = hasMoved ? System.nanoTime() : since;
-        if (e.exitCode() != Cloudy.UNREACHABLE
+        // The agent may be busy with the connections that broke.
+        if ((e.exitCode() != Cloudy.UNREACHABLE && !e.is("busy"))
             || known == 0
             || Thread.currentThread().isInterrupted()
             || System.nanoTime() - since > Deadline.STALL.toNanos()) {

@@ -6,10 +6,9 @@ import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 
 /**
@@ -32,36 +31,26 @@ record SavedTo(Cloudy cloudy, Path file) {
   }
 
   void write(Content content) {
-    try {
-      Files.createFile(
-          file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-    } catch (FileAlreadyExistsException e) {
+    if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
       throw new CliException(
           Cloudy.WRONG_USE, "Could not save: " + file + " exists. Name a new file.");
-    } catch (IOException e) {
-      throw failed(e);
     }
-    boolean whole = false;
-    try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file))) {
-      content.writeTo(out);
-      out.flush();
-      whole = true;
+    try {
+      Path part =
+          Files.createTempFile(file.toAbsolutePath().resolveSibling(""), "cloudy-", ".part");
+      part.toFile().deleteOnExit();
+      try {
+        try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(part))) {
+          content.writeTo(out);
+        }
+        Files.move(part, file);
+      } finally {
+        Files.deleteIfExists(part);
+      }
     } catch (UncheckedIOException e) {
       throw failed(Optional.ofNullable(e.getCause()).orElseGet(IOException::new));
     } catch (IOException e) {
       throw failed(e);
-    } finally {
-      if (!whole) {
-        remove();
-      }
-    }
-  }
-
-  private void remove() {
-    try {
-      Files.deleteIfExists(file);
-    } catch (IOException e) {
-      cloudy.err().println("Delete " + file + ": it is not whole.");
     }
   }
 
