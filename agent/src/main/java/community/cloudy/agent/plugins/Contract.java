@@ -31,6 +31,7 @@ final class Contract {
           OURS + "containers.FileTrouble",
           OURS + "containers.CodedProgress",
           OURS + "containers.Progress",
+          OURS + "containers.TransferMeter",
           OURS + "containers.activation.ContainerService",
           OURS + "containers.apps.FrontDoor",
           OURS + "containers.backup.DiskFloor",
