@@ -176,6 +176,31 @@ def test_a_second_box_announces_the_ports_that_the_router_grants(lab: Lab) -> No
     back_up(shed, attic)
 
 
+def test_a_housemate_is_no_proof_of_a_way_in(lab: Lab) -> None:
+    homes = Homes(lab)
+    homes.forward("7800:7863/tcp", "7800:7863/udp")
+    attic, shed = homes.box("attic", homes.there, 50), homes.box("shed", homes.there, 51)
+    for protocol in ("tcp", "udp"):  # Also for calls from within the home.
+        match = f"-d {MESH}22 -p {protocol} --dport 7800:7947"
+        homes.there.sh(f"iptables -t nat -A PREROUTING {match} -j DNAT --to {attic.ip}")
+    start(homes.first)
+    for box in (attic, shed):
+        start(box, invitation(homes.first))
+    reached(attic, "forwarded")
+    agree(shed, attic, "tunnel")
+    agree(attic, homes.first, "tunnel")
+    reached(shed, "tunnel")
+
+    homes.here.sh("iptables -I FORWARD -j REJECT")
+    shed.sh("cloudy network check")
+    assert shed.api("/v1/network")["way"] == "tunnel"
+    homes.here.sh("iptables -D FORWARD -j REJECT")
+
+    homes.there.sh("iptables -t nat -F PREROUTING")
+    until("attic takes its tunnel", lambda: "through a tunnel" in attic.sh("cloudy network check"))
+    until("shed says that its own is of no use", lambda: "itself reached only" in network(shed))
+
+
 @pytest.mark.skipif("CLOUDY_OLDER" not in os.environ, reason="needs a released build")
 def test_a_host_reaches_a_guest_of_an_older_release(lab: Lab) -> None:
     homes = Homes(lab)

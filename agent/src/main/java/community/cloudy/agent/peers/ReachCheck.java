@@ -79,7 +79,12 @@ record ReachCheck(
         askThose(neighbours(isNear.negate(), ReachCheck::seesCallers), plan, fixed);
     boolean announcesOuter = !links.areNeighbours(local, announced.getAddress());
     if (found.isPresent()) {
-      return found;
+      // While the home is cut off, only housemates answer, and they reach the home address.
+      boolean isFromHome =
+          announcesOuter
+              && !found.get().behindNat()
+              && found.get().neighbours().stream().allMatch(it -> listsNearby(it, links));
+      return isFromHome ? Optional.empty() : found;
     } else if (announcesOuter && announced.getPort() == plan.gossipPort()) {
       // Older releases do not notice that they are behind the same router.
       List<String> guests =
@@ -163,6 +168,14 @@ record ReachCheck(
                       new Report(it.name(), router, Set.of(NetworkPort.tcp(plan.gossipPort())))),
                   plan);
             });
+  }
+
+  private boolean listsNearby(String node, AddressFilter links) {
+    return community.services().node(node).stream()
+        .flatMap(
+            it ->
+                NodeAddress.read(it.attributes().getOrDefault(NodeAddress.ATTRIBUTE, "")).stream())
+        .anyMatch(it -> links.areNeighbours(gossip.local().getAddress(), it.address()));
   }
 
   private Stream<Member> others() {

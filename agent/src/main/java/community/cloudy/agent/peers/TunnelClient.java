@@ -177,6 +177,8 @@ final class TunnelClient implements AutoCloseable {
       do {
         if (ended.isDone()) {
           throw new IOException(ended.join());
+        } else if (hostIsBehindTunnel()) {
+          throw new IOException("it is itself reached only through a tunnel");
         } else if (!setup.ports().get().equals(carried)) {
           carried = setup.ports().get();
           route = Optional.of(forward(greeting, carried));
@@ -187,6 +189,16 @@ final class TunnelClient implements AutoCloseable {
         ssh.requireRunning();
       } while (waited(STEP_MILLIS));
     }
+  }
+
+  /** A housemate still connects to such a host, but nobody outside reaches the ports there. */
+  private boolean hostIsBehindTunnel() {
+    return setup
+        .community()
+        .services()
+        .node(node)
+        .filter(it -> it.attributes().containsKey(HostPeers.TUNNEL_ATTRIBUTE))
+        .isPresent();
   }
 
   private static void probe(InetSocketAddress to) {
