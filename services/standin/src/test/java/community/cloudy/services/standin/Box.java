@@ -77,7 +77,7 @@ final class Box implements Apps, Parcel {
               ledger,
               this,
               this,
-              (copy, into, progress, arrived) -> bring(copy, into, arrived),
+              (copy, into, progress, arrived) -> bring(copy, arrived),
               () -> pair.now.plus(clockOff));
     } catch (IOException e) {
       throw new AssertionError(e);
@@ -130,7 +130,7 @@ final class Box implements Apps, Parcel {
     moment();
   }
 
-  private void bring(Copy copy, Parcel into, Runnable arrived) throws IOException {
+  private void bring(Copy copy, Runnable arrived) throws IOException {
     room();
     Set<Integer> there = pair.reaches(this) ? pair.other(this).parcel.get(copy.id()) : null;
     if (there == null) {
