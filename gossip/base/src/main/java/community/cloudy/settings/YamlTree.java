@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.api.lowlevel.Parse;
@@ -69,11 +70,18 @@ public final class YamlTree {
   private final String source;
   private final Iterator<Event> events;
   private final Bounds bounds;
+  private final Set<String> tags;
   private final Map<String, Yaml> anchors = new HashMap<>();
   private int values;
   private long unfolded;
 
-  private YamlTree(String source, Iterator<Event> events, Bounds bounds, Consumer<Fault> faults) {
+  private YamlTree(
+      String source,
+      Iterator<Event> events,
+      Bounds bounds,
+      Set<String> tags,
+      Consumer<Fault> faults) {
+    this.tags = tags;
     this.source = source;
     this.events = events;
     this.bounds = bounds;
@@ -89,9 +97,16 @@ public final class YamlTree {
    */
   public static Optional<Yaml> read(
       String source, String text, Bounds bounds, Consumer<Fault> faults) {
+    return read(source, text, bounds, Set.of(), faults);
+  }
+
+  /** Returns the same, where a value with one of {@code tags} is an object with the tag as key. */
+  public static Optional<Yaml> read(
+      String source, String text, Bounds bounds, Set<String> tags, Consumer<Fault> faults) {
     LoadSettings settings =
         LoadSettings.builder().setLabel(source).setCodePointLimit(text.length() + 1).build();
-    return new YamlTree(source, new Parse(settings).parseString(text).iterator(), bounds, faults)
+    return new YamlTree(
+            source, new Parse(settings).parseString(text).iterator(), bounds, tags, faults)
         .document();
   }
 
@@ -159,13 +174,17 @@ public final class YamlTree {
         event instanceof ScalarEvent scalar
             ? scalar.getTag()
             : ((CollectionStartEvent) event).getTag();
-    refuseIf(tag.isPresent(), Kind.TAG, event, tag.orElse(""));
-    Yaml value =
+    refuseIf(tag.isPresent() && !tags.contains(tag.get()), Kind.TAG, event, tag.orElse(""));
+    Yaml plain =
         event instanceof ScalarEvent scalar
             ? new Yaml.Scalar(at(event), scalar.getValue(), scalar.isPlain())
             : event instanceof SequenceStartEvent
                 ? items(at(event), depth)
                 : fields(at(event), depth);
+    Yaml value =
+        tag.<Yaml>map(
+                it -> new Yaml.Fields(at(event), Map.of(it, new Yaml.Field(at(event), plain))))
+            .orElse(plain);
     anchor.ifPresent(name -> anchors.put(name, value));
     return value;
   }

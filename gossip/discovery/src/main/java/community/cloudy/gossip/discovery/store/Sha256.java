@@ -1,10 +1,10 @@
 package community.cloudy.gossip.discovery.store;
 
+import community.cloudy.base.RunningHash;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.Optional;
@@ -22,11 +22,7 @@ public final class Sha256 {
 
   /** Returns one to give a content to, piece by piece. */
   public static MessageDigest begin() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("this Java lacks SHA-256", e);
-    }
+    return RunningHash.newDigest();
   }
 
   /** Returns the hash of what {@code all} was given. */
