@@ -26,6 +26,9 @@ final class Connection implements EventLoop.Ready {
   private static final Logger LOG = LoggerFactory.getLogger(Connection.class);
   private static final long PAUSE_READING = 1 << 18;
 
+  /** Some wait for the node's own loop, which on a busy box takes milliseconds each. */
+  private static final int REQUESTS_A_TURN = 16;
+
   private final EventLoop loop;
   private final SocketChannel channel;
   private final ByteBuffer chunk;
@@ -157,9 +160,13 @@ final class Connection implements EventLoop.Ready {
     working = true;
     try {
       boolean more = open();
+      int served = 0;
       while (more) {
         while (more && open()) {
           more = request();
+          if (more && ++served >= REQUESTS_A_TURN && open()) {
+            yieldToOthers();
+          }
         }
         flush();
         more &= open();
@@ -172,6 +179,16 @@ final class Connection implements EventLoop.Ready {
       close();
     }
     watch();
+  }
+
+  private void yieldToOthers() {
+    held = true;
+    loop.schedule(
+        0,
+        () -> {
+          held = false;
+          proceed();
+        });
   }
 
   /** Tells whether the next request may be worked on. */
