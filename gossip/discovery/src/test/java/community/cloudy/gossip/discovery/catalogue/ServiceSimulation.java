@@ -49,7 +49,7 @@ class ServiceSimulation {
   private final Community community = new Community(SEED, SwimConfig.of(Profile.LAN));
   private final List<Dads> dads = new ArrayList<>();
   private final List<Watcher> watchers = new ArrayList<>();
-  private final Map<Bytes, Boolean> verdicts = new HashMap<>();
+  private final Predicate<SignedAnnouncement> genuine = TestNode.checkingOnce();
   private Dads.Settings settings = Dads.Settings.of(Profile.LAN);
   private long looks;
 
@@ -85,7 +85,7 @@ class ServiceSimulation {
             Set.of(),
             node,
             random.split(),
-            (record, done) -> node.schedule(1, () -> done.accept(isGenuine(record))),
+            (record, done) -> node.schedule(1, () -> done.accept(genuine.test(record))),
             node.cluster()::open,
             tag -> {
               SortedMap<Bytes, Bytes> tags = node.cluster().tags();
@@ -122,11 +122,6 @@ class ServiceSimulation {
   private void plan(Node node) {
     watchers.get(node.index()).plan();
     node.schedule(SECONDS.toNanos(5), () -> plan(node));
-  }
-
-  /** Each signature is checked once for all nodes. */
-  private boolean isGenuine(SignedAnnouncement record) {
-    return verdicts.computeIfAbsent(record.encoded(), bytes -> TestNode.isGenuine(record));
   }
 
   private void observe(Node observer, SerfEvent event) {

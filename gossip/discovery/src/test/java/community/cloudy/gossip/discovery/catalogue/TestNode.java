@@ -5,15 +5,18 @@ import community.cloudy.gossip.discovery.Announcement.Offer;
 import community.cloudy.gossip.discovery.Health;
 import community.cloudy.gossip.discovery.NodeKey;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
+import community.cloudy.gossip.serf.wire.Bytes;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.Signature;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** A key pair with a name, to sign with. */
 final class TestNode {
@@ -57,6 +60,12 @@ final class TestNode {
     } catch (GeneralSecurityException e) {
       return false;
     }
+  }
+
+  /** Returns a check that verifies each record once, for all nodes of a simulation. */
+  static Predicate<SignedAnnouncement> checkingOnce() {
+    Map<Bytes, Boolean> verdicts = new HashMap<>();
+    return record -> verdicts.computeIfAbsent(record.encoded(), bytes -> isGenuine(record));
   }
 
   Announcement announcement(String as, String id, long sequence, Optional<Offer> offer) {

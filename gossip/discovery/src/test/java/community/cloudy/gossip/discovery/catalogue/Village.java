@@ -25,6 +25,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** A few nodes on virtual time; news reaches everybody at once unless it is told otherwise. */
 final class Village {
@@ -34,6 +35,7 @@ final class Village {
   private final SplittableRandom random = new SplittableRandom(7);
   private final List<House> houses = new ArrayList<>();
   private final Set<House> cutOff = new HashSet<>();
+  private final Predicate<SignedAnnouncement> genuine = TestNode.checkingOnce();
 
   /** Whether signatures are real. Tests with a full catalogue do without. */
   boolean signs = true;
@@ -71,7 +73,7 @@ final class Village {
                   time,
                   random.split(),
                   (record, done) ->
-                      time.schedule(1, () -> done.accept(!signs || TestNode.isGenuine(record))),
+                      time.schedule(1, () -> done.accept(!signs || genuine.test(record))),
                   (key, receiver) -> {
                     channel = receiver;
                     return this;
