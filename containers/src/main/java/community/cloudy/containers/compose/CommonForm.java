@@ -1,7 +1,7 @@
 package community.cloudy.containers.compose;
 
 import community.cloudy.containers.policy.Exceptions;
-import community.cloudy.containers.policy.Source;
+import community.cloudy.containers.policy.MergedModel;
 import community.cloudy.containers.policy.Yaml;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -11,12 +11,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
-/** A Compose file of today such that every Compose since 1.29 reads the same in it. */
+/** A project of today as one file, such that every Compose since 1.29 reads the same in it. */
 public final class CommonForm {
-  private static final Set<String> DROPPED = Set.of("name", "version");
-
   private final Path folder;
   private final Variables variables;
   private final HostFolders folders;
@@ -50,7 +50,7 @@ public final class CommonForm {
 
   /** Returns what the person should know of it, a sentence each. */
   public List<String> notes() {
-    return folders.notes();
+    return Stream.concat(folders.notes().stream(), variables.envFiles().notes().stream()).toList();
   }
 
   /** Returns files that others have within the Compose file, by their path in the folder. */
@@ -59,55 +59,59 @@ public final class CommonForm {
     return made;
   }
 
-  /** Returns what Compose is given of {@code file}. */
-  public Yaml.Fields of(String file, Yaml.Fields root) {
-    Map<String, Yaml.Field> whole = new LinkedHashMap<>();
-    Merges.unfolded(root)
-        .fields()
-        .forEach(
-            (part, field) -> {
-              boolean silent = DROPPED.contains(part) || part.startsWith("x-");
-              if (!silent && !Yaml.isNull(field.value())) {
-                whole.put(part, new Yaml.Field(field.line(), variables.fill(file, field.value())));
-              }
-            });
-    Yaml.Fields filled = new Yaml.Fields(root.line(), whole);
-    Path base = folder.resolve(file).normalize().resolveSibling("").normalize();
+  /**
+   * Returns what Compose is given of the project of {@code main}. It names no other file than those
+   * of {@code env_file}, which were read.
+   *
+   * @param reader gives a file of the stack's folder by its relative path; empty if there is none
+   * @throws community.cloudy.containers.policy.PolicyException if its files cannot be merged
+   */
+  public MergedModel read(String main, Function<String, Optional<String>> reader) {
+    MergedModel started = Profiles.selected(ComposeLoader.load(main, reader, variables), variables);
+    variables.forgetUnused(started);
+    reader.apply(FormerFolders.NAME).map(FormerFolders::read).ifPresent(folders::follow);
+    MergedModel checked =
+        started.with(ServiceEnvFiles.checked(started, reader, variables, classic));
+    return checked.with(common(checked));
+  }
+
+  /** Returns a kept model as Compose 1 reads it, whichever Compose has printed it. */
+  public static Yaml.Fields forClassic(Yaml.Fields model) {
+    return (Yaml.Fields)
+        Each.at(model, "services", services -> Each.field(services, ServiceForm::forClassic));
+  }
+
+  /** Returns the build contexts in the stack's folder: Compose checks that they exist. */
+  public static List<String> contexts(MergedModel source) {
+    Yaml.Fields services = source.model().object("services");
+    return services.fields().keySet().stream()
+        .flatMap(name -> services.object(name).get("build").stream())
+        .flatMap(build -> MergeRules.textOr(build, "context").stream())
+        .flatMap(path -> RelativePaths.inside("", path).stream())
+        .toList();
+  }
+
+  Yaml.Fields common(MergedModel source) {
     ServiceForm form =
-        new ServiceForm(
-            file, filled.object("services"), folders, base, isFile, profiles(), classic);
-    replace(whole, "services", services -> Each.field(services, form::of));
-    replace(whole, "configs", configs -> files(file, "configs", configs));
-    replace(whole, "secrets", secrets -> files(file, "secrets", secrets));
-    replace(whole, "networks", networks -> Each.field(networks, CommonForm::network));
-    return new Yaml.Fields(root.line(), whole);
+        new ServiceForm(source.model().object("services"), folders, folder, isFile, classic);
+    Yaml whole = Each.at(source.model(), "services", services -> Each.field(services, form::of));
+    whole = Each.at(whole, "configs", configs -> files(source, "configs", configs));
+    whole = Each.at(whole, "secrets", secrets -> files(source, "secrets", secrets));
+    return (Yaml.Fields) Each.at(whole, "networks", all -> Each.field(all, CommonForm::network));
   }
 
   /** What a variable says is a text, of which Compose 1 does not make each flag. */
   private static Yaml network(Yaml value) {
-    if (!(Each.without(value, Set.of("enable_ipv4")) instanceof Yaml.Fields network)) {
-      return value;
-    }
-    Map<String, Yaml.Field> fields = new LinkedHashMap<>(network.fields());
+    Yaml network = Each.without(value, Set.of("enable_ipv4"));
     for (String flag : List.of("attachable", "enable_ipv6", "external", "internal")) {
-      replace(fields, flag, ServiceForm::flag);
+      network = Each.at(network, flag, ServiceForm::flag);
     }
-    return new Yaml.Fields(network.line(), fields);
-  }
-
-  private static void replace(
-      Map<String, Yaml.Field> whole, String part, java.util.function.UnaryOperator<Yaml> change) {
-    whole.computeIfPresent(
-        part, (name, field) -> new Yaml.Field(field.line(), change.apply(field.value())));
-  }
-
-  private Set<String> profiles() {
-    return Set.copyOf(List.of(variables.get("COMPOSE_PROFILES").orElse("").split("\\s*,\\s*", -1)));
+    return network;
   }
 
   /** Writes the file of a secret that is not there, if that is a password. */
-  private void makePassword(String file, String name, String path) {
-    String local = path.startsWith("/") ? "" : Source.beside(file, path);
+  private void makePassword(String name, String path) {
+    String local = RelativePaths.inside("", path).orElse("");
     if (!local.isEmpty() && !isFile.test(local) && !isThere.test(folder.resolve(local))) {
       variables
           .password(name)
@@ -115,26 +119,21 @@ public final class CommonForm {
     }
   }
 
-  private Optional<String> variable(String file, int line, String name) {
-    return Yaml.text(variables.fill(file, new Yaml.Scalar(line, "${" + name + "}", false)));
-  }
-
   /** Writes what stands in the Compose file itself, or in a variable, to a file. */
-  private Yaml files(String file, String part, Yaml declared) {
+  private Yaml files(MergedModel source, String part, Yaml declared) {
     if (!(declared instanceof Yaml.Fields all)) {
       return declared;
     }
     Map<String, Yaml.Field> changed = new LinkedHashMap<>(all.fields());
     for (String key : all.fields().keySet()) {
       Yaml.Fields one = all.object(key);
-      Optional<String> text =
-          one.text("content")
-              .or(() -> one.text("environment").flatMap(name -> variable(file, one.line(), name)));
-      one.text("file").ifPresent(path -> makePassword(file, key, path));
+      Optional<String> text = one.text("content");
+      one.text("file").ifPresent(path -> makePassword(key, path));
       if (text.isPresent() && key.matches("[A-Za-z0-9][A-Za-z0-9_.-]*")) {
-        String path = "./" + part + "/" + key;
-        made.put(Source.beside(file, path), text.get().getBytes(StandardCharsets.UTF_8));
-        Yaml there = new Yaml.Scalar(one.line(), path, false);
+        String directory = RelativePaths.parent(source.place(one.line()).file());
+        String path = RelativePaths.resolve(directory, part + "/" + key);
+        made.put(path, text.get().getBytes(StandardCharsets.UTF_8));
+        Yaml there = new Yaml.Scalar(one.line(), "./" + path, false);
         Map<String, Yaml.Field> fields = Map.of("file", new Yaml.Field(one.line(), there));
         changed.put(key, new Yaml.Field(one.line(), new Yaml.Fields(one.line(), fields)));
       }

@@ -1,5 +1,6 @@
 package community.cloudy.containers.compose;
 
+import community.cloudy.base.Message;
 import community.cloudy.containers.policy.Exceptions;
 import community.cloudy.containers.policy.HostPaths;
 import community.cloudy.containers.policy.Mount;
@@ -43,6 +44,9 @@ final class HostFolders {
           Path.of("/var/log"),
           Path.of("/var/run"));
 
+  /** What {@code ~} means. */
+  static final String HOME = "/root";
+
   private static final Pattern FILE =
       Pattern.compile(
           "(?i).*(/caddyfile|\\.(cfg|cnf|conf|config|env|htpasswd|ini|json|properties|sh|sql|toml|txt|xml|ya?ml))");
@@ -53,11 +57,12 @@ final class HostFolders {
   private final Predicate<String> isFile;
   private final Set<String> notes = new LinkedHashSet<>();
   private final Set<String> emptyFiles = new TreeSet<>();
+  private FormerFolders former = FormerFolders.NONE;
 
   /**
    * Places folders for the stack in {@code folder}.
    *
-   * @param isThere tells whether a path exists on this node
+   * @param isThere tells whether a path exists on this node, or may be hidden from the agent
    * @param isFile tells whether the stack has a file of this name
    */
   HostFolders(
@@ -66,6 +71,11 @@ final class HostFolders {
     this.exceptions = exceptions;
     this.isThere = isThere;
     this.isFile = isFile;
+  }
+
+  /** Has paths within these folders mean the stack's present one. */
+  void follow(FormerFolders folders) {
+    former = folders;
   }
 
   /** Returns what was placed, a sentence each. */
@@ -88,6 +98,11 @@ final class HostFolders {
     Mount mount = Mount.of(entry).filter(m -> m.kind().equals("bind")).orElse(null);
     if (mount == null || mount.source().isEmpty()) {
       return Optional.of(entry);
+    }
+    if (mount.source().contains("\\")) {
+      notes.add(
+          Message.of("mount-backslash", mount.source(), mount.source().replace('\\', '/'))
+              .toString());
     }
     Path path = path(mount.source(), base);
     if (HostPaths.isPublic(path)) {
@@ -128,11 +143,16 @@ final class HostFolders {
 
   private static Path path(String source, Path base) {
     String home =
-        source.equals("~") || source.startsWith("~/") ? "/root" + source.substring(1) : source;
+        source.equals("~") || source.startsWith("~/") ? HOME + source.substring(1) : source;
     return base.resolve(home.replace("\0", "")).normalize();
   }
 
   private String source(Path path) {
+    Optional<Path> moved = former.moved(path, folder);
+    if (moved.isPresent()) {
+      notes.add("%s was in the stack's folder, and is now %s.".formatted(path, moved.get()));
+      return moved.get().toString();
+    }
     boolean system = path.getNameCount() == 0 || SYSTEM.stream().anyMatch(path::startsWith);
     if (system || exceptions.reach(path)) {
       return path.toString();

@@ -1,12 +1,10 @@
 package community.cloudy.containers.compose;
 
-import community.cloudy.containers.policy.Exceptions;
+import community.cloudy.containers.policy.MergedModel;
 import community.cloudy.containers.policy.Mount;
 import community.cloudy.containers.policy.PolicyException;
-import community.cloudy.containers.policy.Source;
 import community.cloudy.containers.policy.Yaml;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -18,14 +16,9 @@ import java.util.stream.Stream;
 
 /** Which files of its folder a Compose file reads, mounts or builds from. */
 public final class NeededFiles {
-  /** Stands for the stack's folder, which only its node knows. */
-  private static final Path FOLDER = Path.of("/.stacks/stack");
-
-  private static final String ENV = ".env";
+  private static final Path FOLDER = ProjectPreview.FOLDER;
 
   private final Function<String, Optional<String>> reader;
-  private final Variables variables;
-  private final CommonForm form;
   private final Set<Path> paths = new HashSet<>();
 
   /** How a file is needed. */
@@ -52,16 +45,17 @@ public final class NeededFiles {
       Function<String, Optional<String>> reader,
       Map<String, String> set) {
     this.reader = reader;
-    Map<String, String> given = new HashMap<>(EnvFile.read(text(ENV).orElse("")));
-    given.putAll(set);
-    variables = new Variables(stack, FOLDER, given, Map.of(), () -> "password");
-    form = new CommonForm(FOLDER, Exceptions.NONE, variables, path -> false, isFile, false);
+    Optional<ProjectPreview> project = Optional.empty();
     try {
-      Source unused = Source.read(main, this::text, this::scan);
+      project = Optional.of(new ProjectPreview(stack, main, this::text, set));
+      // With the services of all profiles: one may be turned on later.
+      MergedModel merged = project.get().merged();
+      scan(project.get().form(isFile).common(merged));
+      Yaml unused = ServiceEnvFiles.checked(merged, this::text, project.get().variables(), false);
     } catch (PolicyException e) {
       // The node gets all that was read, and says the same with its remedies.
     }
-    if (variables.seen().stream().anyMatch(this::hidesPath)) {
+    if (project.stream().flatMap(it -> it.variables().seen().stream()).anyMatch(this::hidesPath)) {
       paths.add(FOLDER);
     }
   }
@@ -75,17 +69,20 @@ public final class NeededFiles {
     return paths.stream().anyMatch(path::startsWith) ? Need.WITHIN : Need.NONE;
   }
 
+  /** Returns the files and folders that are named, by relative paths; the whole folder is ".". */
+  public List<String> named() {
+    return paths.stream()
+        .map(it -> it.equals(FOLDER) ? "." : FOLDER.relativize(it).toString())
+        .sorted()
+        .toList();
+  }
+
   private Optional<String> text(String file) {
     paths.add(FOLDER.resolve(file));
     return reader.apply(file);
   }
 
-  private Yaml.Fields scan(String file, Yaml.Fields written) {
-    String folder = Source.beside(file, ".");
-    if (!folder.isEmpty()) {
-      text(folder + "/" + ENV).ifPresent(env -> variables.know(folder, EnvFile.read(env)));
-    }
-    Yaml.Fields root = form.of(file, written);
+  private void scan(Yaml.Fields root) {
     Stream.of(
             each(root, "services").flatMap(NeededFiles::mounted),
             each(root, "services").flatMap(NeededFiles::built),
@@ -93,10 +90,9 @@ public final class NeededFiles {
             each(root, "configs").flatMap(it -> it.text("file").stream()),
             each(root, "secrets").flatMap(it -> it.text("file").stream()))
         .flatMap(Function.identity())
-        .map(path -> FOLDER.resolve(folder).resolve(path.replace("\0", "")).normalize())
+        .map(path -> FOLDER.resolve(path.replace("\0", "")).normalize())
         .filter(path -> path.startsWith(FOLDER))
         .forEach(paths::add);
-    return root;
   }
 
   private static Stream<Yaml.Fields> each(Yaml.Fields root, String part) {
@@ -104,7 +100,7 @@ public final class NeededFiles {
   }
 
   private static Stream<String> mounted(Yaml.Fields service) {
-    return service.get("volumes").map(Each::of).orElse(List.of()).stream()
+    return service.items("volumes").stream()
         .flatMap(entry -> Mount.of(entry).stream())
         .filter(mount -> mount.kind().equals("bind"))
         .map(Mount::source);

@@ -1,6 +1,5 @@
 package community.cloudy.containers.compose;
 
-import community.cloudy.containers.policy.Source;
 import community.cloudy.containers.policy.Yaml;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /** One service, in words that every Compose knows. */
@@ -31,36 +31,32 @@ final class ServiceForm {
   /** What an empty variable leaves of a port's address, as in {@code :443:443}. */
   private static final Pattern UNSAID = Pattern.compile("^:(?=[^:]+:[^:]+$)|^::?(?=[^:]+$)");
 
-  private final String file;
+  /** What a port means without saying it. */
+  private static final Pattern SAME_PORT = Pattern.compile("^0\\.0\\.0\\.0:|/tcp$");
+
   private final Yaml.Fields services;
   private final HostFolders folders;
   private final Path base;
   private final Predicate<String> isFile;
-  private final Set<String> profiles;
   private final boolean classic;
 
   /**
-   * Creates it for the services of {@code file}.
+   * Creates it for the services of a merged project.
    *
-   * @param base the folder it is in
+   * @param base the stack's folder
    * @param isFile tells whether the stack has a file of this name
-   * @param profiles those that are wanted
    * @param classic whether Compose 1 will read it
    */
   ServiceForm(
-      String file,
       Yaml.Fields services,
       HostFolders folders,
       Path base,
       Predicate<String> isFile,
-      Set<String> profiles,
       boolean classic) {
-    this.file = file;
     this.services = services;
     this.folders = folders;
     this.base = base;
     this.isFile = isFile;
-    this.profiles = profiles;
     this.classic = classic;
   }
 
@@ -82,6 +78,18 @@ final class ServiceForm {
     return new Yaml.Fields(service.line(), fields);
   }
 
+  /** Returns a service that Compose 2 has printed without what Compose 1 refuses in that. */
+  static Yaml forClassic(Yaml service) {
+    Yaml older = Each.at(service, "volumes", mounts -> Each.map(mounts, ServiceForm::mount));
+    older = Each.at(older, "depends_on", needs -> Each.field(needs, ServiceForm::condition));
+    older = Each.at(older, "extra_hosts", ServiceForm::hosts);
+    return Each.at(older, "healthcheck", ServiceForm::classicCheck);
+  }
+
+  private static Yaml classicCheck(Yaml check) {
+    return Each.without(check, Set.of("start_interval"));
+  }
+
   private Yaml changed(String key, Yaml value) {
     if (FLAGS.contains(key)) {
       return flag(value);
@@ -97,7 +105,6 @@ final class ServiceForm {
           "dns_opt",
           "dns_search",
           "expose",
-          "extra_hosts",
           "group_add",
           "links",
           "networks",
@@ -114,10 +121,11 @@ final class ServiceForm {
       case "depends_on" -> Each.field(dependsOn(once(value)), need -> condition(need));
       case "deploy" -> deploy(value);
       case "devices" -> once(Each.item(value, device -> folders.device(device(device))));
-      case "env_file" -> Each.item(value, this::envFile);
+      case "extra_hosts" -> once(hosts(value));
       case "ipc", "network_mode", "pid" -> sibling(value);
-      case "healthcheck" -> classic ? Each.without(value, Set.of("start_interval")) : value;
-      case "ports" -> once(Each.item(value, port -> Optional.of(port(port))));
+      case "healthcheck" -> classic ? classicCheck(value) : value;
+      case "ports" ->
+          once(Each.map(value, ServiceForm::port), port -> SAME_PORT.matcher(port).replaceAll(""));
       case "volumes" ->
           once(Each.item(value, entry -> folders.place(entry, base).map(ServiceForm::mount)));
       default -> value;
@@ -143,12 +151,6 @@ final class ServiceForm {
 
   /** Tells whether a key says nothing here. */
   private boolean isIdle(String key, Yaml.Fields service) {
-    if (key.equals("profiles")) {
-      return service.get(key).stream()
-          .flatMap(names -> Each.of(names).stream())
-          .flatMap(name -> Yaml.text(name).stream())
-          .anyMatch(name -> profiles.contains(name) || profiles.contains("*"));
-    }
     return key.equals("build") && service.get("image").isPresent() && !canBuild(service);
   }
 
@@ -163,11 +165,7 @@ final class ServiceForm {
       return true;
     }
     String dockerfile = service.object("build").text("dockerfile").orElse("Dockerfile");
-    String path = Source.beside(file, context + "/" + dockerfile);
-    return !context.contains("://")
-        && !context.startsWith("/")
-        && !path.isEmpty()
-        && isFile.test(path);
+    return RelativePaths.inside("", context + "/" + dockerfile).filter(isFile).isPresent();
   }
 
   private Yaml build(Yaml value) {
@@ -196,13 +194,15 @@ final class ServiceForm {
     return above && !path.contains("://") ? base.resolve(path).normalize().toString() : path;
   }
 
-  private Optional<Yaml> envFile(Yaml entry) {
-    if (!(entry instanceof Yaml.Fields fields)) {
-      return Optional.of(entry);
-    }
-    String path = Source.beside(file, fields.text("path").orElse(""));
-    boolean missing = fields.text("required").orElse("true").equals("false") && !isFile.test(path);
-    return missing ? Optional.empty() : fields.get("path");
+  private static Yaml hosts(Yaml value) {
+    return value instanceof Yaml.Items ? Each.map(value, ServiceForm::host) : value;
+  }
+
+  /** Compose 1 knows only the colon between a host and its address. */
+  private static Yaml host(Yaml entry) {
+    return Yaml.text(entry)
+        .<Yaml>map(text -> new Yaml.Scalar(entry.line(), text.replaceFirst("=", ":"), false))
+        .orElse(entry);
   }
 
   /** Leaves out what is not needed and not there. */
@@ -305,12 +305,18 @@ final class ServiceForm {
 
   /** An older Compose refuses a list that says something twice. */
   private static Yaml once(Yaml value) {
+    return once(value, UnaryOperator.identity());
+  }
+
+  private static Yaml once(Yaml value, UnaryOperator<String> meaning) {
     Set<String> known = new LinkedHashSet<>();
     return value instanceof Yaml.Items
         ? Each.item(
             value,
             item ->
-                Yaml.text(item).map(known::add).orElse(true) ? Optional.of(item) : Optional.empty())
+                Yaml.text(item).map(meaning).map(known::add).orElse(true)
+                    ? Optional.of(item)
+                    : Optional.empty())
         : value;
   }
 

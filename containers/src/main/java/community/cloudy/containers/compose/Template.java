@@ -33,6 +33,16 @@ public final class Template {
     /** Returns what stands for one that must be set, and is not; {@code message} may say why. */
     String missing(String name, String message);
 
+    /** Returns what stands for {@code $NAME} or <code>${NAME}</code> if it is not set. */
+    default String unset(String name, boolean braced) {
+      return missing(name, "");
+    }
+
+    /** Returns what stands for a dollar before no name, in a text that also has {@code $NAME}. */
+    default String lone() {
+      return stray(Message.of("stray-dollar").toString());
+    }
+
     /** Returns what stands for a dollar that is written as two. */
     default String dollar() {
       return "$";
@@ -120,11 +130,11 @@ public final class Template {
     boolean braced = text.startsWith("{", at);
     Matcher name = NAME.matcher(text).region(braced ? at + 1 : at, text.length());
     if (!name.lookingAt()) {
-      out.append(values.stray(Message.of("stray-dollar").toString()));
+      out.append(braced ? values.stray(Message.of("stray-dollar").toString()) : values.lone());
       return at;
     }
     if (!braced) {
-      out.append(value(name.group(), "", depth));
+      out.append(values.get(name.group()).orElseGet(() -> values.unset(name.group(), false)));
       return name.end();
     }
     int end = end(text, name.end());
@@ -152,7 +162,7 @@ public final class Template {
     boolean filled = rest.startsWith(":");
     Optional<String> value = values.get(name).filter(v -> !filled || !v.isEmpty());
     if (rest.isEmpty()) {
-      return value.orElseGet(() -> values.missing(name, ""));
+      return value.orElseGet(() -> values.unset(name, true));
     }
     String action = filled ? rest.substring(1) : rest;
     String word = action.isEmpty() ? "" : action.substring(1);

@@ -2,13 +2,14 @@ package community.cloudy.containers.compose;
 
 import community.cloudy.base.InvalidValueException;
 import community.cloudy.base.Message;
+import community.cloudy.containers.policy.MergedModel;
 import community.cloudy.containers.policy.Refusal;
 import community.cloudy.containers.policy.Yaml;
 import community.cloudy.containers.policy.YamlReader;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The variables of one stack: puts them into its files, and keeps what was asked for. One that is
@@ -38,8 +40,8 @@ public final class Variables {
   private final Map<String, String> given;
   private final Map<String, String> before;
   private final Supplier<String> passwords;
-  private final Map<String, Map<String, String>> ofFolders = new HashMap<>();
-  private final Map<String, Variable> seen = new LinkedHashMap<>();
+  private final EnvValues envFiles;
+  private final Set<Variable> uses = new LinkedHashSet<>();
   private final Map<String, String> added = new LinkedHashMap<>();
   private final List<Refusal> refusals = new ArrayList<>();
   private long length;
@@ -59,6 +61,18 @@ public final class Variables {
       Map<String, String> given,
       Map<String, String> before,
       Supplier<String> passwords) {
+    this(stack, folder, given, before, passwords, new EnvValues());
+  }
+
+  /** Creates the same; {@code envFiles} has read what is given, and reads the other env files. */
+  public Variables(
+      String stack,
+      Path folder,
+      Map<String, String> given,
+      Map<String, String> before,
+      Supplier<String> passwords,
+      EnvValues envFiles) {
+    this.envFiles = envFiles;
     this.given = new LinkedHashMap<>(given);
     this.given.putIfAbsent("HOME", "/root");
     this.given.putIfAbsent("PWD", folder.toString());
@@ -67,13 +81,26 @@ public final class Variables {
     this.passwords = passwords;
   }
 
-  /** Takes what files in {@code folder} have where nothing else is given. */
-  public void know(String folder, Map<String, String> values) {
-    ofFolders.put(folder, Map.copyOf(values));
+  /** Asks for no variable whose only uses were overridden, or are in services that stay off. */
+  void forgetUnused(MergedModel source) {
+    Set<MergedModel.Place> used =
+        Each.lines(source.model()).map(source::place).collect(Collectors.toSet());
+    uses.removeIf(
+        it ->
+            it.state() == Variable.State.MISSING
+                && !used.contains(new MergedModel.Place(it.file(), it.line())));
   }
 
   /** Returns what the files refer to, in their order. */
   public List<Variable> seen() {
+    Map<String, Variable> seen = new LinkedHashMap<>();
+    // One that must be set somewhere must be set.
+    uses.forEach(
+        use ->
+            seen.merge(
+                use.name(),
+                use,
+                (old, more) -> more.state().compareTo(old.state()) > 0 ? more : old));
     return List.copyOf(seen.values());
   }
 
@@ -84,23 +111,33 @@ public final class Variables {
 
   /** Returns what has to be changed before the files mean anything. */
   public List<Refusal> refusals() {
-    List<Refusal> all = new ArrayList<>(refusals);
-    for (Variable variable : seen.values()) {
+    List<Refusal> all = new ArrayList<>(envFiles.refusals());
+    all.addAll(refusals);
+    for (Variable variable : seen()) {
       if (variable.state() == Variable.State.MISSING) {
-        Message purpose =
-            variable.purpose().isEmpty()
-                ? Message.EMPTY
-                : Message.of("part-after-colon", Message.uncoded(variable.purpose()));
         all.add(
             new Refusal(
                 "",
                 variable.file(),
                 variable.line(),
-                Message.of("variable-needs-value", variable.name(), purpose),
+                needsValue(variable.name(), variable.purpose()),
                 Message.of("fix-set-variable", variable.name())));
       }
     }
     return all;
+  }
+
+  static Message needsValue(String name, String purpose) {
+    return Message.of(
+        "variable-needs-value",
+        name,
+        purpose.isEmpty()
+            ? Message.EMPTY
+            : Message.of("part-after-colon", Message.uncoded(purpose)));
+  }
+
+  EnvValues envFiles() {
+    return envFiles;
   }
 
   /** Returns a new password for {@code name}, if that is the name of one. */
@@ -116,11 +153,14 @@ public final class Variables {
   }
 
   /** Returns {@code tree} of {@code file} with all values in their places; keys stay. */
-  Yaml fill(String file, Yaml tree) {
-    return fill(file, tree, false);
+  Yaml fill(String file, Yaml tree, Map<String, String> defaults) {
+    return fill(new Origin(file, defaults), tree, false);
   }
 
-  private Yaml fill(String file, Yaml tree, boolean path) {
+  /** A file, and the variables that count there if the stack's own set nothing. */
+  private record Origin(String file, Map<String, String> defaults) {}
+
+  private Yaml fill(Origin file, Yaml tree, boolean path) {
     if (tree instanceof Yaml.Items items) {
       return new Yaml.Items(
           items.line(), items.items().stream().map(item -> fill(file, item, path)).toList());
@@ -141,7 +181,7 @@ public final class Variables {
     return scalar.text().indexOf('$') < 0 ? scalar : fill(file, scalar, path);
   }
 
-  private Yaml.Scalar fill(String file, Yaml.Scalar scalar, boolean path) {
+  private Yaml.Scalar fill(Origin file, Yaml.Scalar scalar, boolean path) {
     try {
       String text = new Template(new Place(file, scalar.line(), path)).fill(scalar.text());
       length += text.length();
@@ -151,38 +191,34 @@ public final class Variables {
       return new Yaml.Scalar(scalar.line(), text, false);
     } catch (IllegalArgumentException e) {
       refusals.add(
-          new Refusal("", file, scalar.line(), Message.from(e), Message.of("fix-change-that")));
+          new Refusal(
+              "", file.file(), scalar.line(), Message.from(e), Message.of("fix-change-that")));
       return new Yaml.Scalar(scalar.line(), "1", false);
     }
   }
 
   /** What references on one line stand for. */
   private final class Place implements Template.Values {
-    private final String file;
+    private final Origin origin;
     private final int line;
     private final boolean path;
 
-    Place(String file, int line, boolean path) {
-      this.file = file;
+    Place(Origin origin, int line, boolean path) {
+      this.origin = origin;
       this.line = line;
       this.path = path;
     }
 
     private void see(String name, Variable.State state, String standard, String purpose) {
-      if (BUILT_IN.contains(name)) {
-        return;
+      if (!BUILT_IN.contains(name)) {
+        uses.add(new Variable(name, state, standard, origin.file(), line, purpose));
       }
-      Variable now = new Variable(name, state, standard, file, line, purpose);
-      // One that must be set somewhere must be set.
-      seen.merge(name, now, (old, more) -> more.state().compareTo(old.state()) > 0 ? more : old);
     }
 
     @Override
     public Optional<String> get(String name) {
       Optional<String> value = Variables.this.get(name);
-      String folder = file.substring(0, Math.max(0, file.lastIndexOf('/')));
-      Optional<String> there =
-          Optional.ofNullable(ofFolders.getOrDefault(folder, Map.of()).get(name));
+      Optional<String> there = Optional.ofNullable(origin.defaults().get(name));
       if (value.isPresent() ? given.containsKey(name) : there.isPresent()) {
         see(name, Variable.State.GIVEN, "", "");
       }

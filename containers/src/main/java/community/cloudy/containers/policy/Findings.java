@@ -4,6 +4,7 @@ import community.cloudy.base.Message;
 import community.cloudy.containers.policy.Grant.Kind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /** Collects what is refused, so that a person can mend a file in one round. */
 final class Findings {
@@ -12,12 +13,16 @@ final class Findings {
 
   private static final int MOST = 1000;
 
-  private final Source source;
+  private final Function<Key, MergedModel.Place> places;
   private final Exceptions exceptions;
   private final List<Refusal> refusals = new ArrayList<>();
 
   Findings(Source source, Exceptions exceptions) {
-    this.source = source;
+    this(source::find, exceptions);
+  }
+
+  Findings(Function<Key, MergedModel.Place> places, Exceptions exceptions) {
+    this.places = places;
     this.exceptions = exceptions;
   }
 
@@ -31,7 +36,7 @@ final class Findings {
 
   private void refuse(Key key, Message reason, Message remedy, List<Grant> grants) {
     if (refusals.size() < MOST) {
-      Source.Place place = source.find(key);
+      MergedModel.Place place = places.apply(key);
       refusals.add(new Refusal(key.toString(), place.file(), place.line(), reason, remedy, grants));
     }
   }

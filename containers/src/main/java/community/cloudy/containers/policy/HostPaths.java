@@ -46,8 +46,11 @@ public final class HostPaths {
     try {
       real = scope.real().apply(path.get());
     } catch (UncheckedIOException e) {
-      findings.refuse(
-          key, Message.of("policy-path-unreadable", path.get()), Message.of("fix-protected-home"));
+      Message remedy =
+          e instanceof Message.Source why
+              ? Message.of("fix-unseen-path", why.message())
+              : Message.of("fix-use-named-volume");
+      findings.refuse(key, Message.of("policy-path-unreadable", path.get()), remedy);
       return Optional.empty();
     }
     if (!readOnly || !isPublic(path.get())) {

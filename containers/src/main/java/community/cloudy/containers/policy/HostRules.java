@@ -16,6 +16,8 @@ import java.util.function.BiConsumer;
  * look, at what was really made. A word that is not here is refused unless it says nothing.
  */
 final class HostRules {
+  static final List<String> RUNC = List.of("runc", "io.containerd.runc.v2");
+
   /** By these a privileged container gets no more than it has anyway. */
   private static final Set<String> OF_PRIVILEGED = Set.of("CapAdd", "Devices", "SecurityOpt");
 
@@ -75,7 +77,7 @@ final class HostRules {
             entry("PidsLimit", (key, value) -> limits.pids(key, number(value))),
             entry("PortBindings", this::ports),
             entry("Privileged", this::privileged),
-            entry("Runtime", oneOf("runc", "io.containerd.runc.v2")),
+            entry("Runtime", oneOf(RUNC.toArray(String[]::new))),
             entry("SecurityOpt", (key, value) -> each(key, value, security::option)),
             entry(
                 "Sysctls",

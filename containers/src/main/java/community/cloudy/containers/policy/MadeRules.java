@@ -1,6 +1,7 @@
 package community.cloudy.containers.policy;
 
 import community.cloudy.base.Message;
+import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.containers.engine.Volume;
 import community.cloudy.containers.policy.Grant.Kind;
 import java.util.Collection;
@@ -36,7 +37,17 @@ final class MadeRules {
       Key key, community.cloudy.containers.engine.Mount mount, Collection<Volume> volumes) {
     String name = mount.source();
     boolean nameless = name.isEmpty() || name.matches("[0-9a-f]{64}");
-    if (!nameless && !name.startsWith(judging.scope().stack() + "_")) {
+    String prefix = judging.scope().stack() + "_";
+    // The volumes of the project my_wiki begin as those of my do.
+    boolean others =
+        volumes.stream()
+            .filter(volume -> volume.name().equals(name))
+            .anyMatch(it -> it.labels().getOrDefault(ComposeLabels.PROJECT, "").startsWith(prefix));
+    if (others) {
+      judging
+          .findings()
+          .refuseUngranted(key, Message.of("policy-foreign-volume", name), Kind.VOLUME, name);
+    } else if (!nameless && !name.startsWith(prefix)) {
       Message reason = Message.of("policy-volume-prefix", name, judging.scope().stack());
       judging.findings().refuseUngranted(key, reason, Kind.VOLUME, name);
     }

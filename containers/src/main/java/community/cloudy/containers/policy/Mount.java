@@ -44,6 +44,19 @@ public record Mount(
     return Yaml.text(entry).flatMap(Mount::shortForm);
   }
 
+  /** Returns the name of what an entry of a service's secrets or configs uses. */
+  public static String fileSource(Yaml use) {
+    return Yaml.text(use).or(() -> Yaml.asFields(use).flatMap(it -> it.text("source"))).orElse("");
+  }
+
+  /** Returns where the container sees an entry of that {@code part}: secrets or configs. */
+  public static String fileTarget(String part, Yaml use) {
+    String target = Yaml.asFields(use).flatMap(it -> it.text("target")).orElse(fileSource(use));
+    return target.startsWith("/")
+        ? target
+        : (part.equals("secrets") ? "/run/secrets/" : "/") + target;
+  }
+
   /** Reads {@code [source:]target[:mode]}. */
   static Optional<Mount> shortForm(String text) {
     Matcher matcher = SHORT.matcher(text);

@@ -14,6 +14,7 @@ final class NetworkRules {
       Set.of(
           "com.docker.network.bridge.inhibit_ipv4",
           "com.docker.network.driver.mtu",
+          "com.docker.network.enable_ipv6",
           "com.docker.network.bridge.enable_icc",
           "com.docker.network.bridge.enable_ip_masquerade");
   private static final String BRIDGE_NAME = "com.docker.network.bridge.name";

@@ -66,7 +66,15 @@ public final class Policy {
    * @param source what the person wrote, for lines; {@link Source#NONE} if it is not there
    */
   public Judgement judge(Yaml.Fields model, Source source, Scope scope) {
-    Findings findings = new Findings(source, scope.exceptions());
+    return judge(model, new Findings(source, scope.exceptions()), scope);
+  }
+
+  /** Judges the same, with the lines of the files that it was merged from. */
+  public Judgement judge(Yaml.Fields model, MergedModel written, Scope scope) {
+    return judge(model, new Findings(written::find, scope.exceptions()), scope);
+  }
+
+  private Judgement judge(Yaml.Fields model, Findings findings, Scope scope) {
     Judging judging = new Judging(settings(), scope, findings);
     MountRules mounts = new MountRules(judging);
     Map<String, Yaml.Field> result = new LinkedHashMap<>();
@@ -125,22 +133,53 @@ public final class Policy {
    * Judges what the engine really made, before it is started.
    *
    * @param volumes those it mounts, as the engine knows them
+   * @param defaultRuntime gives the engine's own, which root has chosen and no file has named
    */
-  public List<Refusal> judge(ContainerDetail made, Collection<Volume> volumes, Scope scope) {
+  public List<Refusal> judge(
+      ContainerDetail made,
+      Collection<Volume> volumes,
+      Scope scope,
+      Supplier<String> defaultRuntime) {
     Findings findings = new Findings(Source.NONE, scope.exceptions());
     Judging judging = new Judging(settings(), scope, findings);
     // In one order, so that what is refused reads the same each time.
-    new HostRules(judging).judge(new TreeMap<>(made.hostConfig()));
+    Map<String, Object> host = new TreeMap<>(made.hostConfig());
+    if (!hasOwnRuntime(made, defaultRuntime)) {
+      host.remove("Runtime");
+    }
+    new HostRules(judging).judge(host);
     new MadeRules(judging).mounts(made.mounts(), volumes);
     return findings.refusals();
+  }
+
+  /** Judges the same for an engine whose default runtime is runc. */
+  public List<Refusal> judge(ContainerDetail made, Collection<Volume> volumes, Scope scope) {
+    return judge(made, volumes, scope, () -> "runc");
+  }
+
+  /** Tells whether a container has another runtime than runc and the engine's default. */
+  public static boolean hasOwnRuntime(ContainerDetail made, Supplier<String> defaultRuntime) {
+    Object runtime = made.hostConfig().getOrDefault("Runtime", "runc");
+    return !HostRules.RUNC.contains(runtime.toString()) && !runtime.equals(defaultRuntime.get());
   }
 
   /**
    * Returns the keys of {@code source} that this node does not know, where Compose does neither.
    */
   public List<Refusal> unknown(Source source, Scope scope) {
-    return judge(source.whole(), source, scope).refusals().stream()
+    return unknown(judge(source.whole(), source, scope));
+  }
+
+  /** Returns the same of a merged model. */
+  public List<Refusal> unknown(MergedModel written, Scope scope) {
+    return unknown(judge(written.model(), written, scope));
+  }
+
+  private static List<Refusal> unknown(Judgement judged) {
+    return judged.refusals().stream()
         .filter(refusal -> refusal.reason().equals(Findings.UNKNOWN.toString()))
+        // Compose takes this one out when it succeeds.
+        .filter(refusal -> !refusal.key().endsWith(".env_file"))
         .toList();
   }
 
@@ -202,6 +241,11 @@ public final class Policy {
     }
     Yaml.Scalar scalar = (Yaml.Scalar) value;
     return new Yaml.Scalar(scalar.line(), change.apply(scalar.text()), scalar.plain());
+  }
+
+  /** Returns the {@code logging} of a service whose files give none. */
+  public static Yaml.Fields usualLogging() {
+    return LoggingRules.rotated(new Yaml.Fields(0, Map.of()));
   }
 
   /** Tells whether every container has a capability, by its name without CAP_. */

@@ -6,19 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** On which of the node's addresses a container's ports may be. */
 final class PortRules {
-  private static final String NUMBERS = "[0-9]{1,5}(?:-[0-9]{1,5})?";
-  private static final Pattern SHORT =
-      Pattern.compile(
-          "(?:(\\[[0-9a-fA-F:.]+\\]|[0-9]+(?:\\.[0-9]+){3}|[0-9a-fA-F:]*::[0-9a-fA-F:]*):)?(?:("
-              + NUMBERS
-              + ")?:)?("
-              + NUMBERS
-              + ")(?:/(tcp|udp|sctp))?");
   private static final Set<String> LONG_KEYS =
       Set.of("target", "published", "host_ip", "protocol", "mode", "name", "app_protocol");
 
@@ -26,19 +16,6 @@ final class PortRules {
 
   PortRules(Judging judging) {
     this.judging = judging;
-  }
-
-  /** A published port, or a range of them. */
-  record Port(String address, String published, String target, String protocol) {
-    private Yaml yaml() {
-      return Yaml.quoted(toString());
-    }
-
-    @Override
-    public String toString() {
-      String ip = address.contains(":") ? "[" + address + "]" : address;
-      return ip + ":" + published + ":" + target + "/" + protocol;
-    }
   }
 
   /** Judges a list of ports and returns them, each bound to an address. */
@@ -74,24 +51,13 @@ final class PortRules {
               + fields.text("target").orElse("")
               + "/"
               + fields.text("protocol").orElse("tcp");
-      return shortForm(text.startsWith(":") ? text.substring(1) : text);
+      return Port.parse(text.startsWith(":") ? text.substring(1) : text);
     }
-    return Yaml.text(entry).flatMap(PortRules::shortForm);
-  }
-
-  private static Optional<Port> shortForm(String text) {
-    Matcher matcher = SHORT.matcher(text);
-    if (!matcher.matches()) {
-      return Optional.empty();
-    }
-    String address = matcher.group(1) == null ? "" : matcher.group(1).replaceAll("[\\[\\]]", "");
-    String published = matcher.group(2) == null ? "" : matcher.group(2);
-    String protocol = matcher.group(4) == null ? "tcp" : matcher.group(4);
-    return Optional.of(new Port(address, published, matcher.group(3), protocol));
+    return Yaml.text(entry).flatMap(Port::parse);
   }
 
   private Port bind(Key key, Port port) {
-    return new Port(address(key, port.address()), port.published(), port.target(), port.protocol());
+    return port.on(address(key, port.address()));
   }
 
   /** Returns where a port asked for on {@code address} is published. */

@@ -1,6 +1,8 @@
 package community.cloudy.containers.policy;
 
 import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -10,6 +12,9 @@ public final class Quantity {
   private static final Pattern BYTES =
       Pattern.compile(
           "([0-9]{1,15}(?:\\.[0-9]{1,6})?) ?([bkmgt]?)(?:i?b)?", Pattern.CASE_INSENSITIVE);
+  private static final Pattern PART = Pattern.compile("(\\d+\\.?\\d*|\\.\\d+)(\\p{L}+)");
+  private static final Map<String, Integer> MILLIS =
+      Map.of("h", 3_600_000, "m", 60_000, "s", 1000, "ms", 1);
 
   private Quantity() {}
 
@@ -38,6 +43,17 @@ public final class Quantity {
     return text.matches("[0-9]{0,5}(\\.[0-9]{1,9})?") && !text.isEmpty() && !text.equals(".")
         ? Double.parseDouble(text)
         : 0;
+  }
+
+  /** Reads a time as Compose has checked it, such as {@code 1m30s}, down to milliseconds. */
+  public static Duration period(String text) {
+    double millis =
+        PART.matcher(text)
+            .results()
+            .mapToDouble(
+                part -> Double.parseDouble(part.group(1)) * MILLIS.getOrDefault(part.group(2), 0))
+            .sum();
+    return Duration.ofMillis(Math.round(millis));
   }
 
   /** Reads a whole number; -1 if it is none or negative. */

@@ -74,14 +74,11 @@ final class ServiceDefaults {
       volumes.addAll(items.items());
     }
     for (Yaml use : used.items()) {
-      Yaml.Fields full = Yaml.asFields(use).orElse(new Yaml.Fields(0, Map.of()));
-      String name = full.text("source").or(() -> Yaml.text(use)).orElse("");
-      Optional<String> file = configs.object(name).text("file");
+      Optional<String> file = configs.object(Mount.fileSource(use)).text("file");
       if (file.isEmpty()) {
         return;
       }
-      String target = full.text("target").orElse("/" + name);
-      volumes.add(Yaml.quoted(file.get() + ":" + target + ":ro"));
+      volumes.add(Yaml.quoted(file.get() + ":" + Mount.fileTarget("configs", use) + ":ro"));
     }
     set(fields, "volumes", new Yaml.Items(0, volumes));
     fields.remove("configs");

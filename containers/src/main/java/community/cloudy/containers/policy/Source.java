@@ -1,5 +1,7 @@
 package community.cloudy.containers.policy;
 
+import community.cloudy.base.Message;
+import community.cloudy.containers.policy.MergedModel.Place;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -9,42 +11,37 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.stream.Stream;
+import java.util.regex.Pattern;
 
 /**
- * The files a person wrote, as they are given to Compose. Compose opens some files while it
- * resolves ({@code env_file}, {@code extends}, {@code include}), before any rule could see their
- * names: so they are found here first, and may only be in the stack's folder.
+ * The files a person wrote, for callers of the released API. The node itself merges them into a
+ * {@link MergedModel}.
  */
 public final class Source {
-  static final Yaml.Fields NOTHING = new Yaml.Fields(0, Map.of());
+  private static final Yaml.Fields NOTHING = new Yaml.Fields(0, Map.of());
 
   /** A model that no person wrote. */
-  public static final Source NONE =
-      new Source("", Map.of(), List.of(), Set.of(), Set.of(), Set.of());
+  public static final Source NONE = new Source("", Map.of(), Set.of(), Set.of(), Set.of());
 
+  private static final int MAX_FILES = 16;
   private static final int MAX_EXTENDS = 16;
+  private static final Pattern PLAIN_PATH =
+      Pattern.compile("(\\./)?[A-Za-z0-9_.@+-][A-Za-z0-9_.@+/ -]*");
 
   private final String main;
   private final Map<String, Yaml.Fields> trees;
-  private final List<String> merged;
   private final Set<String> included;
   private final Set<String> plainFiles;
   private final Set<String> folders;
 
-  /** A line of a file; an empty name for none. */
-  record Place(String file, int line) {}
-
   private Source(
       String main,
       Map<String, Yaml.Fields> trees,
-      List<String> merged,
       Set<String> included,
       Set<String> plainFiles,
       Set<String> folders) {
     this.main = main;
     this.trees = trees;
-    this.merged = merged;
     this.included = included;
     this.plainFiles = plainFiles;
     this.folders = folders;
@@ -67,19 +64,12 @@ public final class Source {
       Function<String, Optional<String>> reader,
       BiFunction<String, Yaml.Fields, Yaml.Fields> prepare) {
     Map<String, Yaml.Fields> trees = new LinkedHashMap<>();
-    SourceScan scan = new SourceScan(reader, prepare, trees);
+    Scan scan = new Scan(reader, prepare, trees);
     scan.compose(main, "", 0);
     if (!scan.refusals.isEmpty()) {
       throw new PolicyException(scan.refusals);
     }
-    return new Source(main, trees, scan.merged, scan.included, scan.plainFiles, scan.folders);
-  }
-
-  /** Returns the files that Compose is to merge, in order; usually the main one alone. */
-  public List<String> layers() {
-    return included.isEmpty() && !merged.isEmpty()
-        ? merged
-        : Stream.concat(Stream.of(main), merged.stream()).toList();
+    return new Source(main, trees, scan.included, scan.plainFiles, scan.folders);
   }
 
   /**
@@ -129,10 +119,7 @@ public final class Source {
       return new Place("", 0);
     }
     String file =
-        Stream.concat(included.stream(), merged.stream())
-            .filter(other -> declares(other, key.parts()))
-            .reduce((first, later) -> overrides(later, key.parts()) ? later : first)
-            .orElse(main);
+        included.stream().filter(other -> declares(other, key.parts())).findFirst().orElse(main);
     return new Search().find(file, trees.getOrDefault(file, NOTHING), key.parts(), 0);
   }
 
@@ -143,11 +130,6 @@ public final class Source {
             .object(parts.get(0))
             .fields()
             .containsKey(parts.get(1));
-  }
-
-  private boolean overrides(String file, List<String> parts) {
-    Yaml.Fields part = trees.getOrDefault(file, NOTHING).object(parts.get(0));
-    return parts.size() > 2 && part.object(parts.get(1)).get(parts.get(2)).isPresent();
   }
 
   /** Follows a key through merges and extends. */
@@ -208,6 +190,168 @@ public final class Source {
         return several.items().stream().flatMap(one -> step(one, part).stream()).findFirst();
       }
       return step(merge, part);
+    }
+  }
+
+  /** Finds the files that resolving would open, wherever their keys may hide. */
+  private static final class Scan {
+    private final Function<String, Optional<String>> reader;
+    private final BiFunction<String, Yaml.Fields, Yaml.Fields> prepare;
+    private final Map<String, Yaml.Fields> trees;
+    private final Set<String> included = new LinkedHashSet<>();
+    private final Set<String> plainFiles = new LinkedHashSet<>();
+    private final Set<String> folders = new LinkedHashSet<>();
+    private final List<Refusal> refusals = new ArrayList<>();
+
+    Scan(
+        Function<String, Optional<String>> reader,
+        BiFunction<String, Yaml.Fields, Yaml.Fields> prepare,
+        Map<String, Yaml.Fields> trees) {
+      this.reader = reader;
+      this.prepare = prepare;
+      this.trees = trees;
+    }
+
+    void compose(String file, String from, int line) {
+      if (trees.containsKey(file)) {
+        return;
+      }
+      if (trees.size() + plainFiles.size() >= MAX_FILES) {
+        refuse(
+            from,
+            line,
+            Message.of("policy-too-many-files", MAX_FILES),
+            Message.of("fix-merge-files"));
+        return;
+      }
+      Optional<String> text = reader.apply(file);
+      if (text.isEmpty()) {
+        String asked = from.isEmpty() ? file : from;
+        refuse(asked, line, Message.of("policy-file-missing", file), Message.of("fix-add-it"));
+        return;
+      }
+      Yaml.Fields root = prepare.apply(file, YamlReader.read(file, text.get()));
+      Map<String, Yaml.Field> own = new LinkedHashMap<>(root.fields());
+      Yaml.Field include = own.remove("include");
+      trees.put(file, new Yaml.Fields(root.line(), own));
+      if (include != null) {
+        includes(file, include);
+      }
+      if (!(root.get("services").orElse(null) instanceof Yaml.Fields)) {
+        refuse(
+            file, root.line(), Message.of("policy-no-services"), Message.of("fix-list-services"));
+      }
+      walk(file, root);
+    }
+
+    private void includes(String file, Yaml.Field include) {
+      List<Yaml> entries =
+          include.value() instanceof Yaml.Items items ? items.items() : List.of(include.value());
+      for (Yaml entry : entries) {
+        Optional<Yaml> path = Yaml.asFields(entry).map(f -> f.get("path").orElse(f));
+        boolean alone = Yaml.asFields(entry).map(f -> f.fields().size() == 1).orElse(true);
+        String name = local(file, include, path.orElse(entry)).orElse("");
+        if (!name.isEmpty() && !alone) {
+          refuse(
+              file,
+              include.line(),
+              Message.of("policy-include-options"),
+              Message.of("fix-path-alone"));
+        } else if (!name.isEmpty()) {
+          include(file, name, include.line());
+        }
+      }
+    }
+
+    private void include(String file, String name, int line) {
+      if (trees.containsKey(name)) {
+        return;
+      }
+      Set<String> others = new LinkedHashSet<>(included);
+      others.add(file);
+      compose(name, file, line);
+      included.add(name);
+      Yaml.Fields more = trees.getOrDefault(name, NOTHING);
+      for (String part : more.fields().keySet()) {
+        for (String one : more.object(part).fields().keySet()) {
+          if (others.stream()
+              .anyMatch(
+                  o -> trees.getOrDefault(o, NOTHING).object(part).fields().containsKey(one))) {
+            Message reason = Message.of("policy-include-conflict", name, part, one);
+            refuse(file, line, reason, Message.of("fix-keep-one-of-them"));
+          }
+        }
+      }
+    }
+
+    private void walk(String file, Yaml value) {
+      if (value instanceof Yaml.Items items) {
+        items.items().forEach(item -> walk(file, item));
+      } else if (value instanceof Yaml.Fields fields) {
+        for (Map.Entry<String, Yaml.Field> field : fields.fields().entrySet()) {
+          key(file, field.getKey(), field.getValue());
+          walk(file, field.getValue().value());
+        }
+      }
+    }
+
+    private void key(String file, String name, Yaml.Field field) {
+      switch (name) {
+        case "extends" ->
+            Yaml.asFields(field.value())
+                .flatMap(reference -> reference.get("file"))
+                .flatMap(path -> local(file, field, path))
+                .ifPresent(path -> compose(path, file, field.line()));
+        case "build", "context" ->
+            Yaml.text(field.value())
+                .filter(path -> PLAIN_PATH.matcher(path).matches())
+                .map(path -> beside(file, path))
+                .ifPresent(folders::add);
+        case "env_file" -> envFiles(file, field);
+        case "label_file" ->
+            refuse(
+                file, field.line(), Message.of("policy-label-file"), Message.of("fix-list-labels"));
+        default -> {}
+      }
+    }
+
+    private void envFiles(String file, Yaml.Field field) {
+      List<Yaml> paths =
+          field.value() instanceof Yaml.Items items ? items.items() : List.of(field.value());
+      for (Yaml path : paths) {
+        Yaml text = path instanceof Yaml.Fields entry ? entry.get("path").orElse(entry) : path;
+        local(file, field, text).ifPresent(name -> plain(file, field, name));
+      }
+      if (trees.size() + plainFiles.size() > MAX_FILES) {
+        refuse(
+            file,
+            field.line(),
+            Message.of("policy-too-many-files", MAX_FILES),
+            Message.of("fix-merge-files"));
+      }
+    }
+
+    private void plain(String file, Yaml.Field field, String name) {
+      plainFiles.add(name);
+      if (plainFiles.size() <= MAX_FILES && reader.apply(name).isEmpty()) {
+        refuse(
+            file, field.line(), Message.of("policy-file-missing", name), Message.of("fix-add-it"));
+      }
+    }
+
+    private Optional<String> local(String file, Yaml.Field field, Yaml path) {
+      String text = Yaml.text(path).orElse("");
+      String name = beside(file, text);
+      if (!PLAIN_PATH.matcher(text).matches() || name.isEmpty()) {
+        Message remedy = Message.of("fix-move-file-inside");
+        refuse(file, field.line(), Message.of("policy-file-outside"), remedy);
+        return Optional.empty();
+      }
+      return Optional.of(name);
+    }
+
+    private void refuse(String file, int line, Message reason, Message remedy) {
+      refusals.add(new Refusal("", file, line, reason, remedy));
     }
   }
 

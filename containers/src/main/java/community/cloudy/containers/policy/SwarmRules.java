@@ -78,7 +78,7 @@ public final class SwarmRules {
   }
 
   /** Returns a port as a Swarm takes it; how it is published stays as it was written. */
-  static Yaml port(Yaml written, PortRules.Port port) {
+  static Yaml port(Yaml written, Port port) {
     if ((port.published() + port.target()).contains("-")) {
       return Yaml.quoted(port.published() + ":" + port.target() + "/" + port.protocol());
     }

@@ -45,6 +45,18 @@ public sealed interface Yaml {
       return get(key).flatMap(Yaml::text);
     }
 
+    /** Returns the items under {@code key}; a single value counts as one, and null as none. */
+    public List<Yaml> items(String key) {
+      return get(key)
+          .map(value -> value instanceof Items all ? all.items() : List.of(value))
+          .orElse(List.of());
+    }
+
+    /** Returns those of the {@link #items} that are single values, as texts. */
+    public List<String> texts(String key) {
+      return items(key).stream().flatMap(it -> Yaml.text(it).stream()).toList();
+    }
+
     /** Returns the object under {@code key}; an empty one if there is none. */
     public Fields object(String key) {
       return get(key).flatMap(Yaml::asFields).orElse(new Fields(line, Map.of()));

@@ -6,6 +6,7 @@ import community.cloudy.settings.YamlTree;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
 /**
@@ -23,6 +24,9 @@ public final class YamlReader {
 
   private static final YamlTree.Bounds BOUNDS = new YamlTree.Bounds(24, 20_000, true, false);
 
+  public static final String RESET = "!reset";
+  public static final String OVERRIDE = "!override";
+
   private YamlReader() {}
 
   /**
@@ -32,6 +36,18 @@ public final class YamlReader {
    * @throws PolicyException if it is not one YAML object within the bounds
    */
   public static Yaml.Fields read(String file, String text) {
+    return read(file, text, Set.of());
+  }
+
+  /**
+   * Reads a file that may be merged into another. A value with the tag {@link #RESET} or {@link
+   * #OVERRIDE} becomes an object with that one key.
+   */
+  public static Yaml.Fields readTagged(String file, String text) {
+    return read(file, text, Set.of(RESET, OVERRIDE));
+  }
+
+  private static Yaml.Fields read(String file, String text, Set<String> tags) {
     if (text.length() > MAX_LENGTH) {
       throw refused(file, 0, Message.of("yaml-too-long", MAX_LENGTH), Message.of("fix-shorten"));
     }
@@ -41,6 +57,7 @@ public final class YamlReader {
               file,
               text,
               BOUNDS,
+              tags,
               fault -> {
                 throw refused(file, fault);
               })

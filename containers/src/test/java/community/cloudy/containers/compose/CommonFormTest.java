@@ -6,12 +6,12 @@ import community.cloudy.containers.policy.Exceptions;
 import community.cloudy.containers.policy.Grant;
 import community.cloudy.containers.policy.Refusal;
 import community.cloudy.containers.policy.Yaml;
-import community.cloudy.containers.policy.YamlReader;
 import community.cloudy.containers.policy.YamlWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,7 +39,10 @@ final class CommonFormTest {
   }
 
   private Yaml.Fields of(String text) {
-    return form.of("compose.yaml", YamlReader.read("compose.yaml", text));
+    return form.read(
+            "compose.yaml",
+            file -> Optional.ofNullable(Map.of("compose.yaml", text, "a.env", "").get(file)))
+        .model();
   }
 
   private String service(String keys) {
@@ -51,8 +54,37 @@ final class CommonFormTest {
   }
 
   @Test
+  void aPathInAFormerFolderOfTheStackIsInItsPresentOne() {
+    Map<String, String> files =
+        Map.of(
+            "compose.yaml",
+            "services: {a: {image: x, volumes: ['/opt/app/data:/d', '/opt/apps:/e']}}",
+            FormerFolders.NAME,
+            "/srv/first\n/opt/app\n");
+    Variables none = new Variables("s", FOLDER, Map.of(), Map.of(), () -> "made");
+
+    assertThat(
+            new CommonForm(FOLDER, Exceptions.NONE, none, path -> false, file -> false, true)
+                .read("compose.yaml", file -> Optional.ofNullable(files.get(file)))
+                .model()
+                .object("services")
+                .object("a")
+                .texts("volumes"))
+        .containsExactly(FOLDER + "/data:/d", FOLDER + "/folders/opt/apps:/e");
+  }
+
+  @Test
+  void aFolderIsNotedIfTheFilesNameItFromTheHomeFolder() {
+    Map<String, byte[]> files = Map.of(".env", "DATA=~/app/data".getBytes(StandardCharsets.UTF_8));
+
+    assertThat(FormerFolders.noting(Path.of("/root/app"), files)).contains("/root/app\n");
+    assertThat(FormerFolders.noting(Path.of("/opt/app"), files)).isEmpty();
+  }
+
+  @Test
   void aVariableMaySetTheFlagOfANetwork() {
-    Yaml.Fields whole = of("networks: {n: {enable_ipv6: '${SIX:-true}', name: 'true'}}");
+    Yaml.Fields whole =
+        of("services: {}\nnetworks: {n: {enable_ipv6: '${SIX:-true}', name: 'true'}}");
 
     assertThat(YamlWriter.write(whole)).contains("\"enable_ipv6\": true", "\"name\": \"true\"");
   }
@@ -208,8 +240,10 @@ final class CommonFormTest {
     variables = variables(Map.of("COMPOSE_PROFILES", "debug, more"), Map.of());
     form = form(Exceptions.NONE);
 
-    assertThat(service("profiles: [more]")).isEmpty();
-    assertThat(service("profiles: [other]")).contains("other");
+    Yaml.Fields whole = of("services: {a: {profiles: [more]}, b: {profiles: [other]}, c: {}}");
+
+    assertThat(whole.object("services").fields()).containsOnlyKeys("a", "c");
+    assertThat(whole.object("services").object("a").fields()).isEmpty();
   }
 
   @Test

@@ -9,6 +9,7 @@ import community.cloudy.containers.policy.Scope;
 import community.cloudy.containers.policy.Settings;
 import community.cloudy.containers.policy.Source;
 import community.cloudy.containers.policy.Yaml;
+import community.cloudy.containers.policy.YamlWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -132,7 +133,12 @@ final class EasedPathsTest {
           new Variables("s", FOLDER, Map.of("A", "/etc/"), Map.of(), () -> "made");
       CommonForm form =
           new CommonForm(FOLDER, Exceptions.NONE, variables, path -> there, file -> !there, true);
-      Yaml.Fields service = form.of("compose.yaml", model(written)).object("services").object("a");
+      String text = YamlWriter.write(model(written)).replace("$$", "$");
+      Yaml.Fields service =
+          form.read("compose.yaml", file -> Optional.of(text))
+              .model()
+              .object("services")
+              .object("a");
       if (!(service.get("volumes").orElse(null) instanceof Yaml.Items items)
           || items.items().isEmpty()) {
         continue;

@@ -47,7 +47,7 @@ final class PolicyTest {
             Source.NONE,
             scope);
     assertThat(judgement.refusals()).hasSize(1);
-    assertThat(judgement.refusals().get(0).remedy()).contains("ProtectHome=read-only");
+    assertThat(judgement.refusals().get(0).remedy()).contains("named volume");
   }
 
   private static Policy.Judgement judge(String yaml, String... grants) {

@@ -3,10 +3,6 @@ package community.cloudy.containers.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.Optional;
-import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -82,38 +78,9 @@ final class YamlReaderTest {
   }
 
   @Test
-  void boundsTheValuesOfAllFilesOfAStackTogether() {
-    String file = "services: {}\nx-list: [" + "1,".repeat(12_000) + "]\n";
-    Function<String, Source> including =
-        others ->
-            Source.read(
-                "main",
-                name -> Optional.of(name.equals("main") ? file + "include: " + others : file));
-
-    assertThat(including.apply("[one]")).isNotNull();
-    assertThatThrownBy(() -> including.apply("[one, two]")).hasMessageContaining("30000 values");
-  }
-
-  @Test
   void refusesKeysThatEachRefusalWouldRepeat() {
     assertThatThrownBy(
             () -> YamlReader.read("f", "services:\n  ? " + "k".repeat(300_000) + "\n  : {a: 1}"))
         .hasMessageContaining("keys of more than 512");
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"extends: web", "env_file: e"})
-  void refusesWhatComposeWouldCopyThousandsOfTimes(String use) {
-    String compose =
-        IntStream.range(0, 2000)
-            .mapToObj(i -> "  s" + i + ": {" + use + "}\n")
-            .collect(Collectors.joining("", "services:\n", ""));
-    assertThatThrownBy(
-            () ->
-                Source.read(
-                    "f",
-                    name -> Optional.of(name.equals("f") ? compose : "A=b\n".repeat(50_000)),
-                    (name, tree) -> tree))
-        .hasMessageContaining("repeats too many values");
   }
 }
