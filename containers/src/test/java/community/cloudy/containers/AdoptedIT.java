@@ -53,6 +53,7 @@ final class AdoptedIT {
           List.of("--mount=type=bind,source=/etc,target=/x,readonly"),
           List.of("--volumes-from=other"),
           List.of("--cgroup-parent=/system.slice"),
+          List.of("--runtime=other"),
           List.of("--memory=900g"),
           List.of("--cpus=1", "--pids-limit=99999"),
           List.of("--memory=64m", "--oom-kill-disable"),
@@ -71,7 +72,13 @@ final class AdoptedIT {
 
   @BeforeAll
   static void start() throws Exception {
-    dockerd = Dockerd.start(Files.createDirectory(temp.resolve("engine")));
+    // The default runtime is root's choice, whatever it is called.
+    dockerd =
+        Dockerd.start(
+            Files.createDirectory(temp.resolve("engine")),
+            "--add-runtime=chosen=runc",
+            "--add-runtime=other=runc",
+            "--default-runtime=chosen");
     engine = Engine.at(EngineConfig.of(dockerd.host()), InstantSource.system(), new Random(1));
   }
 

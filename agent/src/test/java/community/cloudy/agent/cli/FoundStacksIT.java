@@ -81,6 +81,60 @@ final class FoundStacksIT {
     assertThat(shell.run("stack", "rm", "radio", "--data", "--no-backup")).isZero();
   }
 
+  private static String done(Shell shell, String line) {
+    assertThat(shell.run(line.split(" "))).as(() -> shell.err()).isZero();
+    return shell.takeOut();
+  }
+
+  private static String doctor(Shell shell) {
+    assertThat(shell.run("doctor")).isBetween(0, 1);
+    return shell.takeOut().replaceAll("\\s+", " ");
+  }
+
+  @Test
+  void anOverrideThatComesLaterIsAnIssueUntilItIsMerged() throws Exception {
+    Path base = Files.createDirectory(folder.resolve("later")).resolve("docker-compose.yml");
+    Files.createDirectory(base.resolveSibling("uploads"));
+    Files.writeString(base.resolveSibling(".env"), "WORD=first\n");
+    Files.writeString(
+        base,
+        """
+        services:
+          a: {image: "%s", command: "sh -c 'echo ${WORD:-none}; exec sleep 1000'", stop_grace_period: 0s,
+            volumes: ["./uploads:/uploads:ro"]}
+        """
+            .formatted(Dockerd.BUSYBOX));
+    Shell shell = new Shell(rig.socket());
+    done(shell, "stack create later -f " + base);
+    assertThat(shell.err()).contains("Using .env.", "uploads is not sent");
+    Files.writeString(
+        base.resolveSibling("docker-compose.override.yml"),
+        "services: {a: {command: !override [sh, -c, 'echo merged; exec sleep 1000']}}");
+
+    done(shell, "stack update later " + base.getParent());
+
+    assertThat(done(shell, "stack logs later")).contains("first");
+    String merge = "stack apply later -f compose.yaml -f docker-compose.override.yml";
+    assertThat(doctor(shell)).contains("ignores docker-compose.override.yml", merge);
+
+    done(shell, merge);
+
+    assertThat(done(shell, "stack logs later")).contains("merged");
+    assertThat(doctor(shell)).doesNotContain("ignores");
+
+    done(shell, "stack rollback later 2");
+
+    assertThat(done(shell, "stack logs later")).contains("first");
+    assertThat(done(shell, "stack ls")).doesNotContain("changed by hand");
+    assertThat(doctor(shell)).contains("ignores docker-compose.override.yml");
+    done(shell, "stack rm later --data --no-backup");
+
+    done(shell, "stack create later " + base.getParent());
+
+    assertThat(done(shell, "stack logs later")).contains("merged");
+    done(shell, "stack rm later --data --no-backup");
+  }
+
   /** A project whose container runs a script of it, as nobody, on more than a request carries. */
   private static String largeProject(byte[] film) throws Exception {
     Path files = Files.createDirectories(folder.resolve("mail/www/a b")).resolve("../..");

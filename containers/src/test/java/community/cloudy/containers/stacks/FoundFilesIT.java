@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import community.cloudy.containers.Dockerd;
+import community.cloudy.containers.Noting;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.policy.Grant;
 import community.cloudy.containers.policy.PolicyException;
@@ -49,7 +50,6 @@ final class FoundFilesIT {
       """
           .formatted(Dockerd.BUSYBOX);
 
-  @TempDir static Path engineFolder;
   private static Dockerd dockerd;
 
   @TempDir Path root;
@@ -57,7 +57,7 @@ final class FoundFilesIT {
 
   @BeforeAll
   static void startEngine() throws Exception {
-    dockerd = Dockerd.start(engineFolder);
+    dockerd = Dockerd.shared();
   }
 
   @AfterAll
@@ -78,18 +78,6 @@ final class FoundFilesIT {
     rig.close();
   }
 
-  private static Progress noting(List<String> notes) {
-    return new Progress() {
-      @Override
-      public void report(String step, long done, long total) {}
-
-      @Override
-      public void note(String sentence) {
-        notes.add(sentence);
-      }
-    };
-  }
-
   private String container(String stack) {
     return rig.stacks.get(stack).services().orElseThrow().stream()
         .filter(service -> service.name().equals("notes"))
@@ -105,7 +93,7 @@ final class FoundFilesIT {
     List<String> notes = new ArrayList<>();
 
     rig.stacks.create("one", StackFiles.of(NOTES), "ana", Progress.NONE);
-    rig.stacks.create("two", StackFiles.of(NOTES), "ana", noting(notes));
+    rig.stacks.create("two", StackFiles.of(NOTES), "ana", new Noting(notes));
 
     assertThat(notes).contains("Port 8080 is taken: it is 8081 here.");
     for (String name : List.of("one", "two")) {
@@ -117,6 +105,7 @@ final class FoundFilesIT {
     }
     assertThat(dockerd.inside("wget", "-qO-", "http://127.0.0.1:8080/word"))
         .isNotEqualTo(dockerd.inside("wget", "-qO-", "http://127.0.0.1:8081/word"));
+    aPasswordThatWasMadeStays();
   }
 
   @Test
@@ -172,9 +161,7 @@ final class FoundFilesIT {
         "exec", dockerd.container("one", service), "readlink", "/proc/self/ns/net");
   }
 
-  @Test
-  void aPasswordThatWasMadeStays() throws Exception {
-    rig.stacks.create("one", StackFiles.of(NOTES), "ana", Progress.NONE);
+  private void aPasswordThatWasMadeStays() throws Exception {
     String before = Files.readString(root.resolve("one/folders/path/to/notes/word"));
 
     Wanted changed = new Wanted(StackFiles.of(NOTES), Map.of("WHO", "Jo"), List.of());

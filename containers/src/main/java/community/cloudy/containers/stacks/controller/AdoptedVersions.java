@@ -2,7 +2,8 @@ package community.cloudy.containers.stacks.controller;
 
 import community.cloudy.base.Message;
 import community.cloudy.containers.Progress;
-import community.cloudy.containers.engine.Container;
+import community.cloudy.containers.compose.EnvHistory;
+import community.cloudy.containers.engine.ContainerDetail;
 import community.cloudy.containers.policy.Yaml;
 import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.deploy.Deployment;
@@ -11,6 +12,7 @@ import community.cloudy.containers.stacks.model.ModelComparison;
 import community.cloudy.containers.stacks.model.Resolver;
 import community.cloudy.containers.stacks.store.Journal;
 import community.cloudy.containers.stacks.store.StackStore;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 
@@ -32,15 +34,40 @@ public final class AdoptedVersions {
     stacks = newVersions.stacks();
   }
 
-  /** Returns the journal of a project whose files give what runs now; nothing is changed. */
-  public Journal adoptable(String name, Adoption adoption, List<Container> containers) {
+  /**
+   * A project that can be adopted.
+   *
+   * @param added the files that its folder gets
+   * @param notes what applying its files will change
+   */
+  public record Adoptable(Journal journal, StackFiles added, List<Message> notes) {}
+
+  /**
+   * Checks a project against the policy and its containers; nothing is changed.
+   *
+   * @param anyway whether its files may give something else than what runs now
+   */
+  public Adoptable adoptable(String name, Adoption adoption, boolean anyway) {
     Journal journal = adoption.journal();
     Resolver.Resolved resolved = newVersions.resolve(name, journal, adoption.added());
-    List<Message> differences = differences(name, Deployment.model(resolved.text()), containers);
-    if (!differences.isEmpty()) {
-      throw Adoption.unfaithful(name, Message.join("; ", differences));
+    ModelComparison model = comparison(name, Deployment.model(resolved.text()));
+    List<ContainerDetail> containers = containers(name);
+    List<Message> differences = model.allDifferences(containers);
+    if (!differences.isEmpty() && !anyway) {
+      throw adoption.unfaithful(name, Message.join("; ", differences));
     }
-    return journal.madeOf(List.copyOf(resolved.files().content().keySet()));
+    List<Message> notes = new ArrayList<>(adoption.notes());
+    differences.forEach(it -> notes.add(Message.of("adopt-will-change", it)));
+    notes.addAll(model.notes(containers));
+    resolved.notes().forEach(it -> notes.add(Message.uncoded(it)));
+    StackFiles added =
+        resolved
+            .files()
+            .read(EnvHistory.FILE)
+            .map(it -> adoption.added().with(EnvHistory.FILE, it))
+            .orElse(adoption.added());
+    return new Adoptable(
+        journal.madeOf(List.copyOf(resolved.files().content().keySet())), added, notes);
   }
 
   /** Keeps an adopted stack's files as a version, before its owner edits them. */
@@ -70,8 +97,11 @@ public final class AdoptedVersions {
       return journal;
     }
     if (!runsAsAdopted(name, journal)) {
-      // Compose was used by hand since, or an earlier release has adopted it.
-      keepAdopted(name, by);
+      // An earlier release has adopted it, or Compose was used by hand since. Otherwise the folder
+      // has the very edit that may fail.
+      if (!isAdopted(name, stacks.newest(name, journal)) || runsAsInFolder(name, journal)) {
+        keepAdopted(name, by);
+      }
       if (!runsAsAdopted(name, journal)) {
         progress.warn(Message.of("adopted-files-changed", name));
       }
@@ -91,17 +121,27 @@ public final class AdoptedVersions {
   private boolean runsAsAdopted(String name, Journal journal) {
     int version = stacks.newest(name, journal);
     return isAdopted(name, version)
-        && differences(
-                name, controllers.runtime(name).images().model(version), stacks.containers(name))
+        && comparison(name, controllers.runtime(name).images().model(version))
+            .differences(containers(name))
             .isEmpty();
   }
 
-  private List<Message> differences(String name, Yaml.Fields run, List<Container> containers) {
-    ModelComparison model = new ModelComparison(name, run);
-    return containers.stream()
-        .flatMap(
-            it -> model.differences(newVersions.engine().containers().inspect(it.id())).stream())
-        .distinct()
+  private boolean runsAsInFolder(String name, Journal journal) {
+    return newVersions
+        .resolve(name, journal, StackFiles.NONE)
+        .run()
+        .filter(run -> comparison(name, run).differences(containers(name)).isEmpty())
+        .isPresent();
+  }
+
+  private ModelComparison comparison(String name, Yaml.Fields run) {
+    return new ModelComparison(
+        name, run, newVersions.engine(), newVersions.policy().settings().address());
+  }
+
+  private List<ContainerDetail> containers(String name) {
+    return stacks.containers(name).stream()
+        .map(it -> newVersions.engine().containers().inspect(it.id()))
         .toList();
   }
 }

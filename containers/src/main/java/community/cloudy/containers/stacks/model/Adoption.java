@@ -3,40 +3,42 @@ package community.cloudy.containers.stacks.model;
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException.Code;
 import community.cloudy.containers.Links;
+import community.cloudy.containers.compose.ProjectFile;
+import community.cloudy.containers.compose.ProjectPreview;
 import community.cloudy.containers.engine.Container;
 import community.cloudy.containers.stacks.StackException;
 import community.cloudy.containers.stacks.StackFiles;
+import community.cloudy.containers.stacks.StackFolder;
 import community.cloudy.containers.stacks.deploy.Projects;
 import community.cloudy.containers.stacks.store.Journal;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
 /**
  * Where the files of a stack are that others made: all that is in that folder its containers may
  * have, so it must be one made for such a thing.
  *
- * @param files the Compose files that it was started from, in order
+ * @param project what it was started from
+ * @param plain whether that is one file, and nothing beside it that Compose would merge
+ * @param ended the services that do not run while others do
+ * @param copies those of its files of variables that lie above the folder
+ * @param origins where each of these is from
  */
-public record Adoption(Path folder, List<String> files, boolean up) {
-  /**
-   * The main file of a project that has several. As a file it is in every version, backup and
-   * replica, and a release that cannot merge refuses it instead of dropping the overrides.
-   */
-  static final String MERGED = "compose.cloudy.yaml";
-
-  private static final Pattern FIRST_MERGED = Pattern.compile("path: \\['([^']+)'");
-
+public record Adoption(
+    Path folder,
+    ProjectFile project,
+    boolean plain,
+    boolean up,
+    Set<String> ended,
+    StackFiles copies,
+    Map<String, Path> origins) {
   private static final Set<String> SYSTEM =
       Set.of("bin", "boot", "dev", "etc", "lib", "proc", "root", "run", "sbin", "sys", "usr");
 
@@ -49,16 +51,30 @@ public record Adoption(Path folder, List<String> files, boolean up) {
     if (system || root.startsWith(folder) || folder.startsWith(root)) {
       throw refused(name, Message.of("adopt-folder-too-full", folder));
     }
-    for (Container container : containers) {
-      for (Path variables : Projects.variableFiles(container)) {
-        if (!variables.toString().equals(StackFiles.ENV)) {
-          throw unfaithful(name, Message.of("adopt-env-file", variables));
-        }
-      }
-    }
+    Function<String, Optional<byte[]>> reader = new StackFolder(folder)::read;
+    List<String> found = ProjectLayout.discover(reader);
     List<String> labelled = labelled(name, containers, folder);
+    List<String> files = labelled.isEmpty() ? found : labelled;
+    if (files.isEmpty()) {
+      throw refused(name, Message.of("adopt-no-single-file", folder));
+    }
+    AdoptedVariables variables = AdoptedVariables.of(newest(containers), folder, files.get(0));
+    ProjectFile started = new ProjectFile(files, "", envFiles(name, variables, folder), List.of());
+    List<String> profiles =
+        profiles(
+            name,
+            started,
+            file -> variables.copies().read(file).or(() -> reader.apply(file)),
+            containers);
+    ProjectFile project = new ProjectFile(files, "", started.envFiles(), profiles);
+    boolean plain =
+        project.equals(ProjectFile.alone(files.get(0)))
+            && (found.size() < 2 || !found.contains(files.get(0)));
     boolean up = containers.stream().anyMatch(container -> container.state().isUp());
-    return new Adoption(folder, labelled.isEmpty() ? usual(name, folder) : labelled, up);
+    Set<String> ended =
+        containers.stream().filter(any -> up).map(Container::service).collect(Collectors.toSet());
+    ended.removeAll(Projects.running(containers));
+    return new Adoption(folder, project, plain, up, ended, variables.copies(), variables.origins());
   }
 
   /** A container that a later override did not change still has the shorter list. */
@@ -66,29 +82,47 @@ public record Adoption(Path folder, List<String> files, boolean up) {
     List<List<Path>> all = containers.stream().map(Projects::files).toList();
     List<Path> files = Collections.max(all, Comparator.comparingInt(List::size));
     if (!all.stream().allMatch(it -> files.stream().filter(it::contains).toList().equals(it))) {
-      throw unfaithful(name, Message.of("adopt-files-differ"));
+      // The newest container was made from the files as they are meant now.
+      return inside(name, Projects.files(newest(containers)), folder);
     }
+    return inside(name, files, folder);
+  }
+
+  private static List<String> envFiles(String name, AdoptedVariables variables, Path folder) {
+    List<String> files = inside(name, variables.files(), folder);
+    return files.equals(List.of(StackFiles.ENV)) ? List.of() : files;
+  }
+
+  private static Container newest(List<Container> containers) {
+    return Collections.max(containers, Comparator.comparing(Container::created));
+  }
+
+  private static List<String> inside(String name, List<Path> files, Path folder) {
     for (Path file : files) {
-      if (file.isAbsolute() || (files.size() > 1 && file.getNameCount() > 1)) {
-        throw unfaithful(name, Message.of("adopt-file-elsewhere", file, folder));
+      if (file.isAbsolute()) {
+        throw refused(name, Message.of("adopt-file-elsewhere", file, folder));
       }
       StackFiles.checkPath(file.toString());
     }
     return files.stream().map(Path::toString).toList();
   }
 
-  /** Returns what Compose takes if it is given no file. */
-  private static List<String> usual(String name, Path folder) {
-    String main =
-        StackFiles.COMPOSE_FILES.stream()
-            .filter(file -> Files.exists(folder.resolve(file)))
-            .findFirst()
-            .orElseThrow(() -> refused(name, Message.of("adopt-no-single-file", folder)));
-    String stem = main.substring(0, main.indexOf('.'));
-    return Stream.of(main, stem + ".override.yml", stem + ".override.yaml")
-        .filter(file -> Files.exists(folder.resolve(file)))
-        .limit(2)
-        .toList();
+  /**
+   * No label tells of profiles, so they follow from the services that run. One that has ended may
+   * be a task for once, such as a restore.
+   */
+  private static List<String> profiles(
+      String name,
+      ProjectFile project,
+      Function<String, Optional<byte[]>> folder,
+      List<Container> containers) {
+    StackFiles added = StackFiles.NONE.with(ProjectFile.NAME, project.text());
+    return new ProjectPreview(
+            name,
+            ProjectFile.NAME,
+            Resolver.texts(file -> added.read(file).or(() -> folder.apply(file))),
+            Map.of())
+        .profilesFor(Projects.running(containers));
   }
 
   private static StackException refused(String name, Message reason) {
@@ -96,43 +130,34 @@ public record Adoption(Path folder, List<String> files, boolean up) {
   }
 
   /** Refuses a project that would not run as it does now. */
-  public static StackException unfaithful(String name, Message reason) {
-    return new StackException(Code.INVALID, Message.of("adopt-would-change", name, reason));
-  }
-
-  /**
-   * Requests call their Compose file {@code compose.yaml}. Gives it the name that an adopted
-   * stack's has, or the first of its merged ones.
-   */
-  public static StackFiles underOwnName(
-      StackFiles given, Journal journal, Function<String, Optional<byte[]>> folder) {
-    String own =
-        Optional.of(journal.file())
-            .filter(MERGED::equals)
-            .flatMap(folder)
-            .map(it -> FIRST_MERGED.matcher(new String(it, StandardCharsets.UTF_8)))
-            .filter(Matcher::find)
-            .map(it -> it.group(1))
-            .orElse(journal.file());
-    return given.content().containsKey(own) || journal.sources().contains(StackFiles.COMPOSE)
-        ? given
-        : given.renamed(StackFiles.COMPOSE, own);
+  public StackException unfaithful(String name, Message reason) {
+    String file = project.variablesFile();
+    return new StackException(
+        Code.INVALID,
+        Message.of(
+            "adopt-would-change", name, reason, origins.getOrDefault(file, folder.resolve(file))));
   }
 
   /** Returns the files that its folder gets. */
   public StackFiles added() {
-    StackFiles none = new StackFiles(new TreeMap<>());
-    String text =
-        """
-        # Cloudy merges these Compose files, in this order.
-        include:
-          - path: ['%s']
-        """
-            .formatted(String.join("', '", files));
-    return files.size() == 1 ? none : none.with(MERGED, text);
+    return needsNoFile() ? copies : copies.with(ProjectFile.NAME, project.text());
+  }
+
+  /** Returns which files are copied. */
+  public List<Message> notes() {
+    return origins.entrySet().stream()
+        .map(it -> Message.of("adopt-variables-copied", it.getValue(), folder.resolve(it.getKey())))
+        .toList();
   }
 
   public Journal journal() {
-    return Journal.of(up, folder.toString(), files.size() == 1 ? files.get(0) : MERGED);
+    return Journal.of(
+            up, folder.toString(), needsNoFile() ? project.files().get(0) : ProjectFile.NAME)
+        .ended(ended);
+  }
+
+  /** One that was started by hand from an earlier adoption's file has that file already. */
+  private boolean needsNoFile() {
+    return plain || project.files().contains(ProjectFile.NAME);
   }
 }

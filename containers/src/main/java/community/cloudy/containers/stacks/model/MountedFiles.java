@@ -53,26 +53,25 @@ final class MountedFiles {
 
   private static Stream<String> sources(Yaml.Fields run, Yaml.Fields service) {
     Stream<String> volumes =
-        items(service, "volumes")
+        service.items("volumes").stream()
             .flatMap(entry -> Mount.of(entry).stream())
             .filter(mount -> mount.kind().equals("bind"))
             .map(Mount::source);
-    Stream<String> secrets =
-        items(service, "secrets")
-            .flatMap(
-                use ->
-                    Yaml.asFields(use)
-                        .flatMap(f -> f.text("source"))
-                        .or(() -> Yaml.text(use))
-                        .stream())
-            .flatMap(name -> run.object("secrets").object(name).text("file").stream());
-    return Stream.concat(volumes, secrets);
+    return Stream.concat(volumes, secrets(run, service).map(Mount::source));
   }
 
-  private static Stream<Yaml> items(Yaml.Fields service, String key) {
-    return service.get(key).orElse(null) instanceof Yaml.Items items
-        ? items.items().stream()
-        : Stream.of();
+  /** Returns the mounts that Compose makes of a service's secrets. */
+  static Stream<Mount> secrets(Yaml.Fields run, Yaml.Fields service) {
+    return service.items("secrets").stream().flatMap(use -> secret(run, use).stream());
+  }
+
+  /** Compose binds a secret's file, by default under the secret's name. */
+  private static Optional<Mount> secret(Yaml.Fields run, Yaml use) {
+    String place = Mount.fileTarget("secrets", use);
+    return run.object("secrets")
+        .object(Mount.fileSource(use))
+        .text("file")
+        .map(file -> new Mount("bind", file, place, List.of("ro"), Optional.empty()));
   }
 
   private static Yaml labelled(Yaml.Fields service, String hash) {

@@ -2,15 +2,19 @@ package community.cloudy.containers.stacks.model;
 
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException.Code;
+import community.cloudy.containers.HostFiles;
 import community.cloudy.containers.compose.CommonForm;
 import community.cloudy.containers.compose.EnvFile;
+import community.cloudy.containers.compose.EnvHistory;
+import community.cloudy.containers.compose.EnvValues;
+import community.cloudy.containers.compose.ProjectFile;
 import community.cloudy.containers.compose.Variable;
 import community.cloudy.containers.compose.Variables;
+import community.cloudy.containers.policy.MergedModel;
 import community.cloudy.containers.policy.Policy;
 import community.cloudy.containers.policy.PolicyException;
 import community.cloudy.containers.policy.Refusal;
 import community.cloudy.containers.policy.Scope;
-import community.cloudy.containers.policy.Source;
 import community.cloudy.containers.policy.Yaml;
 import community.cloudy.containers.policy.YamlReader;
 import community.cloudy.containers.policy.YamlWriter;
@@ -21,7 +25,6 @@ import community.cloudy.containers.stacks.StackFolder;
 import community.cloudy.containers.stacks.deploy.SwarmFile;
 import community.cloudy.settings.TextFile;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -39,6 +42,9 @@ import java.util.function.UnaryOperator;
  * folder meanwhile.
  */
 public final class Resolver {
+  /** The copy has all variables of the project in this file. */
+  private static final String VARIABLES = ".cloudy-variables.env";
+
   private final Compose compose;
   private final Policy policy;
 
@@ -53,9 +59,13 @@ public final class Resolver {
    * @param main the Compose file's name
    * @param reader gives the folder's files
    * @param before the file of variables that the stack had
+   * @param history which entries of its env files keep their values
    */
   public record Written(
-      String main, Function<String, Optional<byte[]>> reader, Optional<byte[]> before) {}
+      String main,
+      Function<String, Optional<byte[]>> reader,
+      Optional<byte[]> before,
+      EnvHistory history) {}
 
   /**
    * What came of it.
@@ -78,35 +88,25 @@ public final class Resolver {
   }
 
   /** Resolves and judges like the other, and takes the model as Compose resolved it. */
-  public Resolved resolve(Scope scope, Written written, StackFolder staging, Path empty) {
-    return resolve(scope, written, staging, empty, UnaryOperator.identity());
+  public Resolved resolve(Scope scope, Written written, StackFolder staging) {
+    return resolve(scope, written, staging, UnaryOperator.identity());
   }
 
   /**
    * Resolves and judges.
    *
    * @param staging an empty folder for the copy
-   * @param empty a file of no variables
    * @param adapt makes of the resolved model what this stack is to have of it
    */
   public Resolved resolve(
-      Scope scope,
-      Written written,
-      StackFolder staging,
-      Path empty,
-      UnaryOperator<Yaml.Fields> adapt) {
+      Scope scope, Written written, StackFolder staging, UnaryOperator<Yaml.Fields> adapt) {
     Prepared prepared = prepare(scope, written);
-    stage(staging, prepared.files(), prepared.source());
-    boolean variables = prepared.files().content().containsKey(StackFiles.ENV);
-    Path env = variables ? staging.path().resolve(StackFiles.ENV) : empty;
-    List<Path> layers = prepared.source().layers().stream().map(staging.path()::resolve).toList();
-    Compose.Project project =
-        new Compose.Project(scope.stack(), layers.get(0), staging.path(), env);
+    Compose.Project project = stage(scope.stack(), written.main(), staging, prepared);
     List<String> notes = new ArrayList<>(prepared.notes());
     List<Refusal> refusals = new ArrayList<>(prepared.variables().refusals());
     Optional<Yaml.Fields> run = Optional.empty();
     try {
-      String config = compose.config(project, layers.subList(1, layers.size()), notes::add);
+      String config = compose.config(project, warning -> warn(notes, warning));
       Yaml.Fields model = adapt.apply(YamlReader.read("the resolved model", config));
       Path folder = scope.folder().orElseThrow();
       Yaml moved = Policy.mapTexts(model, text -> moved(text, staging.path(), folder));
@@ -132,7 +132,11 @@ public final class Resolver {
    * @param files as they were written, with those that were made
    */
   private record Prepared(
-      StackFiles files, Source source, Variables variables, List<String> notes) {}
+      StackFiles files,
+      ProjectFile project,
+      MergedModel source,
+      Variables variables,
+      List<String> notes) {}
 
   private Prepared prepare(Scope scope, Written written) {
     Map<String, byte[]> read = new HashMap<>();
@@ -143,37 +147,55 @@ public final class Resolver {
           bytes.ifPresent(b -> read.put(file, b));
           return bytes;
         };
-    Variables variables = variables(scope, once.apply(StackFiles.ENV), written.before());
+    ProjectFile project = ProjectFile.read(written.main(), texts(once));
+    String env = project.variablesFile();
+    EnvValues envFiles = new EnvValues(written.history());
+    Map<String, String> given = project.variables(texts(once), envFiles);
+    Variables variables =
+        new Variables(
+            scope.stack(),
+            scope.folder().orElseThrow(),
+            given,
+            before(written, env),
+            Passwords::next,
+            envFiles);
     CommonForm form =
         new CommonForm(
             scope.folder().orElseThrow(),
             scope.exceptions(),
             variables,
-            Files::exists,
+            HostFiles::mayExist,
             file -> file(written.reader(), file).isPresent(),
             compose.isClassic());
-    Source source =
-        Source.read(
-            written.main(),
-            file -> once.apply(file).map(b -> text(file, b)),
-            (file, tree) -> {
-              String folder = file.substring(0, Math.max(0, file.lastIndexOf('/')));
-              if (!folder.isEmpty()) {
-                once.apply(folder + "/" + StackFiles.ENV)
-                    .map(b -> EnvFile.read(text(file, b)))
-                    .ifPresent(values -> variables.know(folder, values));
-              }
-              return form.of(file, tree);
-            });
-    for (String file : source.files()) {
-      Optional<byte[]> unused = once.apply(file);
-    }
+    MergedModel source = form.read(written.main(), texts(once));
     read.putAll(form.made());
-    if (!variables.added().isEmpty()) {
-      Optional<byte[]> env = Optional.ofNullable(read.get(StackFiles.ENV));
-      read.put(StackFiles.ENV, completed(env, variables.added()));
+    // One that another version has left in the folder must not count for this one.
+    if (!envFiles.history().isEmpty() || written.reader().apply(EnvHistory.FILE).isPresent()) {
+      read.put(EnvHistory.FILE, envFiles.history().getBytes(StandardCharsets.UTF_8));
     }
-    return new Prepared(new StackFiles(new TreeMap<>(read)), source, variables, form.notes());
+    if (!variables.added().isEmpty()) {
+      read.put(env, completed(Optional.ofNullable(read.get(env)), variables.added()));
+    }
+    StackFiles files = new StackFiles(new TreeMap<>(read));
+    List<String> notes = new ArrayList<>(form.notes());
+    ProjectFile.discover(file -> false, given).stream()
+        .filter(file -> !source.files().contains(file) && !ProjectFile.USUAL.contains(file))
+        .forEach(
+            file ->
+                notes.add(Message.of("compose-file-not-merged", file, scope.stack()).toString()));
+    return new Prepared(files, project, source, variables, notes);
+  }
+
+  private static Map<String, String> before(Written written, String file) {
+    String text = written.before().map(bytes -> text(file, bytes)).orElse("");
+    return new EnvValues(written.history()).ofProject(file, text, name -> Optional.empty());
+  }
+
+  /** The policy mounts configs itself, where Compose 1 would ignore them. */
+  private static void warn(List<String> notes, String warning) {
+    if (!warning.contains("use the 'configs' key")) {
+      notes.add(warning);
+    }
   }
 
   private static Resolved resolved(
@@ -224,14 +246,10 @@ public final class Resolver {
     return all;
   }
 
-  private static Variables variables(Scope scope, Optional<byte[]> env, Optional<byte[]> before) {
-    Function<byte[], Map<String, String>> read = bytes -> EnvFile.read(text(StackFiles.ENV, bytes));
-    return new Variables(
-        scope.stack(),
-        scope.folder().orElseThrow(),
-        env.map(read).orElse(Map.of()),
-        before.map(read).orElse(Map.of()),
-        Passwords::next);
+  /** Returns what gives the same files as texts, however they were saved. */
+  public static Function<String, Optional<String>> texts(
+      Function<String, Optional<byte[]>> reader) {
+    return file -> reader.apply(file).map(bytes -> text(file, bytes));
   }
 
   /** Returns a file of variables with more in it. */
@@ -253,13 +271,22 @@ public final class Resolver {
     }
   }
 
-  private static void stage(StackFolder staging, StackFiles files, Source source) {
-    StackFiles staged = files;
-    for (Map.Entry<String, Yaml.Fields> given : source.given().entrySet()) {
-      staged = staged.with(given.getKey(), YamlWriter.write(given.getValue()));
-    }
-    staging.write(staged);
-    source.folders().forEach(staging::createFolder);
+  /** Writes the copy, in which the main file holds the whole model. */
+  private static Compose.Project stage(
+      String stack, String main, StackFolder staging, Prepared prepared) {
+    // Compose reads only UTF-8.
+    TreeMap<String, byte[]> decoded = new TreeMap<>(prepared.files().content());
+    decoded.remove(main);
+    decoded.replaceAll((file, bytes) -> text(file, bytes).getBytes(StandardCharsets.UTF_8));
+    staging.write(new StackFiles(decoded));
+    String variables = prepared.project().variablesText(texts(prepared.files()::read));
+    staging.write(
+        StackFiles.NONE
+            .with(VARIABLES, variables)
+            .with(main, YamlWriter.write(prepared.source().model())));
+    CommonForm.contexts(prepared.source()).forEach(staging::createFolder);
+    Path folder = staging.path();
+    return new Compose.Project(stack, folder.resolve(main), folder, folder.resolve(VARIABLES));
   }
 
   private static String text(String file, byte[] bytes) {

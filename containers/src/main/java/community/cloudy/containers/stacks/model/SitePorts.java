@@ -1,23 +1,20 @@
 package community.cloudy.containers.stacks.model;
 
 import community.cloudy.base.Message;
+import community.cloudy.containers.policy.Port;
 import community.cloudy.containers.policy.Yaml;
 import community.cloudy.containers.stacks.deploy.SwarmFile;
 import community.cloudy.containers.stacks.store.DeclaredSites;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The ports at which a stack's web sites are published. */
 public final class SitePorts {
-  /** A TCP port as the policy writes it: address, published port, container port. */
-  private static final Pattern PUBLISHED = Pattern.compile(".*:([0-9]*):([0-9]+)/tcp");
-
   private static final Set<String> WEB =
       Set.of("80", "443", "3000", "5000", "8000", "8080", "8443");
 
@@ -49,10 +46,15 @@ public final class SitePorts {
   }
 
   private static Yaml onLoopback(Yaml port, Map<String, String> labels) {
-    Matcher parts = PUBLISHED.matcher(Yaml.text(port).orElse(""));
-    return parts.matches() && isSite(labels, parts.group(2))
-        ? Yaml.quoted("127.0.0.1:" + parts.group(1) + ":" + parts.group(2) + "/tcp")
-        : port;
+    return singleTcp(port)
+        .filter(it -> isSite(labels, it.target()))
+        .map(it -> it.on("127.0.0.1").yaml())
+        .orElse(port);
+  }
+
+  private static Optional<Port> singleTcp(Yaml entry) {
+    return Port.of(entry)
+        .filter(it -> it.protocol().equals("tcp") && !(it.published() + it.target()).contains("-"));
   }
 
   /**
@@ -84,15 +86,13 @@ public final class SitePorts {
       Map<String, String> labels = SwarmFile.texts(services.object(name).get("labels"));
       boolean hasPages = labels.containsKey("cloudy.service.path");
       ports(services.object(name))
-          .flatMap(port -> Yaml.text(port).stream())
-          .filter(it -> !it.startsWith("127."))
-          .map(PUBLISHED::matcher)
-          .filter(it -> it.matches() && BLOCKED.contains(it.group(1)))
-          .filter(it -> WEB.contains(it.group(2)) || (hasPages && isSite(labels, it.group(2))))
+          .flatMap(port -> singleTcp(port).stream())
+          .filter(it -> !it.address().startsWith("127.") && BLOCKED.contains(it.published()))
+          .filter(it -> WEB.contains(it.target()) || (hasPages && isSite(labels, it.target())))
           .forEach(
               it ->
                   warnings.add(
-                      Message.of("port-blocked-by-browsers", it.group(1), name).toString()));
+                      Message.of("port-blocked-by-browsers", it.published(), name).toString()));
     }
     return warnings;
   }

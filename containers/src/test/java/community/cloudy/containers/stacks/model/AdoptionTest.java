@@ -3,17 +3,16 @@ package community.cloudy.containers.stacks.model;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import community.cloudy.containers.compose.ProjectFile;
 import community.cloudy.containers.engine.Container;
 import community.cloudy.containers.engine.ContainerHealth;
 import community.cloudy.containers.engine.ContainerState;
-import community.cloudy.containers.policy.Source;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,14 +25,22 @@ final class AdoptionTest {
 
   @BeforeEach
   void write() throws IOException {
-    Files.createFile(folder.resolve("compose.yaml"));
-    Files.createFile(folder.resolve("compose.override.yaml"));
+    Files.createDirectory(folder.resolve("more"));
+    for (String file :
+        List.of("compose.yaml", "compose.override.yaml", "site.yaml", "more/site.yaml")) {
+      Files.writeString(folder.resolve(file), "services: {web: {image: x}}");
+    }
+    Files.writeString(folder.resolve("live.env"), "A=1");
   }
 
   private Container made(String files, String variables) {
+    return made(folder, files, variables);
+  }
+
+  private static Container made(Path directory, String files, String variables) {
     Map<String, String> labels =
         Map.of(
-            LABEL + "working_dir", folder.toString(),
+            LABEL + "working_dir", directory.toString(),
             LABEL + "config_files", files,
             LABEL + "environment_file", variables);
     return new Container(
@@ -50,8 +57,12 @@ final class AdoptionTest {
         List.of());
   }
 
+  private Adoption adoption(Container... containers) {
+    return Adoption.of("app", List.of(containers), Path.of("/var/lib/stacks"));
+  }
+
   private List<String> files(Container... containers) {
-    return Adoption.of("app", List.of(containers), Path.of("/var/lib/stacks")).files();
+    return adoption(containers).project().files();
   }
 
   @Test
@@ -67,42 +78,60 @@ final class AdoptionTest {
   }
 
   @Test
-  void whatCannotBeCarriedOverIsNamed() {
-    assertThatThrownBy(() -> files(made("compose.yaml", "live.env")))
-        .hasMessageContaining("--env-file live.env");
-    assertThatThrownBy(() -> files(made("/srv/other.yaml", "")))
-        .hasMessageContaining("/srv/other.yaml is not directly in");
-    assertThatThrownBy(() -> files(made("compose.yaml,more/site.yaml", "")))
-        .hasMessageContaining("more/site.yaml is not directly in");
-    assertThatThrownBy(
-            () -> files(made("compose.yaml,a.yaml", ""), made("compose.yaml,b.yaml", "")))
-        .hasMessageContaining("different Compose files");
-  }
-
-  private static Source merging(String paths, String override) {
-    Map<String, String> files =
-        Map.of(
-            "main.yaml",
-            "include: [{path: [" + paths + "]}]",
-            "a.yaml",
-            "services: {a: {image: x}}",
-            "b.yaml",
-            override,
-            "sub/b.yaml",
-            override);
-    return Source.read("main.yaml", file -> Optional.ofNullable(files.get(file)));
+  void filesInSubfoldersAndOfVariablesAreKept() {
+    assertThat(adoption(made("compose.yaml,more/site.yaml", folder + "/live.env")).project())
+        .isEqualTo(
+            new ProjectFile(
+                List.of("compose.yaml", "more/site.yaml"), "", List.of("live.env"), List.of()));
   }
 
   @Test
-  void mergedFilesCannotMakeComposeReadOutsideTheFolder() {
-    assertThat(merging("a.yaml, b.yaml", "volumes: {v: {}}").layers())
-        .containsExactly("a.yaml", "b.yaml");
-    String above = "services: {a: {env_file: ../a.yaml}}";
-    assertThatThrownBy(() -> merging("a.yaml, b.yaml", above)).hasMessageContaining("outside");
-    assertThatThrownBy(() -> merging("a.yaml, ../b.yaml", "")).hasMessageContaining("outside");
-    assertThatThrownBy(() -> merging("a.yaml, sub/b.yaml", above))
-        .hasMessageContaining("at the top");
-    assertThatThrownBy(() -> merging("a.yaml, a.yaml", "")).hasMessageContaining("another file");
-    assertThatThrownBy(() -> merging("main.yaml", "")).hasMessageContaining("at the top");
+  void anOverrideThatWasLeftOutStaysOut() throws IOException {
+    assertThat(adoption(made("compose.yaml", "")).added().content())
+        .containsOnlyKeys(ProjectFile.NAME);
+
+    Files.delete(folder.resolve("compose.override.yaml"));
+
+    assertThat(adoption(made("compose.yaml", "")).added().content()).isEmpty();
+    assertThat(adoption(made("compose.yaml", "")).journal().file()).isEqualTo("compose.yaml");
+  }
+
+  @Test
+  void variablesAboveTheFolderAreCopiedIntoIt() throws IOException {
+    Path more = folder.resolve("more");
+    Files.writeString(folder.resolve(".env"), "A=above");
+    assertThat(adoption(made(more, "more/site.yaml", "")).added().content()).isEmpty();
+
+    // Compose 1 records paths as they were typed.
+    Adoption typedAbove = adoption(made(more, "more/site.yaml", ".env"));
+    assertThat(typedAbove.folder()).isEqualTo(more);
+    assertThat(typedAbove.added().env()).isEqualTo("A=above");
+    assertThat(typedAbove.notes()).singleElement().asString().contains(folder + "/.env");
+
+    Files.writeString(folder.resolve(".env"), "A=above\nCOMPOSE_FILE=more/site.yaml");
+    assertThat(adoption(made(more, more + "/site.yaml", "")).added().env()).isEqualTo("A=above\n");
+
+    Files.writeString(more.resolve(".env"), "A=example");
+    Adoption named = adoption(made(more, more + "/site.yaml", folder + "/live.env"));
+    assertThat(named.project().envFiles()).containsExactly("adopted-1.env");
+    assertThat(named.added().read("adopted-1.env").orElseThrow()).asString().isEqualTo("A=1");
+  }
+
+  @Test
+  void aFileIsFoundWhereverComposeWasTyped() throws IOException {
+    String fromAbove = folder.getFileName() + "/more/site.yaml";
+
+    assertThat(files(made(fromAbove, ""))).containsExactly("more/site.yaml");
+
+    Files.delete(folder.resolve("site.yaml"));
+    assertThat(files(made("site.yaml", ""))).containsExactly("more/site.yaml");
+  }
+
+  @Test
+  void whatIsOutsideTheFolderIsNamed() {
+    assertThatThrownBy(() -> files(made("compose.yaml", "/etc/live.env")))
+        .hasMessageContaining("/etc/live.env, which is outside");
+    assertThatThrownBy(() -> files(made("/srv/other.yaml", "")))
+        .hasMessageContaining("/srv/other.yaml, which is outside");
   }
 }
