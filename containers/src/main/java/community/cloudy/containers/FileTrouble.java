@@ -5,15 +5,20 @@ import community.cloudy.base.Message;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Says why a file could not be read or written, and what to do about that: advice that does not
  * follow from the fault sends people to look where nothing is wrong.
  */
 public final class FileTrouble {
+  private static final Pattern NAMED = Pattern.compile("(?:^| )(/[^:\\p{Cntrl}]*): ");
+
   private FileTrouble() {}
 
   /** Returns the end of a sentence, and what to do where that is known. */
@@ -33,9 +38,16 @@ public final class FileTrouble {
 
   /** Returns {@link #clause} so that it can be translated. */
   public static Message clauseMessage(Exception failure) {
+    return clauseMessage(failure, Sandbox.now());
+  }
+
+  static Message clauseMessage(Exception failure, Sandbox sandbox) {
     String reason = reason(failure);
     String known = reason.toLowerCase(Locale.ROOT);
-    if (failure instanceof ClosedByInterruptException) {
+    Optional<PathTrouble> ofPath = ofPath(failure, known, sandbox);
+    if (ofPath.isPresent()) {
+      return ofPath.get().clause();
+    } else if (failure instanceof ClosedByInterruptException) {
       return Message.of("io-cancelled");
     } else if (failure instanceof JsonProcessingException) {
       return Message.of("io-damaged");
@@ -55,6 +67,39 @@ public final class FileTrouble {
       return Message.of("io-busy");
     }
     return Message.uncoded(reason.replaceFirst("\\.\\z", ""));
+  }
+
+  /** Returns what the packaged unit, or the owner of a file outside the agent's own, forbids. */
+  private static Optional<PathTrouble> ofPath(Exception failure, String reason, Sandbox sandbox) {
+    boolean isReadOnly = reason.contains("read-only file system");
+    boolean isDenied =
+        failure instanceof AccessDeniedException || reason.contains("permission denied");
+    Optional<Path> named = path(failure).filter(any -> sandbox.isConfined());
+    if (named.isEmpty() || !(isReadOnly || isDenied || failure instanceof NoSuchFileException)) {
+      return Optional.empty();
+    }
+    Path path = named.get();
+    if (sandbox.hidesHome(path)) {
+      return PathTrouble.of(path, true, sandbox);
+    }
+    Path folder = PathTrouble.nearest(Files.isDirectory(path) ? path : path.resolveSibling(""));
+    if (isReadOnly) {
+      return sandbox.protects(path) ? PathTrouble.of(folder, true, sandbox) : Optional.empty();
+    }
+    return isDenied && !PathTrouble.isSystem(path)
+        ? PathTrouble.of(path, false, sandbox)
+            .filter(it -> !it.isAbsence())
+            .or(() -> PathTrouble.of(folder, true, sandbox))
+        : Optional.empty();
+  }
+
+  /** Programs such as restic name the path before their reason. */
+  private static Optional<Path> path(Exception failure) {
+    Optional<String> text =
+        failure instanceof FileSystemException file
+            ? Optional.ofNullable(file.getFile())
+            : NAMED.matcher(reason(failure)).results().map(it -> it.group(1)).reduce((a, b) -> b);
+    return text.filter(it -> it.startsWith("/")).map(Path::of);
   }
 
   private static String reason(Exception failure) {
