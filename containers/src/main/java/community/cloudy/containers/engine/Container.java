@@ -38,6 +38,11 @@ public record Container(
     networks = List.copyOf(networks);
   }
 
+  /** Returns the Compose service that it belongs to; empty if there is none. */
+  public String service() {
+    return labels.getOrDefault(ComposeLabels.SERVICE, "");
+  }
+
   /** Returns the same with another health. */
   public Container with(ContainerHealth other) {
     return new Container(

@@ -66,6 +66,14 @@ public final class ContainerApi {
         client -> ContainerReader.detail(Raw.of(client.inspectContainerCmd(container).exec())));
   }
 
+  /** Returns the settings of one that do not concern the node. */
+  public Configuration configuration(String container) {
+    Names.container(container);
+    return connection.ask(
+        Message.of("action-inspect-container", container),
+        client -> Configuration.read(Raw.of(client.inspectContainerCmd(container).exec())));
+  }
+
   /** Makes one, from an image that is here, and returns its id. It does not run yet. */
   public String create(ContainerRequest request) {
     return connection.change(

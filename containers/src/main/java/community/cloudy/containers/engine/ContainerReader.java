@@ -129,7 +129,7 @@ final class ContainerReader {
     return new ContainerHealth(state, output);
   }
 
-  private static Program program(Raw config, boolean init) {
+  static Program program(Raw config, boolean init) {
     Map<String, String> environment = new LinkedHashMap<>();
     for (String variable : config.texts("Env")) {
       int equals = variable.indexOf('=');
@@ -155,7 +155,9 @@ final class ContainerReader {
         published.add(
             new PublishedPort(
                 binding.text("HostIp"),
-                Integer.parseInt(binding.textIfAny("HostPort").orElse("0")),
+                // From a range, the engine chooses at the start.
+                Integer.parseInt(
+                    binding.textIfAny("HostPort").filter(it -> !it.contains("-")).orElse("0")),
                 Integer.parseInt(parts[0]),
                 Protocol.of(parts.length < 2 ? "tcp" : parts[1])));
       }

@@ -111,6 +111,13 @@ public final class Engine implements AutoCloseable {
         });
   }
 
+  /** Returns the runtime of containers that name none. */
+  public String defaultRuntime() {
+    return connection.ask(
+        Message.of("action-read-engine-setup"),
+        client -> Raw.of(client.infoCmd().exec()).text("DefaultRuntime"));
+  }
+
   /** Returns what fills its disk. The engine takes long to add it up. */
   public DiskUsage diskUsage() {
     return connection.askOn(Message.of("action-read-engine-disk"), Engine::diskUsage);

@@ -146,7 +146,7 @@ final class Failures {
               ? Message.of("choose-another-port")
               : Message.EMPTY;
       case REGISTRY ->
-          reason.contains("no such host") || reason.contains("connect")
+          Uplink.isUnanswered(reason) || reason.contains("connect")
               ? Message.of("check-registry-reachable")
               : Message.of("check-registry-credentials");
       default -> Message.EMPTY;

@@ -178,6 +178,13 @@ public final class ImageApi {
     return Set.copyOf(raw(image).object("Config").object("Volumes").values().keySet());
   }
 
+  /**
+   * Returns what a container of an image has if it says nothing else; empty if that is not here.
+   */
+  public Optional<Configuration> configuration(String image) {
+    return rawIfHere(image).map(Configuration::read);
+  }
+
   /** Takes in the images of a tar as {@code docker save} writes it. The tar is not closed. */
   public void load(InputStream tar) {
     load(tar, Duration.ZERO);

@@ -61,7 +61,14 @@ final class Puller {
         return new Came(near.map(Near::name), answers && answers(image, progress));
       }
     }
-    get(image, credentials, progress, () -> {});
+    try {
+      get(image, credentials, progress, () -> {});
+    } catch (EngineException e) {
+      if (Uplink.isDown(image, e, other -> get(other, Optional.empty(), any -> {}, () -> {}))) {
+        throw new EngineException(Code.REGISTRY, Message.of("no-internet", e), e);
+      }
+      throw e;
+    }
     return new Came(Optional.empty(), true);
   }
 

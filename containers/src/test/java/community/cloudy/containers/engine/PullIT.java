@@ -49,6 +49,7 @@ class PullIT {
       pullsByDigest(engine, image);
       prunes(engine);
       refusals(engine);
+      hasNoInternet(engine);
       dockerd.killRegistry();
       dockerd.startRegistry("ana:" + SESAME);
       wantsAPassword(dockerd, folder);
@@ -63,6 +64,15 @@ class PullIT {
                     .hasMessageEndingWith("See that the registry can be reached from this node.");
               });
     }
+  }
+
+  /** The engine's network has nothing but loopback. */
+  private static void hasNoInternet(Engine engine) {
+    assertThatThrownBy(() -> engine.images().pull(ImageReference.parse("nginx:1"), report -> {}))
+        .isInstanceOfSatisfying(
+            EngineException.class, e -> assertThat(e.code()).isEqualTo(Code.REGISTRY))
+        .hasMessageStartingWith("This box has no Internet.")
+        .hasMessageContaining("dial ");
   }
 
   private static void grows(List<PullProgress> reports) {

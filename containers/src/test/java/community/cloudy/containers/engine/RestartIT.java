@@ -66,8 +66,8 @@ class RestartIT {
   }
 
   @Test
-  void logIsFollowedAcrossARestartOfItsContainer(@TempDir Path folder) throws Exception {
-    try (Dockerd dockerd = Dockerd.start(folder);
+  void logIsFollowedAcrossARestartOfItsContainer() throws Exception {
+    try (Dockerd dockerd = Dockerd.shared();
         Engine engine = engine(dockerd)) {
       String id = run(engine, "echo first >&2; " + COUNT, RestartPolicy.NO);
       Queue<LogLine> lines = new ConcurrentLinkedQueue<>();
@@ -90,8 +90,8 @@ class RestartIT {
   }
 
   @Test
-  void longLogIsReadLineByLineAsItWasWritten(@TempDir Path folder) throws Exception {
-    try (Dockerd dockerd = Dockerd.start(folder);
+  void longLogIsReadLineByLineAsItWasWritten() throws Exception {
+    try (Dockerd dockerd = Dockerd.shared();
         Engine engine = engine(dockerd)) {
       String id =
           run(
