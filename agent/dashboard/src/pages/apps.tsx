@@ -5,9 +5,7 @@ import { common } from '../common.lang';
 import { bytes, language } from '../i18n';
 import { begin, ended } from '../jobs';
 import { ofModule, useLive } from '../live';
-import { plain } from '../plain';
-import { useOpens, useOwnUrl } from '../probe';
-import { link, onwards, type Place } from '../router';
+import { link, type Place } from '../router';
 import { useMay } from '../session';
 import type { App as AppDetail, AppSummary as App, Catalogue, Stack, UsbDisk } from '../types';
 import {
@@ -24,10 +22,9 @@ import {
   Search,
   toast,
 } from '../ui';
-import { Allowance } from './decision';
-import { AppControl, AppWarnings, filledIn } from './appform';
 import { apps } from './apps.lang';
 import { Schedules } from './backups';
+import { Install } from './install';
 import { Night, Nights } from './nights';
 import { Safe } from './safe';
 import { Picture } from '../ui/tile';
@@ -165,6 +162,7 @@ function One({ catalogue, id }: { catalogue: string; id: string }) {
         {(app) => (
           <Page picture={<AppIcon app={app} size="l" />} title={app.title} lead={app.tagline}>
             <div class="grid">
+              {operator && <Install app={app} catalogue={catalogue} />}
               <Card title={t.about}>
                 <p class="prose">{app.description}</p>
                 <Facts
@@ -182,7 +180,6 @@ function One({ catalogue, id }: { catalogue: string; id: string }) {
                 )}
               </Card>
               <InstalledAs app={app} />
-              {operator && <Install app={app} catalogue={catalogue} />}
               {operator && catalogue !== 'usb' && <Carry app={app} />}
             </div>
           </Page>
@@ -237,67 +234,6 @@ function Carry({ app }: { app: AppDetail }) {
           </Button>
         ))}
       </div>
-    </Card>
-  );
-}
-
-/** `catalogue` is where it was found: what is on a stick may be of another. */
-function Install({ app, catalogue }: { app: AppDetail; catalogue: string }) {
-  const t = apps();
-  const form = useRef<HTMLFormElement>(null);
-  const name = useRef<HTMLInputElement>(null);
-  const [allow, setAllow] = useState<string[]>([]);
-  const hasDoor = app.door && app.announces.some(({ port, path }) => path && /^[A-Z]/.test(port));
-  // Its port is closed only if this device was seen to open names.
-  const opensNames = useOpens(useOwnUrl(hasDoor)) === true;
-  const [wantsDoor, setByDoor] = useState(true);
-  const byDoor = opensNames && wantsDoor;
-  const install = async () => {
-    const go = onwards();
-    if (!form.current!.reportValidity()) return;
-    const job = await begin('POST', path`/v1/apps/${app.id}/install`, {
-      catalogue,
-      ...(name.current!.value ? { name: name.current!.value } : {}),
-      values: filledIn(form.current!, app.fields),
-      by_door: byDoor,
-      ...(allow.length ? { allow } : {}),
-    });
-    go('stacks', 'of', job.object);
-  };
-  return (
-    <Card title={t.install}>
-      <AppWarnings warnings={app.warnings} />
-      <form ref={form} onSubmit={(event) => event.preventDefault()}>
-        {app.fields.map((field) => (
-          <AppControl field={field} key={field.name} />
-        ))}
-        <Field label={t.stackName}>
-          <input ref={name} pattern="[a-z0-9][a-z0-9_\-]{0,62}" placeholder={app.id} />
-        </Field>
-        {opensNames && (
-          <>
-            <label class="tick field">
-              <input
-                type="checkbox"
-                checked={byDoor}
-                onChange={(event) => setByDoor(event.currentTarget.checked)}
-              />
-              {t.byDoor}
-            </label>
-            <p class="dim">{t.byDoorHint}</p>
-          </>
-        )}
-        {app.node_login !== undefined && <p>{app.node_login ? t.nodeLogin : t.ownLogin}</p>}
-        <Allowance asks={app.asks} allowed={allow} change={setAllow} />
-        {app.notes.map((note) => (
-          <p class="dim" key={note}>
-            {plain(note)}
-          </p>
-        ))}
-        <Button kind="primary" type="submit" disabled={!app.fits} onClick={install}>
-          {t.install}
-        </Button>
-      </form>
     </Card>
   );
 }

@@ -11,47 +11,61 @@ import { AppControl, AppWarnings, filledIn } from './appform';
 import { appSettings } from './appsettings.lang';
 import { Login } from './myapps';
 
-export function Settings({ stack, busy }: { stack: Stack; busy: boolean }) {
-  const t = appSettings();
-  const admin = useMay('admin');
-  const [shown, show] = useState(false);
+function useSettings(stack: Stack) {
   const base = path`/v1/installed/${stack.name}`;
   const { value, reload } = useLive<AppSettings>(`${base}/settings?lang=${language()}`);
   // Not at each job: one of them may remove the stack.
   useEffect(() => void (value && reload()), [stack.version]);
-  if (!value) return null;
+  return { base, value };
+}
+
+/** What its owner must see without looking for it. */
+export function AppNotes({ stack, busy }: { stack: Stack; busy: boolean }) {
+  const t = appSettings();
+  const { base, value } = useSettings(stack);
+  if (!value?.unclaimed && !value?.warnings.length) return null;
   const open = async () => {
     if (await ask(t.open, t.openLoses, t.open)) await begin('POST', `${base}/open`);
   };
-  const fields = value.fields.filter((field) => !field.fixed);
   return (
-    <>
+    <div class="wide flow">
       <AppWarnings warnings={value.warnings} />
       {value.unclaimed && (
-        <div>
+        <>
           <p>{t.unclaimed}</p>
-          <Button kind="primary" disabled={busy} onClick={open}>
+          <Button disabled={busy} onClick={open}>
             {t.open}
           </Button>
-        </div>
+        </>
       )}
-      <details class="app-settings" onToggle={(event) => show(event.currentTarget.open)}>
-        <summary>{t.title}</summary>
-        {shown && (
-          <>
-            <Answers key={JSON.stringify(fields)} base={base} fields={fields} busy={busy} />
-            {value.actions.map((action) => (
-              <Action key={action.id} base={base} action={action} busy={busy} />
-            ))}
-            {admin && value.fields.some(isSecret) && (
-              <div>
-                <Login name={stack.name} all={[t.secrets, t.hideSecrets]} />
-              </div>
-            )}
-          </>
-        )}
-      </details>
-    </>
+    </div>
+  );
+}
+
+export function Settings({ stack, busy }: { stack: Stack; busy: boolean }) {
+  const t = appSettings();
+  const admin = useMay('admin');
+  const [shown, show] = useState(false);
+  const { base, value } = useSettings(stack);
+  if (!value) return null;
+  const fields = value.fields.filter((field) => !field.fixed);
+  return (
+    <details class="app-settings" onToggle={(event) => show(event.currentTarget.open)}>
+      <summary>{t.title}</summary>
+      {shown && (
+        <>
+          <Answers key={JSON.stringify(fields)} base={base} fields={fields} busy={busy} />
+          {value.actions.map((action) => (
+            <Action key={action.id} base={base} action={action} busy={busy} />
+          ))}
+          {admin && value.fields.some(isSecret) && (
+            <div>
+              <Login name={stack.name} all={[t.secrets, t.hideSecrets]} />
+            </div>
+          )}
+        </>
+      )}
+    </details>
   );
 }
 

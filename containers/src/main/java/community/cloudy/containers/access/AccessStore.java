@@ -92,6 +92,13 @@ public final class AccessStore {
     return Optional.ofNullable(stacks.get(stack));
   }
 
+  /** Tells whether a stack has a private site whose port is closed. */
+  public synchronized boolean isProxyOnly(String stack) {
+    return inUse(stack).stream()
+        .flatMap(access -> access.sites().values().stream())
+        .anyMatch(StackAccess.Site::proxyOnly);
+  }
+
   /** Tells whether the reverse proxy may still lead a stopped stack's name to that port. */
   public synchronized boolean hasPort(int port) {
     return stacks.values().stream()

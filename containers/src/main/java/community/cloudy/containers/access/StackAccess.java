@@ -89,7 +89,7 @@ public record StackAccess(
           open ? Binding.NETWORK : binding == Binding.NETWORK ? Binding.LOOPBACK : binding);
     }
 
-    private boolean proxyOnly() {
+    boolean proxyOnly() {
       return rule.restricts() && binding != Binding.NETWORK;
     }
   }

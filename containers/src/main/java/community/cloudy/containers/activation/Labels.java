@@ -59,7 +59,7 @@ final class Labels {
   /** Returns the name of a container, or that of its Compose service, whose replicas are one. */
   static String name(Container container) {
     String project = container.labels().getOrDefault(ComposeLabels.PROJECT, "");
-    String service = container.labels().getOrDefault(ComposeLabels.SERVICE, "");
+    String service = container.service();
     return project.isEmpty() || service.isEmpty() ? container.name() : project + "-" + service;
   }
 

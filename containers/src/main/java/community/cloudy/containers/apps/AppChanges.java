@@ -90,6 +90,7 @@ record AppChanges(
   void open(String stack, String by, Progress progress) {
     StackFiles files = stacks.files(stack);
     App app = installed(stack).app();
+    AppClaim.admitHousehold(stacks.access(), stack, files.content(), door.get());
     AppClaim.lift(stacks.access(), stack);
     if (AppClaim.isPending(files.content())) {
       stacks.update(
@@ -220,8 +221,10 @@ record AppChanges(
 
   private void apply(
       Request request, App app, StackFiles before, Map<String, byte[]> files, Saving saving) {
-    Map<String, byte[]> next =
-        AppClaim.isPending(before.content()) ? AppClaim.onLoopback(app, files) : files;
+    // A port field that gets another number loses its loopback address.
+    boolean isClosed =
+        AppClaim.isPending(before.content()) || stacks.access().isProxyOnly(request.stack());
+    Map<String, byte[]> next = isClosed ? AppClaim.onLoopback(app, files) : files;
     stacks.update(
         request.stack(),
         wanted(next, request.allow()),

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /**
  * Keeps an app whose first visitor would become its admin closed: its ports on loopback, and its
@@ -17,6 +18,8 @@ public final class AppClaim {
   static final String FILE = StackFiles.UNCLAIMED;
   private static final String OPEN_PORT = "open the port\n";
   private static final String PROXY_ONLY = "proxy only\n";
+
+  private static final String HOUSEHOLD = "proxy only, for the household\n";
 
   private AppClaim() {}
 
@@ -31,9 +34,19 @@ public final class AppClaim {
 
   /** Returns the files of a closed app; with {@code byDoor} its port stays closed afterwards. */
   static Map<String, byte[]> closed(App app, Map<String, byte[]> files, boolean byDoor) {
-    Map<String, byte[]> closed = new TreeMap<>(onLoopback(app, files));
-    closed.put(FILE, (byDoor ? PROXY_ONLY : OPEN_PORT).getBytes(StandardCharsets.UTF_8));
-    return closed;
+    Map<String, byte[]> closed = onLoopback(app, files);
+    return state(files).equals(HOUSEHOLD) ? closed : with(closed, byDoor ? PROXY_ONLY : OPEN_PORT);
+  }
+
+  /** Returns those of a closed app that the household may open afterwards. */
+  static Map<String, byte[]> forHousehold(Map<String, byte[]> files) {
+    return with(files, HOUSEHOLD);
+  }
+
+  private static Map<String, byte[]> with(Map<String, byte[]> files, String state) {
+    Map<String, byte[]> next = new TreeMap<>(files);
+    next.put(FILE, state.getBytes(StandardCharsets.UTF_8));
+    return next;
   }
 
   /** Writes the loopback address into the site's port field, so that the app is told that URL. */
@@ -48,10 +61,7 @@ public final class AppClaim {
 
   /** Returns the files of that app once it has its admin. */
   static Map<String, byte[]> opened(App app, Map<String, byte[]> files) {
-    Map<String, byte[]> opened =
-        state(files).equals(OPEN_PORT) ? onNetwork(app, files) : new TreeMap<>(files);
-    opened.put(FILE, new byte[0]);
-    return opened;
+    return with(state(files).equals(OPEN_PORT) ? onNetwork(app, files) : files, "");
   }
 
   /** Takes the loopback address out of the site's port field. */
@@ -69,17 +79,47 @@ public final class AppClaim {
   /** Admits only those accounts and the node's admins to a stack that is about to be made. */
   static void restrict(AccessStore access, String stack, List<String> accounts) {
     AccessRule rule = AccessRule.untilClaimed(accounts);
+    restrict(access, stack, rule, old -> old.rule().restricts() ? old : old.with(rule));
+  }
+
+  /** Gives a stack that is about to be made a rule; one that it has inherited is not widened. */
+  static void restrict(AccessStore access, String stack, AccessRule rule) {
+    restrict(access, stack, rule, old -> old.with(old.rule().and(rule)));
+  }
+
+  private static void restrict(
+      AccessStore access,
+      String stack,
+      AccessRule rule,
+      UnaryOperator<StackAccess.Site> inherited) {
     access.created(stack);
     access.change(
         all ->
             all.merge(
                 stack,
                 StackAccess.of(rule),
-                (old, fresh) ->
-                    old.map((service, site) -> site.rule().restricts() ? site : site.with(rule))));
+                (old, fresh) -> old.map((service, site) -> inherited.apply(site))));
   }
 
-  /** Lifts that rule; one that an admin has set since stays. */
+  /** Admits the household to an app that was installed for it, unless an admin has set a rule. */
+  static void admitHousehold(
+      AccessStore access, String stack, Map<String, byte[]> files, FrontDoor door) {
+    if (state(files).equals(HOUSEHOLD)) {
+      door.rule(Audience.HOUSEHOLD, List.of())
+          .ifPresent(
+              rule ->
+                  access.change(
+                      all ->
+                          all.computeIfPresent(
+                              stack,
+                              (name, old) ->
+                                  old.revision() > 0
+                                      ? old
+                                      : old.map((service, site) -> site.with(rule)))));
+    }
+  }
+
+  /** Lifts the rule of an app without an admin; one that an admin has set since stays. */
   static void lift(AccessStore access, String stack) {
     access.change(
         all ->

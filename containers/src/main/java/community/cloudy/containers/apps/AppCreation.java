@@ -3,10 +3,10 @@ package community.cloudy.containers.apps;
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException.Code;
 import community.cloudy.containers.Progress;
+import community.cloudy.containers.access.AccessRule;
 import community.cloudy.containers.apps.AppInstaller.Order;
 import community.cloudy.containers.stacks.StackException;
 import community.cloudy.containers.stacks.Stacks;
-import community.cloudy.containers.stacks.Wanted;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,7 +32,12 @@ record AppCreation(Stacks stacks, AppChanges changes, boolean claim, Consumer<Ap
     Optional<RemovedApp> removed = removed(stack, offer, order.values());
     Map<String, byte[]> files =
         removed
-            .map(it -> keptFiles(it, chosen(it, offer, order), order))
+            .map(
+                it ->
+                    keptFiles(
+                        it,
+                        chosen(it, offer, order),
+                        order.byDoor() || stacks.access().isProxyOnly(stack)))
             .orElseGet(() -> newFiles(stack, offer, order));
     App app = removed.map(it -> it.installed().app()).orElse(offer.app());
     Set<String> changed =
@@ -47,8 +52,7 @@ record AppCreation(Stacks stacks, AppChanges changes, boolean claim, Consumer<Ap
                 MachineCheck.of(it.engine())
                     .check(app)
                     .forEach(warning -> progress.note(warning.toString())));
-    Runnable create =
-        () -> create(stack, AppChanges.wanted(files, order.allow()), by, accounts, progress);
+    Runnable create = () -> create(stack, files, order, by, accounts, progress);
     if (removed.isPresent()) {
       progress.note(Message.of("app-kept-found", stack, app.version()).toString());
       removed.get().bringBack(stacks, stack, create);
@@ -72,18 +76,43 @@ record AppCreation(Stacks stacks, AppChanges changes, boolean claim, Consumer<Ap
   }
 
   private void create(
-      String stack, Wanted wanted, String by, List<String> accounts, Progress progress) {
-    boolean closes = AppClaim.isPending(wanted.files().content()) && !isTaken(stack);
-    if (closes) {
+      String stack,
+      Map<String, byte[]> files,
+      Order order,
+      String by,
+      List<String> accounts,
+      Progress progress) {
+    boolean isPrivate = order.audience() != Audience.EVERYBODY;
+    boolean closes = (isPrivate || AppClaim.isPending(files)) && !isTaken(stack);
+    boolean hadRules = stacks.access().get(stack).filter(it -> !it.removed()).isPresent();
+    boolean wasPrivate = hadRules && stacks.access().get(stack).orElseThrow().rule("").restricts();
+    if (closes && isPrivate) {
+      AppClaim.restrict(stacks.access(), stack, rule(order, files, accounts));
+      if (wasPrivate) {
+        progress.note(Message.of("app-kept-rule", stack).toString());
+      }
+    } else if (closes) {
       AppClaim.restrict(stacks.access(), stack, accounts);
     }
     try {
-      stacks.create(stack, wanted, by, progress);
+      stacks.create(stack, AppChanges.wanted(files, order.allow()), by, progress);
     } finally {
       if (closes && !stacks.keeps(stack)) {
         AppClaim.lift(stacks.access(), stack);
+        if (isPrivate && !hadRules) {
+          stacks.access().removed(stack);
+        }
       }
     }
+  }
+
+  /** Until an app has its admin, it is for the installer alone. */
+  private AccessRule rule(Order order, Map<String, byte[]> files, List<String> accounts) {
+    return changes
+        .door()
+        .get()
+        .rule(AppClaim.isPending(files) ? Audience.ME : order.audience(), accounts)
+        .orElse(AccessRule.CLOSED);
   }
 
   private boolean isTaken(String stack) {
@@ -114,14 +143,34 @@ record AppCreation(Stacks stacks, AppChanges changes, boolean claim, Consumer<Ap
   }
 
   private Map<String, byte[]> newFiles(String stack, AppShelf.Offer offer, Order order) {
+    Set<Integer> others = portsOfApps();
     Installation made =
-        Form.fill(offer.folder(), order.values(), FreePorts::isFree, changes.random());
+        Form.fill(
+            offer.folder(),
+            order.values(),
+            port -> !others.contains(port) && FreePorts.isFree(port),
+            changes.random());
     Map<String, byte[]> files =
         changes.files(stack, offer, order.byDoor() ? made.behindDoor() : made, Map.of());
     boolean staysClosed =
         order.byDoor()
             || order.values().values().stream().anyMatch(it -> it.startsWith(FieldKind.Port.HERE));
-    return claim ? AppClaim.closed(offer.app(), files, staysClosed) : files;
+    Map<String, byte[]> closed = claim ? AppClaim.closed(offer.app(), files, staysClosed) : files;
+    return claim && order.audience() == Audience.HOUSEHOLD ? AppClaim.forHousehold(closed) : closed;
+  }
+
+  /** A stopped app listens nowhere, and needs its ports back. */
+  private Set<Integer> portsOfApps() {
+    Set<Integer> ports = new TreeSet<>();
+    for (String name : stacks.names()) {
+      try {
+        Map<String, byte[]> files = stacks.appliedFiles(name).content();
+        InstalledApp.among(files).ifPresent(app -> ports.addAll(app.ports(files)));
+      } catch (StackException e) {
+        // It is being removed, or its own check reports its damaged file.
+      }
+    }
+    return ports;
   }
 
   /** A form sends its defaults too, and is the newest version's, which may have more fields. */
@@ -138,13 +187,13 @@ record AppCreation(Stacks stacks, AppChanges changes, boolean claim, Consumer<Ap
   }
 
   private static Map<String, byte[]> keptFiles(
-      RemovedApp removed, Map<String, String> values, Order order) {
+      RemovedApp removed, Map<String, String> values, boolean byDoor) {
     App app = removed.installed().app();
     Map<String, byte[]> files =
         Form.change(
             app, removed.files(), values, AppChanges.free(removed.installed(), removed.files()));
-    Map<String, byte[]> placed = order.byDoor() ? Installation.behindDoor(app, files) : files;
-    return AppClaim.isPending(files) ? AppClaim.closed(app, placed, order.byDoor()) : placed;
+    Map<String, byte[]> placed = byDoor ? Installation.behindDoor(app, files) : files;
+    return AppClaim.isPending(files) ? AppClaim.closed(app, placed, byDoor) : placed;
   }
 
   /** Has the app make its admin and opens it; without success it stays closed. */

@@ -110,6 +110,7 @@ public final class AppInstaller {
    * @param values what was filled in, by field
    * @param byDoor whether people reach it by the node's front door alone
    * @param allow what an admin allows the stack in the same step
+   * @param audience who may open its sites; a private app is always reached by the door alone
    */
   public record Order(
       String catalogue,
@@ -117,9 +118,22 @@ public final class AppInstaller {
       Optional<String> name,
       Map<String, String> values,
       boolean byDoor,
-      List<Grant> allow) {
+      List<Grant> allow,
+      Audience audience) {
+    /** Makes one for everybody. */
+    public Order(
+        String catalogue,
+        AppId id,
+        Optional<String> name,
+        Map<String, String> values,
+        boolean byDoor,
+        List<Grant> allow) {
+      this(catalogue, id, name, values, byDoor, allow, Audience.EVERYBODY);
+    }
+
     /** Copies the collections. */
     public Order {
+      byDoor = byDoor || audience != Audience.EVERYBODY;
       values = Map.copyOf(values);
       allow = List.copyOf(allow);
     }
@@ -137,14 +151,17 @@ public final class AppInstaller {
   /**
    * Does the same. If the stack was removed with its data kept, it comes back as it was.
    *
-   * @param accounts who may open an app that has no admin yet, besides the node's admins
+   * @param accounts the installer's, who may open an app that has no admin yet
    */
   public String install(Order order, String by, List<String> accounts, Progress progress) {
     AppShelf.Offer offer = shelf.get(order.catalogue(), order.id());
     String stack = name(offer.app(), order.name());
-    if (order.byDoor() && !door.get().isOpen()) {
+    if (order.byDoor() && !opensByDoor(offer.app())) {
       throw new StackException(
           Code.CONFLICT, Message.of("front-door-has-no-names-yet", order.id()));
+    }
+    if (needsHttps(offer.app()) && !door.get().isOpen()) {
+      progress.note(Message.of("app-needs-https").toString());
     }
     new AppCreation(
             stacks,
@@ -153,6 +170,14 @@ public final class AppInstaller {
             app -> checkMachine(Message.of("action-install", order.id()), app))
         .install(stack, offer, order, by, accounts, progress);
     return stack;
+  }
+
+  private boolean opensByDoor(App app) {
+    return door.get().isOpen() || (door.get().servesHome() && !needsHttps(app));
+  }
+
+  private static boolean needsHttps(App app) {
+    return app.contract().needs().contains(Need.HTTPS);
   }
 
   /** Returns what a person should know before installing an app on this machine. */
@@ -166,6 +191,9 @@ public final class AppInstaller {
       checkMachine(Message.of("action-install", app.id()), app);
     } catch (RefusedException e) {
       warnings.add(e.message());
+    }
+    if (needsHttps(app) && !door.get().isOpen()) {
+      warnings.add(Message.of("app-needs-https"));
     }
     if (shelf.needsClaim(offer) && app.contract().setup().isEmpty()) {
       warnings.add(Message.of("app-starts-closed"));
@@ -360,7 +388,7 @@ public final class AppInstaller {
   public void closePorts(String stack, String by, Saving saving, Progress progress) {
     StackFiles files = stacks.files(stack);
     App app = app(stack);
-    if (!door.get().isOpen()) {
+    if (!opensByDoor(app)) {
       throw AppChanges.refusal(stack, Message.of("front-door-names-closed"));
     }
     Map<String, byte[]> behind = Installation.behindDoor(app, files.content());
@@ -375,9 +403,12 @@ public final class AppInstaller {
         progress);
   }
 
-  /** Undoes {@link #closePorts}. An app that has no admin yet stays closed until it has. */
+  /** Undoes {@link #closePorts}. An app stays closed while it is private or has no admin yet. */
   public void openPorts(String stack, String by, Saving saving, Progress progress) {
     StackFiles files = stacks.files(stack);
+    if (stacks.access().isProxyOnly(stack) && !AppClaim.isPending(files.content())) {
+      return;
+    }
     Map<String, byte[]> open =
         AppClaim.isPending(files.content())
             ? AppClaim.closed(app(stack), files.content(), false)

@@ -1,5 +1,7 @@
 package community.cloudy.containers.apps;
 
+import community.cloudy.containers.access.AccessRule;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +53,34 @@ public interface FrontDoor {
   /** Tells whether people can open apps there by name now, with a padlock. */
   boolean isOpen();
 
+  /** Tells whether people can open apps there at the node's address, on its home network. */
+  default boolean servesHome() {
+    return false;
+  }
+
+  /** Returns where a site opens on the home network, by the id of its service. */
+  default Optional<String> homeUrl(String id) {
+    return Optional.empty();
+  }
+
+  /**
+   * Returns the same for one device; empty if that is not on the home network.
+   *
+   * @param session the device's at the dashboard; the link then needs no login, on that device
+   */
+  default Optional<String> homeLink(String id, Optional<String> session, InetAddress device) {
+    return Optional.empty();
+  }
+
+  /**
+   * Returns the access rule for an audience; empty if nothing would enforce it.
+   *
+   * @param accounts portable references to the account that is "me"; may be none
+   */
+  default Optional<AccessRule> rule(Audience audience, List<String> accounts) {
+    return Optional.empty();
+  }
+
   /**
    * Returns what the app of a stack logs people in with, always the same for the same name; empty
    * if nobody vouches for the node yet. It is known there for as long as it runs.
@@ -80,18 +110,32 @@ public interface FrontDoor {
    * @param proxy where this node reaches the proxy's HTTPS port; empty without HTTPS
    * @param pass the headers with which the node's health check passes the proxy's login
    * @param foreign whether it is another node's app, under that node's names
+   * @param home its port on the home network, served while it is private or its own is closed
    */
   record Route(
       List<String> urls,
       Optional<InetSocketAddress> proxy,
       Map<String, String> pass,
-      boolean foreign) {
+      boolean foreign,
+      Optional<HomePort> home) {
+    /** Makes one without home network access. */
+    public Route(
+        List<String> urls,
+        Optional<InetSocketAddress> proxy,
+        Map<String, String> pass,
+        boolean foreign) {
+      this(urls, proxy, pass, foreign, Optional.empty());
+    }
+
     /** Shows no secret. */
     @Override
     public String toString() {
       return "Route" + urls;
     }
   }
+
+  /** The origin of a site on the home network, and where this node reaches it. */
+  record HomePort(String origin, InetSocketAddress proxy) {}
 
   /**
    * Returns how a service of a stack is served, or will be once it runs; {@code type} is its

@@ -11,7 +11,9 @@ public enum Need {
   DNS("DNS", "DNS_FALLBACK", "HOSTS_APP", "HOSTS_NODE"),
   SSO("OIDC_ENABLED", "OIDC_ISSUER", "OIDC_CLIENT", "OIDC_SECRET"),
   MAIL("SMTP_HOST", "SMTP_PORT", "MAIL_FROM"),
-  TIMEZONE("TZ");
+  TIMEZONE("TZ"),
+  /** Its pages do not work without it. */
+  HTTPS;
 
   static final String PREFIX = "CLOUDY_";
 

@@ -5,6 +5,7 @@ import community.cloudy.base.RefusedException;
 import community.cloudy.containers.apps.FrontDoor.Login;
 import community.cloudy.containers.apps.FrontDoor.Route;
 import community.cloudy.containers.compose.EnvFile;
+import community.cloudy.containers.compose.ProjectPreview;
 import community.cloudy.containers.stacks.StackHooks;
 import community.cloudy.settings.TextFile;
 import java.net.InetAddress;
@@ -63,7 +64,13 @@ public final class NodeValues implements Function<StackHooks.Target, Map<String,
   /** Returns those of the stack's files that have to change. */
   @Override
   public Map<String, byte[]> apply(StackHooks.Target stack) {
-    String compose = text(stack, stack.file());
+    // Most stacks have one Compose file and need nothing of the node: those are not parsed.
+    String main = text(stack, stack.file());
+    Optional<ProjectPreview> several =
+        Optional.of(stack)
+            .filter(any -> main.contains("include") || main.contains("extends"))
+            .map(NodeValues::project);
+    String compose = several.map(it -> composeTexts(stack, it)).orElse(main);
     Optional<App> app =
         stack
             .reader()
@@ -78,7 +85,7 @@ public final class NodeValues implements Function<StackHooks.Target, Map<String,
     }
     Facts node = facts.apply(stack.name());
     String env = text(stack, Installation.ENV);
-    WrittenSite site = WrittenSite.of(stack, compose, EnvFile.read(env));
+    WrittenSite site = WrittenSite.of(stack, several.orElseGet(() -> project(stack)).services());
     Optional<Route> route =
         site.type().isEmpty()
             ? Optional.empty()
@@ -114,6 +121,18 @@ public final class NodeValues implements Function<StackHooks.Target, Map<String,
     }
     files.put(Installation.ENV, SuppliedEnv.with(env, values));
     return changed(stack, files);
+  }
+
+  private static ProjectPreview project(StackHooks.Target stack) {
+    Function<String, Optional<String>> reader =
+        file -> stack.reader().apply(file).map(any -> text(stack, file));
+    return new ProjectPreview(stack.name(), stack.file(), reader, Map.of());
+  }
+
+  private static String composeTexts(StackHooks.Target stack, ProjectPreview project) {
+    return project.files().stream()
+        .map(file -> text(stack, file))
+        .collect(Collectors.joining("\n"));
   }
 
   private static String issuer(String env, Optional<OpenId> openid) {
@@ -203,6 +222,7 @@ public final class NodeValues implements Function<StackHooks.Target, Map<String,
             loopback ? "127.0.0.1" : node.address(),
             site.port().map(WrittenSite.Published::port).orElse("80"));
     List<String> names = route.map(Route::urls).orElse(List.of());
+    Optional<String> home = route.flatMap(Route::home).map(FrontDoor.HomePort::origin);
     String variable = Need.PREFIX + "URL";
     String before = EnvFile.read(env).getOrDefault(variable, "");
     // An app keeps its name while the DNS server is away.
@@ -213,11 +233,14 @@ public final class NodeValues implements Function<StackHooks.Target, Map<String,
             .filter(
                 it ->
                     node.door().isOpen()
-                        || loopback
+                        || (loopback && home.isEmpty())
                         || it.equals(before)
                         || route.orElseThrow().foreign());
-    String first = SuppliedEnv.overrides(env).getOrDefault(variable, name.orElse(direct));
-    return Stream.of(List.of(first), names, List.of(direct))
+    String first =
+        SuppliedEnv.overrides(env)
+            .getOrDefault(variable, name.or(() -> home.filter(any -> loopback)).orElse(direct));
+    return Stream.of(
+            List.of(first), names, home.filter(any -> loopback).stream().toList(), List.of(direct))
         .flatMap(List::stream)
         .distinct()
         .toList();

@@ -103,7 +103,8 @@ public record RunningApps(Engine engine, Supplier<FrontDoor> door, Supplier<Stri
   }
 
   /**
-   * Opens a stack's site by its name through the reverse proxy, or without HTTPS by its port.
+   * Opens a stack's site by its name through the reverse proxy, or without HTTPS by its port or
+   * that on the home network.
    *
    * @return what a visitor would find wrong; empty also if there is no site or nothing to ask
    */
@@ -132,12 +133,16 @@ public record RunningApps(Engine engine, Supplier<FrontDoor> door, Supplier<Stri
                         it.urls().stream()
                             .filter(url -> url.startsWith("https:"))
                             .forEach(url -> origins.put(url, proxy))));
+    Optional<FrontDoor.HomePort> home = route.flatMap(FrontDoor.Route::home);
     for (PublishedPort port : site.ports()) {
       String inner = Integer.toString(port.containerPort());
       boolean isSite =
           labels.getOrDefault(LABEL + "port", inner).equals(inner)
               && labels.getOrDefault(LABEL + "scheme", "http").equals("http");
       boolean loopback = port.address().startsWith("127.");
+      if (isSite && loopback) {
+        home.ifPresent(it -> origins.put(it.origin(), it.proxy()));
+      }
       if (isSite && (origins.isEmpty() || !loopback)) {
         InetSocketAddress at =
             new InetSocketAddress(
@@ -151,7 +156,11 @@ public record RunningApps(Engine engine, Supplier<FrontDoor> door, Supplier<Stri
     try {
       return origins.isEmpty()
           ? Optional.empty()
-          : new SiteVisit(origins, route.map(FrontDoor.Route::pass).orElse(Map.of()), hasFrontPage)
+          : new SiteVisit(
+                  origins,
+                  route.map(FrontDoor.Route::pass).orElse(Map.of()),
+                  hasFrontPage,
+                  home.map(FrontDoor.HomePort::origin))
               .problem(URI.create(origins.keySet().iterator().next() + labels.get(LABEL + "path")));
     } catch (IOException e) {
       // The proxy and the announced port have health checks of their own.

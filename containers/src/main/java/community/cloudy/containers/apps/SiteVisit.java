@@ -22,9 +22,13 @@ import java.util.TreeMap;
  * @param origins where each origin of the site is reached
  * @param pass headers for the reverse proxy
  * @param hasFrontPage whether 404 is a failure
+ * @param home the one origin without HTTPS that is the reverse proxy's
  */
 record SiteVisit(
-    Map<String, InetSocketAddress> origins, Map<String, String> pass, boolean hasFrontPage) {
+    Map<String, InetSocketAddress> origins,
+    Map<String, String> pass,
+    boolean hasFrontPage,
+    Optional<String> home) {
   private static final int MAX_REDIRECTS = 10;
   private static final int MAX_BODY = 16 * 1024;
   private static final int MILLIS = 20_000;
@@ -113,6 +117,8 @@ record SiteVisit(
     if (uri.getScheme().equalsIgnoreCase("https")) {
       // The connection stays on this node, and the proxy's health check covers its certificate.
       socket = AnyIssuer.connect(plain, uri.getHost());
+      fields.putAll(pass);
+    } else if (home.equals(Optional.of(origin(uri)))) {
       fields.putAll(pass);
     }
     String path =

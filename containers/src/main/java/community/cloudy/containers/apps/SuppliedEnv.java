@@ -42,7 +42,7 @@ final class SuppliedEnv {
   static String carriedOver(String env, Set<String> fields) {
     Map<String, String> own = overrides(env);
     own.keySet().removeAll(fields);
-    return EnvFile.with("", own)
+    return EnvFile.only(without(env), own.keySet())
         + BLOCK.matcher(env).results().map(MatchResult::group).collect(Collectors.joining());
   }
 }

@@ -1,12 +1,7 @@
 package community.cloudy.containers.apps;
 
-import community.cloudy.containers.compose.CommonForm;
-import community.cloudy.containers.compose.Variables;
-import community.cloudy.containers.policy.Exceptions;
 import community.cloudy.containers.policy.Yaml;
-import community.cloudy.containers.policy.YamlReader;
 import community.cloudy.containers.stacks.StackHooks;
-import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -33,13 +28,7 @@ record WrittenSite(String service, Map<String, String> labels, Map<String, Publi
   /** A port of the node. */
   record Published(boolean loopback, String port) {}
 
-  static WrittenSite of(StackHooks.Target stack, String compose, Map<String, String> env) {
-    Path folder = Path.of("/.stacks/stack");
-    Variables variables = new Variables(stack.name(), folder, env, Map.of(), () -> "password");
-    CommonForm form =
-        new CommonForm(folder, Exceptions.NONE, variables, path -> false, file -> true, false);
-    Yaml.Fields services =
-        form.of(stack.file(), YamlReader.read(stack.file(), compose)).object("services");
+  static WrittenSite of(StackHooks.Target stack, Yaml.Fields services) {
     return services.fields().keySet().stream()
         .map(
             name ->

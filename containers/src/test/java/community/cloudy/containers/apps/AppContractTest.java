@@ -109,7 +109,11 @@ final class AppContractTest {
     site.start();
     try {
       Optional<Message> problem =
-          new SiteVisit(Map.of("http://pad.attic.test", site.getAddress()), Map.of(), true)
+          new SiteVisit(
+                  Map.of("http://pad.attic.test", site.getAddress()),
+                  Map.of(),
+                  true,
+                  Optional.empty())
               .problem(URI.create("http://pad.attic.test/"));
       assertThat(problem.map(Message::code).orElse("")).isEqualTo(code);
       assertThat(problem.toString().contains(": Untrusted domain"))

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import community.cloudy.containers.apps.FrontDoor.Login;
 import community.cloudy.containers.compose.EnvFile;
 import community.cloudy.containers.stacks.StackHooks;
+import java.net.InetSocketAddress;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +32,12 @@ public final class NodeValuesTest {
   private final Map<String, byte[]> files =
       new HashMap<>(Map.of("compose.yaml", COMPOSE.getBytes(UTF_8)));
 
-  private record Door(boolean isOpen, boolean foreign) implements FrontDoor {
+  private record Door(boolean isOpen, boolean foreign, Optional<HomePort> home)
+      implements FrontDoor {
+    Door(boolean isOpen, boolean foreign) {
+      this(isOpen, foreign, Optional.empty());
+    }
+
     @Override
     public Optional<Login> login(String stack) {
       return Optional.of(
@@ -53,7 +59,7 @@ public final class NodeValuesTest {
     public Optional<FrontDoor.Route> route(String stack, String service, String type) {
       return Optional.of(
           new FrontDoor.Route(
-              List.of("https://" + stack + ".attic"), Optional.empty(), Map.of(), foreign));
+              List.of("https://" + stack + ".attic"), Optional.empty(), Map.of(), foreign, home));
     }
   }
 
@@ -92,6 +98,21 @@ public final class NodeValuesTest {
           .containsEntry("CLOUDY_HOST", "pad.attic")
           .containsEntry("CLOUDY_OIDC_CLIENT", "app-pad");
     }
+  }
+
+  @Test
+  void aClosedPortIsToldItsHomeAddressUntilItsNameResolves() {
+    Optional<FrontDoor.HomePort> home =
+        Optional.of(new FrontDoor.HomePort("http://10.1.2.3:7500", new InetSocketAddress(7500)));
+    assertThat(supply(new Door(false, false, home), "pad", Map.of()))
+        .containsEntry("CLOUDY_URL", "http://10.1.2.3:8080");
+
+    files.put("compose.yaml", COMPOSE.replace("${PORT:-8080}", "127.0.0.1:8080").getBytes(UTF_8));
+
+    assertThat(supply(new Door(false, false, home), "pad", Map.of()))
+        .containsEntry("CLOUDY_URL", "http://10.1.2.3:7500");
+    assertThat(supply(new Door(true, false, home), "pad", Map.of()))
+        .containsEntry("CLOUDY_URL", "https://pad.attic");
   }
 
   @Test

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.networknt.schema.OutputFormat;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
@@ -78,10 +79,11 @@ final class SchemaTest {
     for (Odd odd : documents) {
       JsonNode document = odd.document();
       Optional<String> refusal = refusal(document);
-      boolean fits = schema.validate(document).isEmpty();
+
       if (refusal.isPresent() && BEYOND.stream().anyMatch(refusal.get()::contains)) {
         continue;
       }
+      boolean fits = schema.validate(document, OutputFormat.BOOLEAN);
       refused += fits ? 0 : 1;
       // People may spell more than editors propose, but not the other way round.
       if (fits != refusal.isEmpty() && !(odd.spelled() && !fits)) {

@@ -45,7 +45,8 @@ fields:
       en: "Web port"
     default: "9001"
   - name: ADMIN_PASSWORD
-    type: password
+    type: secret
+    length: 20
     label:
       ca: "Contrasenya de l'administrador"
       es: "Contraseña del administrador"

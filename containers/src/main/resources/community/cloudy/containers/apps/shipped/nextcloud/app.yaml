@@ -55,7 +55,8 @@ fields:
     max_length: 32
     pattern: "[a-z][a-z0-9_-]*"
   - name: ADMIN_PASSWORD
-    type: password
+    type: secret
+    length: 20
     label:
       ca: "Contrasenya de l'administrador"
       es: "Contraseña del administrador"

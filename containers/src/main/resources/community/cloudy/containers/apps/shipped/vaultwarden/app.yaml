@@ -10,9 +10,9 @@ tagline:
   es: "Las contraseñas, para las aplicaciones de Bitwarden"
   en: "Passwords, for Bitwarden's apps"
 description:
-  ca: "Guarda xifrades les contrasenyes de tothom. Només s'obre amb HTTPS: poseu abans el cadenat a la pàgina Noms."
-  es: "Guarda cifradas las contraseñas de todos. Solo se abre con HTTPS: ponga antes el candado en la página Nombres."
-  en: "Keeps everybody's passwords, encrypted. It opens by HTTPS only: get the padlock first, on the page Names."
+  ca: "Guarda xifrades les contrasenyes de tothom."
+  es: "Guarda cifradas las contraseñas de todos."
+  en: "Keeps everybody's passwords, encrypted."
 icon: icon.svg
 category: other
 licence: AGPL-3.0-only
@@ -70,7 +70,7 @@ announces:
     path: /
 backup:
   volumes: [data]
-needs: [url, ca, dns, sso, mail, timezone]
+needs: [https, url, ca, dns, sso, mail, timezone]
 version_check:
   service: app
   command: [/vaultwarden, --version]

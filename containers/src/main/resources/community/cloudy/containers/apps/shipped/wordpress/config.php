@@ -13,6 +13,12 @@
     // add_filter() does not exist yet. Plugins come later, so their settings win.
     $hook = fn($name, $function) => $GLOBALS['wp_filter'][$name][1][] = ['function' => $function, 'accepted_args' => 1];
     $hook('http_request_args', fn($args) => ['sslcertificates' => '/etc/ssl/certs/ca-certificates.crt'] + $args);
+    // WordPress loses a scheduled post's event if wp-cron.php runs while it is saved, or is stopped midway.
+    defined('DOING_CRON') && $hook('wp_loaded', function () {
+        global $wpdb;
+        $due = "SELECT ID FROM $wpdb->posts WHERE post_status = 'future' AND post_date_gmt <= UTC_TIMESTAMP()";
+        array_map('check_and_publish_future_post', $wpdb->get_col($due));
+    });
     if (getenv('CLOUDY_SMTP_HOST')) {
         $hook('wp_mail_from', fn() => getenv('CLOUDY_MAIL_FROM'));
         $hook('phpmailer_init', function ($mailer) {

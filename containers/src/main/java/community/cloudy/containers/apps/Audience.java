@@ -1,0 +1,11 @@
+package community.cloudy.containers.apps;
+
+/** Whom an app is installed for. */
+public enum Audience {
+  /** The account that installs it; without one, the node's admins. */
+  ME,
+  /** Every account except tenants'. */
+  HOUSEHOLD,
+  /** Nobody needs a login. */
+  EVERYBODY
+}
