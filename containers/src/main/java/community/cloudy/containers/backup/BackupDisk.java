@@ -2,6 +2,7 @@ package community.cloudy.containers.backup;
 
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
+import community.cloudy.containers.PathTrouble;
 import community.cloudy.containers.stacks.FolderDisk;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -9,9 +10,11 @@ import java.util.Optional;
 /** The disk that backups are on: while it is missing there are none, and none are made. */
 public final class BackupDisk {
   private final FolderDisk disk;
+  private final Path folder;
   private final Path note;
 
   BackupDisk(Path folder, Path note) {
+    this.folder = folder;
     this.note = note;
     disk = new FolderDisk(folder, note);
     // So that it is known by the time it goes.
@@ -35,6 +38,16 @@ public final class BackupDisk {
    */
   public void check(String action) {
     check(Message.uncoded(action));
+  }
+
+  /** Refuses also if the agent may not write into the folder. */
+  public void checkWritable(Message action) {
+    check(action);
+    Optional<PathTrouble> trouble = PathTrouble.writing(folder);
+    if (trouble.isPresent()) {
+      throw new BackupException(
+          RefusedException.Code.FAILED, Message.of("deed-failed", action, trouble.get().message()));
+    }
   }
 
   /** Refuses in the same way, so that it can be translated. */

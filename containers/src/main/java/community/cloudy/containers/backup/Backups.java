@@ -16,6 +16,7 @@ import community.cloudy.containers.backup.repository.Laid;
 import community.cloudy.containers.backup.repository.Night;
 import community.cloudy.containers.backup.repository.Repository;
 import community.cloudy.containers.backup.repository.Storing;
+import community.cloudy.containers.backup.restore.FileRestore;
 import community.cloudy.containers.backup.restore.Restoring;
 import community.cloudy.containers.backup.restore.UpdateUndo;
 import community.cloudy.containers.backup.schedule.Baseline;
@@ -386,7 +387,7 @@ public final class Backups {
       throw new BackupException(
           RefusedException.Code.UNAVAILABLE, Message.of("backup-awaited-not-saved", name));
     }
-    disk.check(Message.of("action-save", name));
+    disk.checkWritable(Message.of("action-save", name));
     return stacks.asJob(
         "backup.create",
         name,
@@ -397,32 +398,18 @@ public final class Backups {
                     name,
                     reason,
                     files,
-                    places ->
-                        save(
-                            name,
-                            reason,
-                            files,
-                            Stream.concat(places.stream(), more.stream()).toList(),
-                            goOn,
-                            job)));
+                    (places, counting) -> {
+                      List<Place> all = Stream.concat(places.stream(), more.stream()).toList();
+                      return save(content(name, reason, files, all).with(counting), goOn, job);
+                    }));
   }
 
-  private SavedStack save(
-      String name,
-      String reason,
-      StackFiles files,
-      List<Place> places,
-      boolean goOn,
-      Progress progress) {
-    Optional<App> app = App.among(files.content());
-    Content what =
-        new Content(
-            name,
-            reason,
-            stacks.queries().composeFile(name),
-            files,
-            places,
-            stacks.get(name).swarm());
+  private Content content(String name, String reason, StackFiles files, List<Place> places) {
+    return Content.of(stacks, name, reason, files, places, stacks.get(name).swarm());
+  }
+
+  private SavedStack save(Content what, boolean goOn, Progress progress) {
+    Optional<App> app = App.among(what.files().content());
     return write(what, Quiescing.how(app, new Quiesce.Stop(goOn)), progress);
   }
 
@@ -436,7 +423,7 @@ public final class Backups {
   public SavedStack write(Content what, Quiesce how, Progress progress) {
     String name = what.stack();
     Quiescing silence = new Quiescing(stacks, name, how, progress, () -> name);
-    disk.check(Message.of("action-save", name));
+    disk.checkWritable(Message.of("action-save", name));
     try {
       SafeFile.createFolder(folder);
       if (floor.warning(folder, 0).isPresent()) {
@@ -450,13 +437,18 @@ public final class Backups {
       SavedStack made =
           isForRepository()
               ? store(what, silence, watched, progress)
-              : new Packing(folder, engine, stacks, floor, clock)
-                  .run(what, silence, watched, progress);
+              : pack(what, silence, watched, progress);
       LOG.info("backup made id={} bytes={} reason={}", made.id(), made.size(), what.reason());
       return made;
     } catch (IOException e) {
       throw Shelf.failed(Message.of("action-save", name), e);
     }
+  }
+
+  private SavedStack pack(Content what, Quiescing silence, Progress watched, Progress progress)
+      throws IOException {
+    what.counting().finish(engine, stacks.work());
+    return new Packing(folder, engine, stacks, floor, clock).run(what, silence, watched, progress);
   }
 
   /** Tells whether a new backup goes into the repository, which is made if it must be. */
@@ -677,7 +669,7 @@ public final class Backups {
         Stream.concat(places(stack, App.among(files.content())).stream(), shared.stream())
             .distinct()
             .toList();
-    return save(stack, reason, files, places, false, progress);
+    return save(content(stack, reason, files, places), false, progress);
   }
 
   /**
@@ -743,10 +735,10 @@ public final class Backups {
    */
   public SavedStack setAside(String stack) {
     Content what =
-        new Content(
+        Content.of(
+            stacks,
             stack,
             Manifest.SET_ASIDE,
-            stacks.queries().composeFile(stack),
             stacks.appliedFiles(stack),
             stacks.data(stack).own(),
             false);
@@ -803,6 +795,29 @@ public final class Backups {
   /** Returns those in the repository, for who copies them from there to another or back. */
   public ResticBackups restic() {
     return ResticBackups.of(repository, engine, stacks.work(), floor);
+  }
+
+  /**
+   * Where a file of a backup was put back, by whole paths as {@link SavedFiles#list} tells them.
+   *
+   * @param now differs from {@code before} if something was there
+   */
+  public record PutBack(String before, String now) {}
+
+  /**
+   * Puts a file or folder of a backup back among its stack's data, and replaces nothing. The stack
+   * is stopped meanwhile.
+   *
+   * @param path within a volume; if several have it, it begins with the volume's name
+   * @throws BackupException if it cannot be; then nothing of it is there
+   */
+  public PutBack putBack(String id, String path, Progress progress) {
+    try (Opened backup = integrity.open(id)) {
+      SavedFiles.Extent found = files.measure(backup, path);
+      String now =
+          new FileRestore(engine, stacks, backup, found.spot(), progress).run(floor, found.bytes());
+      return new PutBack(found.spot().whole(), now);
+    }
   }
 
   /**

@@ -4,7 +4,10 @@ import community.cloudy.base.Message;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.backup.archive.ArchiveWriter;
 import community.cloudy.containers.backup.archive.Parts;
+import community.cloudy.containers.compose.FormerFolders;
+import community.cloudy.containers.compose.ProjectFile;
 import community.cloudy.containers.data.Carrier;
+import community.cloudy.containers.data.Counting;
 import community.cloudy.containers.data.Moved;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.data.Sizes;
@@ -35,6 +38,7 @@ import java.util.function.LongConsumer;
  * @param files the stack's own
  * @param places where its data are
  * @param swarm whether a Swarm runs it
+ * @param counting is finished before the stack is stopped
  */
 public record Content(
     String stack,
@@ -42,7 +46,43 @@ public record Content(
     String composeFile,
     StackFiles files,
     List<Place> places,
-    boolean swarm) {
+    boolean swarm,
+    Counting counting) {
+  /** Names the project file where there is one, so that no release restores less than all. */
+  public Content {
+    composeFile = ProjectFile.main(composeFile, it -> files.read(it).isPresent());
+  }
+
+  /** Makes one whose files are not counted. */
+  public Content(
+      String stack,
+      String reason,
+      String composeFile,
+      StackFiles files,
+      List<Place> places,
+      boolean swarm) {
+    this(stack, reason, composeFile, files, places, swarm, new Counting(List.of()));
+  }
+
+  Content with(Counting other) {
+    return new Content(stack, reason, composeFile, files, places, swarm, other);
+  }
+
+  /** Returns it for a stack that is here, with where its folder is if its files name that. */
+  public static Content of(
+      Stacks stacks,
+      String stack,
+      String reason,
+      StackFiles files,
+      List<Place> places,
+      boolean swarm) {
+    StackFiles noted =
+        FormerFolders.noting(stacks.queries().home(stack), files.content())
+            .map(text -> files.with(FormerFolders.NAME, text))
+            .orElse(files);
+    return new Content(stack, reason, stacks.queries().composeFile(stack), noted, places, swarm);
+  }
+
   /**
    * Writes it into an archive, and returns the manifest.
    *

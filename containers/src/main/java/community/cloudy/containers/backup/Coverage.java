@@ -4,6 +4,7 @@ import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
 import community.cloudy.base.SafeFile;
 import community.cloudy.base.state.StateFile;
+import community.cloudy.containers.HostFiles;
 import community.cloudy.containers.apps.App;
 import community.cloudy.containers.data.HostWrites;
 import community.cloudy.containers.data.Place;
@@ -133,7 +134,7 @@ public final class Coverage {
     boolean isSystem = !path.startsWith("/run/media") && SYSTEM.stream().anyMatch(path::startsWith);
     boolean isSpecial =
         Files.exists(path) && !Files.isDirectory(path) && !Files.isRegularFile(path);
-    return !isSystem && !isSpecial && !Files.notExists(path);
+    return !isSystem && !isSpecial && HostFiles.mayExist(path);
   }
 
   /** A restore exchanges folders; one that holds the backups or the node itself cannot be. */
@@ -222,7 +223,7 @@ public final class Coverage {
   public List<Place> vanished(String stack) {
     Set<String> declined = of(stack).declined();
     return stacks.data(stack).others().stream()
-        .filter(it -> it.kind() == Place.Kind.FOLDER && Files.notExists(Path.of(it.source())))
+        .filter(it -> it.kind() == Place.Kind.FOLDER && HostFiles.isAbsent(Path.of(it.source())))
         .filter(it -> !declined.contains(it.source()))
         .map(Coverage::keyed)
         .toList();

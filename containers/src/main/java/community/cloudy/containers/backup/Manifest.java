@@ -13,6 +13,7 @@ import community.cloudy.containers.engine.EngineException;
 import community.cloudy.containers.engine.ImageReference;
 import community.cloudy.containers.stacks.ImagePin;
 import community.cloudy.containers.stacks.StackFiles;
+import community.cloudy.containers.stacks.StackNames;
 import community.cloudy.containers.stacks.Stacks;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -310,7 +311,7 @@ public record Manifest(
     for (Image image : savedImages) {
       check(image.part().name().startsWith(IMAGES) && names.add(image.part().name()));
     }
-    check(names.size() <= MAX_PARTS && stack.matches("[a-z0-9][a-z0-9-]{0,39}"));
+    check(names.size() <= MAX_PARTS && StackNames.isOne(stack));
     check(reason.matches("[a-z ]{1,40}") && images.size() <= MAX_PARTS);
     check(composeFile.isEmpty() ? files.isEmpty() : names.contains(FILES + composeFile));
   }

@@ -187,6 +187,44 @@ public final class SavedFiles {
             Message.of("backup-folder-in-several-volumes", path, String.join(", ", found)));
   }
 
+  /** Where a file or folder is in a backup, and the bytes of all its files. */
+  record Extent(Spot spot, long bytes) {}
+
+  /** Finds what {@code path} means, as {@link #list} does. */
+  Extent measure(Opened backup, String path) {
+    String id = SavedStack.idOf(backup.manifest().stack(), backup.manifest().made());
+    String plain = plain(path);
+    List<Extent> found = new ArrayList<>();
+    turns.acquireUninterruptibly();
+    try {
+      for (Spot spot : Spot.of(backup.manifest(), plain)) {
+        long[] below = {0};
+        Optional<SavedEntry> there = walk(backup, spot, true, entry -> below[0] += entry.size());
+        if (there.isPresent()) {
+          found.add(new Extent(spot, there.get().size() + below[0]));
+          if (spot.isNamed(plain)) {
+            break;
+          }
+        }
+      }
+    } catch (IOException e) {
+      throw Shelf.failed(Message.of("action-read-backup", id), e);
+    } finally {
+      turns.release();
+    }
+    if (found.size() == 1) {
+      return found.get(0);
+    }
+    String volumes =
+        found.stream().map(it -> Spot.key(it.spot().place())).collect(Collectors.joining(", "));
+    throw found.isEmpty()
+        ? new BackupException(
+            RefusedException.Code.NOT_FOUND, Message.of("backup-file-not-found", plain, id))
+        : new BackupException(
+            RefusedException.Code.CONFLICT,
+            Message.of("backup-file-in-several-volumes", plain, volumes));
+  }
+
   /** Tells of what is below a spot, with whole paths; returns what is at the spot itself. */
   private Optional<SavedEntry> walk(
       Opened backup, Spot spot, boolean all, Consumer<SavedEntry> seen) throws IOException {

@@ -2,6 +2,7 @@ package community.cloudy.containers.backup;
 
 import com.google.re2j.Matcher;
 import com.google.re2j.Pattern;
+import community.cloudy.containers.stacks.StackNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -24,7 +25,7 @@ import java.util.Optional;
  */
 public record SavedStack(String id, String stack, Instant made, long size, Form form) {
   private static final Pattern ID =
-      Pattern.compile("([a-z0-9][a-z0-9-]{0,39})_([0-9]{8}T[0-9]{6}Z)");
+      Pattern.compile("(" + StackNames.FORM + ")_([0-9]{8}T[0-9]{6}Z)");
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
 

@@ -39,6 +39,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -68,7 +69,7 @@ public final class Schedules {
   private final Stacks stacks;
   private final Saver saver;
   private final InstantSource clock;
-  private final ZoneId zone;
+  private final Supplier<ZoneId> zone;
   private final RandomGenerator random;
   private final Choices choices;
   private final Retries retries = new Retries();
@@ -118,6 +119,7 @@ public final class Schedules {
    * Reads what is in {@code file}, if there is one.
    *
    * @param room returns how many bytes may come to the backups
+   * @param zone returns the node's, which may change
    * @throws BackupException if it cannot be read
    */
   public Schedules(
@@ -126,7 +128,7 @@ public final class Schedules {
       Stacks stacks,
       LongSupplier room,
       InstantSource clock,
-      ZoneId zone,
+      Supplier<ZoneId> zone,
       RandomGenerator random) {
     this.file = StateFile.object(file, MAX_FILE);
     this.backups = backups;
@@ -281,8 +283,8 @@ public final class Schedules {
       }
       changed |= stacks.keeps(stack) && choices.set(stack, false);
     }
-    if (changed && !looks.containsKey(stack) && stacks.keeps(stack)) {
-      // Whoever asks next is told that it has none.
+    if (changed && stacks.keeps(stack)) {
+      // Whoever asks next is told that it has none; an earlier look may have found no data yet.
       Optional<Schedule> unused = cover(stack);
     }
     return changed;
@@ -443,7 +445,7 @@ public final class Schedules {
   }
 
   private boolean isDue(Entry entry) {
-    return entry.schedule().isDue(entry.last(), clock.instant(), zone);
+    return entry.schedule().isDue(entry.last(), clock.instant(), zone.get());
   }
 
   private boolean isRetryDue(Entry entry) {
@@ -452,8 +454,8 @@ public final class Schedules {
     return !entry.problem().isEmpty()
         && !entry.problem().equals(INTERRUPTED.toString())
         && retries.isDue(stack, begun, clock.instant())
-        // The problem may be what a finished backup holds.
-        && saver.history(stack).made().stream().allMatch(it -> it.time().isBefore(begun));
+        // Another try would only show again that the data are gone.
+        && !saver.history(stack).isEmptiedSince(begun);
   }
 
   private boolean isNewlyDamaged(Entry entry) {

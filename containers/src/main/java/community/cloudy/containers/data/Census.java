@@ -43,24 +43,29 @@ public record Census(long files, long bytes, List<Integer> sample) {
     }
     try (Carrier carrier = Carrier.at(engine, places, pipes)) {
       for (int i = 0; i < places.size(); i++) {
-        List<String> find =
-            List.of(
-                "find",
-                carrier.within(i, ""),
-                "-name",
-                Carrier.UNFINISHED,
-                "-prune",
-                "-o",
-                "-type",
-                "f",
-                "-printf",
-                "%k %s %Ts %P\\0");
-        try (InputStream listing = carrier.output(find, Carrier::tolerant)) {
-          all.put(places.get(i), read(new BufferedInputStream(listing)));
-        }
+        all.put(places.get(i), in(carrier, i));
       }
     }
     return all;
+  }
+
+  /** Counts those of one place of a helper container. */
+  static Census in(Carrier carrier, int index) throws IOException {
+    List<String> find =
+        List.of(
+            "find",
+            carrier.within(index, ""),
+            "-name",
+            Carrier.UNFINISHED,
+            "-prune",
+            "-o",
+            "-type",
+            "f",
+            "-printf",
+            "%k %s %Ts %P\\0");
+    try (InputStream listing = carrier.output(find, Carrier::tolerant)) {
+      return read(new BufferedInputStream(listing));
+    }
   }
 
   private static Census read(InputStream listing) throws IOException {

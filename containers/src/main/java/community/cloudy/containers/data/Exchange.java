@@ -2,6 +2,7 @@ package community.cloudy.containers.data;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -41,6 +42,15 @@ final class Exchange {
   /** Does the same for only the paths in {@code lists}. */
   void merge(String root, String lists) throws IOException {
     run("merge", root, lists);
+  }
+
+  /** Moves one path of what was laid there into the place, as {@link Exchanges#add} tells. */
+  Optional<byte[]> add(String root, byte[] path) throws IOException {
+    HexFormat hex = HexFormat.of();
+    String name =
+        carrier.run(
+            Script.EXCHANGE.argv("add", carrier.within(place, ""), root, hex.formatHex(path)));
+    return Optional.of(name).filter(it -> !it.isEmpty()).map(hex::parseHex);
   }
 
   /** Deletes the paths in {@code lists}. */

@@ -224,6 +224,17 @@ public final class Exchanges {
     }
   }
 
+  /**
+   * Adds one file or folder of what was prepared to a place, whole or not at all. That replaces
+   * nothing, so {@link #undo} leaves it.
+   *
+   * @param path within {@code root}, and within the place
+   * @return its name, which is another if its own is taken; empty if a link or file is in its way
+   */
+  public Optional<byte[]> add(int index, String root, byte[] path) throws IOException {
+    return new Exchange(carrier(), index).add(root, path);
+  }
+
   /** Returns the folders on the way to {@code files}, the outermost first. */
   private static Set<String> folders(Collection<String> files) {
     Set<String> folders = new TreeSet<>();

@@ -1,8 +1,8 @@
 package community.cloudy.containers.data;
 
+import community.cloudy.containers.HostFiles;
 import community.cloudy.containers.engine.Engine;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
@@ -14,7 +14,7 @@ public final class HostWrites {
   /** Returns {@code path}, or the nearest folder above it that exists. */
   public static Path existing(Path path) {
     Path parent = path.getParent();
-    return parent == null || !Files.notExists(path) ? path : existing(parent);
+    return parent == null || HostFiles.mayExist(path) ? path : existing(parent);
   }
 
   /** Creates a folder with its parents, if it is missing. */

@@ -1,13 +1,13 @@
 package community.cloudy.containers.data;
 
 import community.cloudy.base.Message;
+import community.cloudy.containers.HostFiles;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.engine.Volume;
 import community.cloudy.containers.policy.Yaml;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -28,7 +28,7 @@ public final class Moved {
   private static final String LABEL = "cloudy.moved";
 
   private static final Pattern FOLDER =
-      Pattern.compile("(/.+)/cloudy-data/[a-z0-9-]+\\.[0-9]+/[^/]+");
+      Pattern.compile("(/.+)/cloudy-data/[a-z0-9_-]+\\.[0-9]+/[^/]+");
 
   private Moved() {}
 
@@ -103,7 +103,7 @@ public final class Moved {
   /** Deletes a folder that held a volume's data; nothing happens where its disk is missing. */
   public static void delete(Engine engine, Path folder) throws IOException {
     Path around = folder.resolveSibling("");
-    if (!Files.notExists(around)) {
+    if (HostFiles.mayExist(around)) {
       try (Carrier carrier = Carrier.at(engine, List.of(Place.folder("", around.toString())))) {
         carrier.run(
             "rm",

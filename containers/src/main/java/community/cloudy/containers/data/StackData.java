@@ -44,9 +44,16 @@ public record StackData(List<Place> own, List<Place> others) {
     Map<String, Place> own = new TreeMap<>();
     Map<String, Place> others = new TreeMap<>();
     volumes(engine, stack).forEach(place -> own.put(place.source(), place));
-    UnnamedVolumes.kept(run).forEach((key, name) -> own.put(name, Place.volume(key, name)));
+    UnnamedVolumes.kept(run)
+        .forEach(
+            (key, name) -> {
+              // One that nothing mounts may have been pruned.
+              if (UnnamedVolumes.isMounted(run, key) || engine.volumes().find(name).isPresent()) {
+                own.put(name, Place.volume(key, name));
+              }
+            });
     for (Container container : engine.containers().list(Map.of(ComposeLabels.PROJECT, stack))) {
-      String service = container.labels().getOrDefault(ComposeLabels.SERVICE, "");
+      String service = container.service();
       for (Mount mount : mounts(engine, container)) {
         boolean nameless = UnnamedVolumes.isNameless(mount);
         if (nameless && !own.containsKey(mount.source())) {

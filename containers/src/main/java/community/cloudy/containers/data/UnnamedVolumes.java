@@ -35,7 +35,7 @@ public final class UnnamedVolumes {
     return mount.kind() == Mount.Kind.VOLUME && isNameless(mount.source());
   }
 
-  static boolean isNameless(String volume) {
+  public static boolean isNameless(String volume) {
     return volume.matches(NAMELESS);
   }
 
@@ -75,6 +75,13 @@ public final class UnnamedVolumes {
     return kept;
   }
 
+  static boolean isMounted(Yaml.Fields run, String key) {
+    Yaml.Fields services = run.object("services");
+    return services.fields().keySet().stream()
+        .flatMap(name -> mounts(services.object(name)).stream())
+        .anyMatch(mount -> mount.source().equals(key));
+  }
+
   /**
    * Returns the volumes that the engine named and a stack uses, by {@link #key}.
    *
@@ -88,7 +95,7 @@ public final class UnnamedVolumes {
       used.values().retainAll(there);
     }
     for (Container container : engine.containers().list(Map.of(ComposeLabels.PROJECT, stack))) {
-      String service = container.labels().getOrDefault(ComposeLabels.SERVICE, "");
+      String service = container.service();
       for (Mount mount : engine.containers().inspect(container.id()).mounts()) {
         if (isNameless(mount)) {
           used.putIfAbsent(key(service, mount.target()), mount.source());
@@ -104,23 +111,27 @@ public final class UnnamedVolumes {
    * @param model what is to be executed
    * @param paths returns where the image of a service asks for volumes
    * @param used volumes that the engine named and the stack's containers have, by {@link #key}:
-   *     they are used on, with their data
+   *     they are used on, with their data, and stay declared where no service mounts them
    */
   public static Yaml.Fields named(
       Yaml.Fields model, Function<String, Set<String>> paths, Map<String, String> used) {
     Yaml.Fields services = model.object("services");
     Map<String, Yaml.Field> changed = new LinkedHashMap<>(services.fields());
     Map<String, Yaml.Field> volumes = new LinkedHashMap<>(model.object("volumes").fields());
+    Map<String, String> left = new TreeMap<>(used);
     for (String name : services.fields().keySet()) {
       Yaml.Fields service = services.object(name);
+      Set<String> targets = unnamed(service, paths.apply(name));
+      targets.forEach(target -> left.remove(key(name, target)));
       if (service.text("scale").orElse("1").equals("1")) {
-        Set<String> targets = unnamed(service, paths.apply(name));
         for (String target : targets) {
           volumes.putIfAbsent(key(name, target), volume(used.get(key(name, target))));
         }
         changed.put(name, new Yaml.Field(0, with(name, service, targets)));
       }
     }
+    // Nothing else says whose they are, and a rollback needs them.
+    left.forEach((key, name) -> volumes.putIfAbsent(key, volume(name)));
     Map<String, Yaml.Field> whole = new LinkedHashMap<>(model.fields());
     whole.put("services", new Yaml.Field(0, new Yaml.Fields(0, changed)));
     if (!volumes.isEmpty()) {

@@ -34,6 +34,42 @@ set_folders() {
   tar --extract --numeric-owner --xattrs --xattrs-include='*' --acls --directory="$place" --file="$1"
 }
 
+# Moves the path $2, in hex, from the folder $1 into the current one by a single rename, with those
+# folders on its way that are missing. It replaces nothing and follows no link. Prints its name in hex,
+# which is another if its own is taken, or nothing if a link or a file is where a folder was.
+add() {
+  perl -MFcntl -e '
+    ($from, $hex, $unwanted) = @ARGV;
+    @way = split m{/}, pack "H*", $hex;
+    $name = $way[-1];
+    while (@way > 1 and lstat $way[0]) {
+      sysopen $folder, $way[0], O_RDONLY | O_DIRECTORY | O_NOFOLLOW
+        or ($!{ELOOP} || $!{ENOTDIR} ? exit : die "$way[0]: $!\n");
+      chdir $folder or die "$way[0]: $!\n";
+      $from .= "/" . shift @way;
+    }
+    $to = shift @way;
+    $at = $from .= "/$to";
+    # More may have been unpacked than was asked for.
+    for $next (@way) {
+      lstat $at and -d _ and opendir $list, $at or die "$at is no folder\n";
+      @times = (lstat $at)[8, 9];
+      @others = grep { !/^\.\.?\z/ and $_ ne $next } readdir $list;
+      rename "$at/$_", $unwanted . ++$count or die "$_: $!\n" for @others;
+      utime @times, $at if @others;
+      $at .= "/$next";
+    }
+    lstat $at or die "$name: $!\n";
+    ($stem, $ending) = -d _ ? ($to, "") : $to =~ /^(.+?)((?:\.\w{1,8})?)\z/s;
+    $stem =~ s/^(.{1,220})(?![\x80-\xbf]).*/$1/s;
+    for ($number = 1; !@way and lstat $to; $number++) {
+      $name = $to = "$stem-restored" . ($number > 1 ? "-$number" : "") . $ending;
+    }
+    # Others may write here too. A link replaces nothing, and a folder only an empty one.
+    link $from, $to or !$!{EEXIST} and rename $from, $to or die "$to: $!\n";
+    print unpack "H*", $name' "$1" "$2" "$folder/unwanted-"
+}
+
 case $step in
   prepare)
     rm --recursive --force --one-file-system "$folder"
@@ -78,6 +114,12 @@ case $step in
     mkdir "$merged"
     move_listed "$after/$2" "$place"
     set_folders "$folder/after.tar"
+    sync --file-system "$place"
+    ;;
+  add)
+    sync --file-system "$place"
+    cd "$place"
+    add "$after/$2" "$3"
     sync --file-system "$place"
     ;;
   undo)

@@ -71,11 +71,11 @@ final class AppLifecycleIT {
   private static StackFiles files(AppFolder folder, Map<String, String> values) {
     Installation made = Form.fill(folder, values, port -> true, new Random(3));
     TreeMap<String, byte[]> files = new TreeMap<>(made.files().files());
-    // Stand-ins are well at once: there is nothing to wait for between two looks.
+    // Stand-ins are well at once, but each look starts a process in the container.
     String compose = new String(files.get(StackFiles.COMPOSE), StandardCharsets.UTF_8);
     files.put(
         StackFiles.COMPOSE,
-        compose.replaceAll("interval: [0-9]+s", "interval: 1s").getBytes(StandardCharsets.UTF_8));
+        compose.replaceAll("interval: [0-9]+s", "interval: 4s").getBytes(StandardCharsets.UTF_8));
     files.put(StackFiles.ENV, made.env().getBytes(StandardCharsets.UTF_8));
     made.secrets()
         .forEach(
@@ -127,6 +127,7 @@ final class AppLifecycleIT {
       assertThat(second.content(id + "_" + volume)).isEqualTo(before.get(volume));
     }
     assertThat(announced(second, id)).isEqualTo(announcedOf(folder, id));
+    second.stacks().remove(id, false, Progress.NONE);
   }
 
   /** Returns the stacks of an agent that starts on a box with that address. */

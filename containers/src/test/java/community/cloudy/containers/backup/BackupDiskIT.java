@@ -22,12 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Backups on a disk of their own, which goes and comes back. */
 final class BackupDiskIT {
-  private static final StackFiles FILES =
-      StackFiles.of(
-          """
-          services: {app: {image: "stand-in:1", volumes: ["data:/data"]}}
-          volumes: {data: {}}
-          """);
+  private static final StackFiles FILES = SavingNode.standIn("'data:/data'", "data: {}");
 
   @TempDir static Path temp;
 
@@ -45,7 +40,7 @@ final class BackupDiskIT {
     Path disk = Files.createDirectories(temp.resolve("backups"));
     mount(disk);
     boolean mounted = true;
-    try (SavingNode node = SavingNode.start(temp, List.of())) {
+    try (SavingNode node = SavingNode.withArchives(temp)) {
       Backups backups = node.backups();
       node.stacks().create("notes", FILES, "ana", Progress.NONE);
       assertThat(backups.disk().missing()).isEmpty();
@@ -65,7 +60,7 @@ final class BackupDiskIT {
               node.stacks(),
               () -> Long.MAX_VALUE,
               clock,
-              ZoneOffset.UTC,
+              () -> ZoneOffset.UTC,
               new Random(1));
       Schedules.Entry set =
           schedules.set("notes", Optional.empty(), LocalTime.of(3, 0), Retention.USUAL);

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
 import community.cloudy.containers.Dockerd;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.backup.archive.Archive;
+import community.cloudy.containers.compose.ProjectFile;
 import community.cloudy.containers.data.Carrier;
 import community.cloudy.containers.policy.Grant;
 import community.cloudy.containers.stacks.StackException;
@@ -19,7 +21,6 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -44,7 +45,7 @@ final class BackupsIT {
   static void start() throws Exception {
     Dockerd.needed();
     assumeTrue(Files.isExecutable(Path.of("/usr/bin/docker-compose")), "needs docker-compose");
-    node = SavingNode.start(temp, List.of());
+    node = SavingNode.withArchives(temp);
     List<Throwable> refused = new ArrayList<>();
     Progress meddle =
         (step, done, total) -> {
@@ -76,6 +77,7 @@ final class BackupsIT {
         services:
           app:
             image: stand-in:1
+            network_mode: none
             environment: {MARK: %s}
             volumes: ["data:/data"]
         volumes: {data: {}}
@@ -84,7 +86,7 @@ final class BackupsIT {
   }
 
   private static Backups backups(DiskFloor floor) {
-    return new Backups(node.saved(), node.engine(), node.stacks(), floor, InstantSource.system());
+    return new Backups(node.saved(), node.engine(), node.stacks(), floor, SavingNode.CLOCK);
   }
 
   @SuppressWarnings("deprecation") // Released methods must keep working.
@@ -111,7 +113,11 @@ final class BackupsIT {
   }
 
   @Test
-  void refusesADamagedArchiveWhole() throws Exception {
+  void refusesADamagedArchiveWholeAndRestoresASoundOneWithItsHoles() throws Exception {
+    node.inVolume(
+        "small_data",
+        "dd if=/dev/urandom of=table bs=1k count=200; dd if=/dev/urandom of=table bs=1k seek=208"
+            + " count=200 conv=notrunc; dd if=/dev/zero of=disk bs=1k seek=90000 count=0");
     SavedStack saved = node.backups().create("small", "asked", Progress.NONE);
     Path archive = node.saved().resolve(saved.id() + ".zip");
     byte[] whole = Files.readAllBytes(archive);
@@ -128,11 +134,14 @@ final class BackupsIT {
               BackupException.class,
               e -> assertThat(e.reason()).isEqualTo(RefusedException.Code.DAMAGED));
       assertThat(node.stacks().list()).noneMatch(stack -> stack.name().equals("other"));
-      assertThat(node.dockerd().docker("volume", "ls", "-q")).doesNotContain("other");
+      assertThat(node.engine().volumes().list()).noneMatch(it -> it.name().contains("other"));
     }
     Files.write(archive, whole);
     restore(saved, false);
     assertThat(node.content("other_data")).isEqualTo(node.content("small_data"));
+    assertThat(Integer.parseInt(node.inVolume("other_data", "du -sk | cut -f 1")))
+        .isLessThan(10_000);
+    node.inVolume("small_data", "rm table disk");
     assertThatThrownBy(() -> restore(saved, false))
         .hasMessageContaining("there is a stack of that name");
     restore(saved, true);
@@ -140,41 +149,9 @@ final class BackupsIT {
     node.stacks().remove("other", false, Progress.NONE);
   }
 
-  /** Writes into the volume of a stack as its program would. */
-  private static void write(String stack, String script) throws Exception {
-    node.dockerd()
-        .docker(
-            "run",
-            "--rm",
-            "--network=none",
-            "-v",
-            stack + "_data:/v",
-            "stand-in:1",
-            "sh",
-            "-c",
-            "cd /v; " + script);
-  }
-
-  @Test
-  void filesWithHolesComeBackWithThem() throws Exception {
-    write(
-        "small",
-        "dd if=/dev/urandom of=table bs=1k count=200; dd if=/dev/urandom of=table bs=1k seek=208"
-            + " count=200 conv=notrunc; dd if=/dev/zero of=disk bs=1k seek=90000 count=0");
-    SavedStack saved = node.backups().create("small", "asked", Progress.NONE);
-
-    restore(saved, false);
-
-    assertThat(node.content("other_data")).isEqualTo(node.content("small_data"));
-    String room = node.dockerd().docker("exec", running("other"), "du", "-sk", "/data");
-    assertThat(Integer.parseInt(room.split("\\s", 2)[0])).isLessThan(10_000);
-    node.stacks().remove("other", false, Progress.NONE);
-    write("small", "rm table disk");
-  }
-
   @Test
   void whatNoBackupBringsBackIsNamed() throws Exception {
-    write("small", "mknod random c 1 8");
+    node.inVolume("small_data", "mknod random c 1 8");
 
     assertThatThrownBy(() -> node.backups().create("small", "asked", Progress.NONE))
         .hasMessageMatching(
@@ -183,7 +160,7 @@ final class BackupsIT {
 
     assertThat(node.backups().list()).isEmpty();
     assertThat(running("small")).isNotEmpty();
-    write("small", "rm random");
+    node.inVolume("small_data", "rm random");
   }
 
   @Test
@@ -197,17 +174,7 @@ final class BackupsIT {
 
     node.backups().restore(id, Optional.empty(), false, "anna", Progress.NONE);
 
-    String content =
-        node.dockerd()
-            .docker(
-                "run",
-                "--rm",
-                "-v",
-                "wiki_pages:/v",
-                "stand-in:1",
-                "sh",
-                "-c",
-                "cd /v; find . | while read -r f; do stat -c '%n %f %u %g %h' \"$f\"; done");
+    String content = node.inVolume("wiki_pages", "find . -exec stat -c '%n %f %u %g %h' {} +");
     assertThat(content)
         .contains(". 41ed 35 36", "./deep 45f8 35 36", "./deep/a name with spaces 81a4 1000 1000")
         .contains("./deep/er/run 89ed 0 0", "./deep/same 81a0 33 34 2", "./empty 43ff 0 0");
@@ -276,25 +243,24 @@ final class BackupsIT {
       byte[] compose = archive.files().content().get(StackFiles.COMPOSE);
       assertThat(new String(compose, StandardCharsets.UTF_8)).contains("MARK: two");
     }
+    thoseOfAClockThatWasAheadTakeNobodysPlace(backups);
   }
 
-  @Test
-  void backupsOfAClockThatWasAheadTakeNobodysPlace() throws Exception {
-    Backups backups = backups(new DiskFloor(1));
-    update(backups, "before");
+  private static void thoseOfAClockThatWasAheadTakeNobodysPlace(Backups backups)
+      throws IOException {
     List<String> ahead =
         List.of("small_20990101T000000Z", "small_20990102T000000Z", "small_20990103T000000Z");
-    Path one = node.saved().resolve(backups.list().get(0).id() + ".zip");
-    for (String id : ahead) {
-      Files.copy(one, node.saved().resolve(id + ".zip"));
+    List<SavedStack> three = backups.list();
+    for (int i = 0; i < ahead.size(); i++) {
+      Files.move(
+          node.saved().resolve(three.get(i).id() + ".zip"),
+          node.saved().resolve(ahead.get(i) + ".zip"));
     }
-    Files.delete(one);
 
     update(backups, "after");
 
     List<String> ids = backups.list().stream().map(SavedStack::id).toList();
     assertThat(ids).containsAll(ahead).hasSizeGreaterThan(ahead.size());
-    ahead.forEach(backups::delete);
   }
 
   @Test
@@ -341,17 +307,35 @@ final class BackupsIT {
   }
 
   @Test
-  void aStackOfOthersThatIsSavedRunsOn() throws Exception {
+  void aBackupResumesWhatRanAndNoTaskThatWasDone() throws Exception {
     Path folder = Files.createDirectories(temp.resolve("theirs"));
-    Files.write(
-        folder.resolve(StackFiles.COMPOSE), files("four").content().get(StackFiles.COMPOSE));
+    String once =
+        "  once: {image: 'stand-in:1', entrypoint: [sh, -c, 'echo ran'], command: []}\nvolumes:";
+    Files.writeString(
+        folder.resolve(StackFiles.COMPOSE),
+        new String(files("four").content().get(StackFiles.COMPOSE), StandardCharsets.UTF_8)
+            .replace("\nvolumes:", "\n" + once));
     node.compose(folder, "-p", "theirs", "up", "-d");
+    node.dockerd().docker("wait", node.dockerd().container("theirs", "once"));
     node.stacks().adopt("theirs", "anna");
 
     node.backups().create("theirs", "asked", Progress.NONE);
 
-    assertThat(variables("theirs")).contains("MARK=four");
+    assertThat(inService("theirs", "app", "echo $MARK")).isEqualTo("four");
+    assertThat(runsOfOnce()).isEqualTo("ran");
+
+    node.stacks().apply("theirs", "anna", Progress.NONE);
+    node.dockerd().docker("wait", node.dockerd().container("theirs", "once"));
+    node.backups().create("theirs", "asked", Progress.NONE);
+
+    assertThat(runsOfOnce()).isEqualTo("ran");
     node.stacks().remove("theirs", false, Progress.NONE);
+  }
+
+  private static String runsOfOnce() throws Exception {
+    String once = node.dockerd().container("theirs", "once");
+    node.dockerd().docker("wait", once);
+    return node.dockerd().docker("logs", once);
   }
 
   private static Path project(String name) throws IOException {
@@ -376,54 +360,158 @@ final class BackupsIT {
   }
 
   @Test
-  void aProjectWithAnOverrideFileIsAdoptedAndBackedUpWhole() throws Exception {
-    Path folder = project("layers");
+  void dataThatAProjectNamesByTheirAbsolutePathAreMountedWhereTheyAreRestored() throws Exception {
+    Path folder = project("photos");
+    Files.writeString(
+        folder.resolve(".env"), "DATA=" + folder.resolve("library") + "\nWORD='it\\'s'\n");
+    node.compose(folder, "up", "-d");
+    inService("photos", "app", "echo saved >/data/note");
+    node.stacks().adopt("photos", "anna");
+    SavedStack saved = node.backups().create("photos", "asked", Progress.NONE);
+    node.stacks().remove("photos", false, Progress.NONE);
+    Files.move(folder, temp.resolve("dead-disk"));
+
+    node.backups().restore(saved.id(), Optional.empty(), false, "anna", Progress.NONE);
+    try {
+      assertThat(inService("photos", "app", "echo $WORD $(cat /data/note)"))
+          .isEqualTo("it's saved");
+    } finally {
+      node.stacks().remove("photos", true, Progress.NONE);
+    }
+  }
+
+  @Test
+  void aProjectWithOverrideEnvFileAndProfileIsAdoptedAndBackedUpWhole() throws Exception {
+    Path folder = project("my_site");
     Files.writeString(folder.resolve("site.env"), "SITE=garden\n");
     Path override =
         Files.writeString(
             folder.resolve("docker-compose.override.yml"),
             """
             services:
-              app: {environment: {WORD: chosen}, env_file: site.env, volumes: ["real:/data"]}
-              second: {image: "stand-in:1", volumes: ["./pages/:/pages/"]}
+              app: {environment: {WORD: "${WORD}-${PLACE:-here}"}, env_file: site.env, volumes: ["real:/data"],
+                hostname: h, labels: [a=b], dns: 10.0.0.1, extra_hosts: ["x:10.0.0.2"], cap_drop: [MKNOD],
+                shm_size: 128m, tmpfs: ["/scratch:size=1m"], secrets: [word, {source: key, target: pass}],
+                mem_limit: 64m, cpus: 0.5, restart: "on-failure:3", sysctls: {net.core.somaxconn: 99}}
+              second: {image: "stand-in:1", volumes: ["./pages/:/pages/"], ports: ["80", "18300-18310:81"]}
             volumes: {real: {}}
+            secrets: {word: {file: ./site.env}, key: {file: ./site.env}}
             """);
-    node.compose(folder, "up", "-d");
-    inService("layers", "app", "echo letter >/data/note");
+    Files.writeString(folder.resolve(".env"), "WORD=unused\nPLACE=unused\n");
+    Files.writeString(folder.resolve("live.env"), "WORD=li$$ve\n");
+    node.compose(folder, "--env-file", "live.env", "--profile", "tools", "up", "-d");
+    inService("my_site", "app", "echo letter >/data/note");
 
-    node.stacks().adopt("layers", "anna");
-    SavedStack saved = node.backups().create("layers", "asked", Progress.NONE);
-    node.stacks().apply("layers", "anna", Progress.NONE);
+    List<Message> notes = node.stacks().adopt("my_site", false, "anna");
+    SavedStack saved = node.backups().create("my_site", "asked", Progress.NONE);
+    node.stacks().apply("my_site", "anna", Progress.NONE);
     restore(saved, false);
 
-    for (String stack : List.of("layers", "other")) {
+    for (String stack : List.of("my_site", "other")) {
+      // Compose 1 has started it, and has kept both dollars.
       assertThat(inService(stack, "app", "echo $WORD $KEPT $SITE $(cat /data/note)"))
-          .isEqualTo("chosen base garden letter");
+          .isEqualTo("li$$ve-here base garden letter");
       assertThat(inService(stack, "second", "echo runs")).isEqualTo("runs");
+      assertThat(inService(stack, "tool", "echo runs")).isEqualTo("runs");
     }
-    assertThat(node.stacks().appliedFiles("layers").content())
+    assertThat(notes)
+        .hasSize(2)
+        .asString()
+        .contains("the ports of second listen only on", "WORD in live.env keeps the value");
+    assertThat(node.stacks().appliedFiles("my_site").content())
         .containsKey("docker-compose.override.yml");
+    assertThatThrownBy(() -> node.stacks().create("my", files("x"), "anna", Progress.NONE))
+        .hasMessageContaining("my and my_site could have volumes");
     Files.writeString(override, "services:\n  app:\n    privileged: true\n");
-    assertThatThrownBy(() -> node.stacks().apply("layers", "anna", Progress.NONE))
+    assertThatThrownBy(() -> node.stacks().apply("my_site", "anna", Progress.NONE))
         .hasMessageContainingAll("privileged", "docker-compose.override.yml");
     node.stacks().remove("other", false, Progress.NONE);
-    node.stacks().remove("layers", false, Progress.NONE);
+    node.stacks().remove("my_site", true, Progress.NONE);
+    StackFiles reaching =
+        StackFiles.of(
+            "{services: {a: {image: 'stand-in:1', volumes: ['site_real:/x']}}, volumes: {site_real: {}}}");
+    assertThatThrownBy(() -> node.stacks().create("my", reaching, "anna", Progress.NONE))
+        .hasMessageContaining("volume:my_site_real");
+    node.stacks().remove("my", true, Progress.NONE);
   }
 
   @Test
   void aProjectThatWouldNotRunAsBeforeIsNotAdopted() throws Exception {
     Path folder = project("unlike");
     Files.writeString(folder.resolve(".env"), "WORD=hidden\nDATA=./real\n");
+    Path override = folder.resolve("docker-compose.override.yml");
+    String same =
+        """
+        services:
+          same: {image: "stand-in:1", healthcheck: {test: "echo $$HOME", interval: 90s, retries: 2},
+            networks: {default: {aliases: [kept]}}, stop_signal: SIGKILL, stop_grace_period: 1m,
+            container_name: own, tty: true, working_dir: /tmp, ulimits: {nofile: 900}, pids_limit: 50}
+        """;
+    Files.writeString(
+        override,
+        same
+            + """
+          app: {environment: {MORE: x}, volumes: ["./more:/more"], ports: ["18320:80"], user: "0",
+            hostname: h, labels: [a=b], dns: 10.0.0.1, mem_limit: 64m, restart: always,
+            shm_size: 256m, tmpfs: [/scratch], secrets: [word], healthcheck: {test: "true", interval: 1h},
+            networks: {default: {aliases: [db]}}, stop_signal: SIGKILL, stop_grace_period: 1m,
+            container_name: theirs, stdin_open: true, working_dir: /tmp, dns_opt: ["ndots:2"],
+            devices: ["/dev/null:/dev/other"], cpu_shares: 512, pids_limit: 50}
+          second: {image: "stand-in:1"}
+        secrets: {word: {file: ./real.txt}}
+        """);
+    Files.writeString(folder.resolve("real.txt"), "real");
+    Files.writeString(folder.resolve("sample.txt"), "changeme");
     node.compose(folder, "--profile", "tools", "up", "-d");
+    node.dockerd().docker("kill", node.dockerd().container("unlike", "tool"));
     // The same as if the shell had set them.
     Files.delete(folder.resolve(".env"));
+    Files.writeString(
+        override,
+        same
+            + """
+          app: {secrets: [word], ulimits: {nofile: 900}}
+          third: {image: 'stand-in:1'}
+        secrets: {word: {file: ./sample.txt}}
+        """);
 
     assertThatThrownBy(() -> node.stacks().adopt("unlike", "anna"))
-        .hasMessageContainingAll("value of WORD", "data at /data", "start the service tool")
-        .hasMessageNotContainingAny("hidden", "PRICE");
+        .hasMessageContainingAll(
+            "value of WORD",
+            "value of MORE",
+            "data at /data",
+            "data at /more",
+            "data at /run/secrets/word",
+            "another shm_size",
+            "another tmpfs",
+            "port 18320:80/tcp",
+            "another user",
+            "another hostname",
+            "another labels",
+            "another dns",
+            "another mem_limit",
+            "another restart",
+            "another healthcheck",
+            "another networks.default.aliases",
+            "another stop_signal",
+            "another stop_grace_period",
+            "another container_name",
+            "another stdin_open",
+            "another working_dir",
+            "another dns_opt",
+            "another devices",
+            "another cpu_shares",
+            "another pids_limit",
+            "another ulimits",
+            "start the service tool",
+            "start the service second",
+            "third has 0 containers")
+        .hasMessageNotContainingAny("hidden", "PRICE", "service same");
 
     assertThat(node.stacks().keeps("unlike")).isFalse();
-    node.compose(folder, "--profile", "tools", "down", "-v");
+    assertThat(folder.resolve(ProjectFile.NAME)).doesNotExist();
+    assertThat(node.stacks().adopt("unlike", true, "anna")).hasSize(29);
+    node.stacks().remove("unlike", false, Progress.NONE);
   }
 
   @Test

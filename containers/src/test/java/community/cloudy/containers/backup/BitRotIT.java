@@ -5,15 +5,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import community.cloudy.containers.Exec;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.backup.repository.Packs;
 import community.cloudy.containers.backup.repository.Restic;
 import community.cloudy.gossip.discovery.store.Sha256;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -22,12 +24,12 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,16 +40,15 @@ final class BitRotIT {
   private static final Random RANDOM = new Random(Long.getLong("rot.seed", 1));
   @TempDir static Path temp;
   private static SavingNode node;
-  private static Path pictures;
-  private static final AtomicLong SECONDS = new AtomicLong(1_770_000_000);
+  private static String old;
   @TempDir Path disk;
   private Backups backups;
 
   @BeforeAll
   static void start() throws Exception {
     node = SavingNode.withRepository(temp);
-    node.createIdle("album", "'pics:/pics'", "pics: {}");
-    pictures = Path.of(node.engine().volumes().inspect("album_pics").path());
+    create("album");
+    old = node.backups().create("album", "asked", Progress.NONE).id();
   }
 
   @AfterAll
@@ -57,8 +58,13 @@ final class BitRotIT {
     }
   }
 
-  @BeforeEach
-  void fill() throws IOException {
+  private static void create(String stack) throws IOException {
+    node.createIdle(stack, "'pics:/pics'", "pics: {}");
+    node.stacks().down(stack, Progress.NONE);
+    paint(stack);
+  }
+
+  private void open() {
     backups =
         new Backups(
             disk,
@@ -66,12 +72,15 @@ final class BitRotIT {
             node.engine(),
             node.stacks(),
             new DiskFloor(1),
-            () -> Instant.ofEpochSecond(SECONDS.incrementAndGet()));
-    node.stacks().down("album", Progress.NONE);
-    paint();
+            SavingNode.CLOCK);
   }
 
-  private static void paint() throws IOException {
+  private static Path pictures(String stack) {
+    return Path.of(node.engine().volumes().inspect(stack + "_pics").path());
+  }
+
+  private static void paint(String stack) throws IOException {
+    Path pictures = pictures(stack);
     for (int i = 0; i < 12; i++) {
       byte[] picture = new byte[400_000];
       RANDOM.nextBytes(picture);
@@ -79,9 +88,9 @@ final class BitRotIT {
     }
   }
 
-  private static Map<String, String> hashes() throws IOException {
+  private static Map<String, String> hashes(String stack) throws IOException {
     Map<String, String> all = new TreeMap<>();
-    try (Stream<Path> files = Files.list(pictures)) {
+    try (Stream<Path> files = Files.list(pictures(stack))) {
       for (Path file : files.toList()) {
         all.put(file.getFileName().toString(), Sha256.of(file));
       }
@@ -89,12 +98,25 @@ final class BitRotIT {
     return all;
   }
 
-  private String save() {
-    return backups.create("album", "asked", Progress.NONE).id();
+  private String save(String stack) {
+    return backups.create(stack, "asked", Progress.NONE).id();
   }
 
-  private void restore(String id) {
-    backups.restore(id, Optional.empty(), true, "anna", Progress.NONE);
+  private Map<String, String> restored(String id, String stack) throws IOException {
+    backups.restore(id, Optional.of(stack), false, "anna", Progress.NONE);
+    return hashes(stack);
+  }
+
+  private Map<String, String> read(String id) throws IOException {
+    ByteArrayOutputStream zip = new ByteArrayOutputStream();
+    backups.files().writeFolder(id, "/pics", zip);
+    Map<String, String> all = new TreeMap<>();
+    try (ZipInputStream in = new ZipInputStream(new ByteArrayInputStream(zip.toByteArray()))) {
+      for (ZipEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
+        all.put(entry.getName(), Sha256.of(in.readAllBytes()));
+      }
+    }
+    return all;
   }
 
   private Path repository() {
@@ -130,8 +152,9 @@ final class BitRotIT {
   @ValueSource(
       strings = {"data", "header", "trees", "index", "snapshots", "keys", "config", "vanished"})
   void isToldAndTheNextBackupRestoresWhole(String kind) throws Exception {
-    String old = save();
-    Map<String, String> saved = hashes();
+    // Nothing touches the pictures, so restic takes them for stored.
+    Exec.run("cp", "-aT", node.saved().toString(), disk.toString());
+    open();
     assertThat(backups.integrity().report().damagedAt()).isEmpty();
     switch (kind) {
       case "header" -> flip(largest("data"), size -> size - 1 - RANDOM.nextInt(70));
@@ -145,10 +168,14 @@ final class BitRotIT {
 
     assertThat(backups.integrity().report().damagedAt()).isPresent();
     assertThat(backups.integrity().report().unrepaired()).isFalse();
-    String next = save();
-    paint();
-    restore(next);
-    assertThat(hashes()).isEqualTo(saved);
+    // Damage is also what makes a restore fail, and the backup after that is made in a hurry.
+    String reason = kind.equals("vanished") ? Manifest.FAILED_RESTORE : "asked";
+    String next = backups.create("album", reason, Progress.NONE).id();
+    // To start a stack on it costs more than all the rest, and differs only by what else is
+    // incomplete.
+    Map<String, String> back =
+        Set.of("data", "trees").contains(kind) ? restored(next, kind) : read(next);
+    assertThat(back).hasSize(12).isEqualTo(hashes("album"));
     if (!kind.equals("trees")) {
       assertThat(backups.integrity().report().incomplete()).isEmpty();
       assertThat(backups.check(old, Progress.NONE).stack())
@@ -159,32 +186,39 @@ final class BitRotIT {
 
   @Test
   void whatIsSoundIsRestoredAndSpaceIsStillFreed() throws Exception {
-    String first = save();
-    paint();
+    create("roll");
+    EmptyRepository.lay(disk, SavingNode.repository(temp).key());
+    open();
+    String first = save("roll");
+    paint("roll");
     List<Path> firstPacks = Packs.files(repository(), "data");
-    String old = save();
-    Map<String, String> saved = hashes();
+    String second = save("roll");
+    Map<String, String> saved = hashes("roll");
     flip(
         Packs.files(repository(), "data").stream()
             .filter(it -> !firstPacks.contains(it))
             .max(Comparator.comparingLong(it -> it.toFile().length()))
             .orElseThrow(),
         size -> size / 3);
-    paint();
-    Map<String, String> live = hashes();
-    assertThatThrownBy(() -> backups.check(old, Progress.NONE)).hasMessageContaining("is damaged");
-    assertThat(backups.integrity().report().incomplete()).containsExactly(old);
+    paint("roll");
+    Map<String, String> live = hashes("roll");
+    assertThatThrownBy(() -> backups.check(second, Progress.NONE))
+        .hasMessageContaining("is damaged");
+    assertThat(backups.integrity().report().incomplete()).containsExactly(second);
 
-    backups.thin("album", "asked", made -> Set.of(backups.manifest(first).made()));
+    backups.thin("roll", "asked", made -> Set.of(backups.manifest(first).made()));
     assertThat(firstPacks).anyMatch(Files::notExists);
-    assertThat(backups.integrity().readAll(Progress.NONE).incomplete()).containsExactly(old);
+    assertThat(backups.integrity().readAll(Progress.NONE).incomplete()).containsExactly(second);
 
-    assertThatThrownBy(() -> restore(old)).hasMessageContaining("except for 1 damaged");
+    assertThatThrownBy(() -> backups.restore(second, Optional.empty(), true, "anna", Progress.NONE))
+        .hasMessageContaining("except for 1 damaged");
     String lost =
-        Files.readString(disk.resolve("repository/damaged/" + old + ".txt"))
+        Files.readString(disk.resolve("repository/damaged/" + second + ".txt"))
             .strip()
             .replace("pics/", "");
+    assertThatThrownBy(() -> backups.putBack(second, lost, Progress.NONE))
+        .hasMessageContaining("is damaged");
     saved.put(lost, live.getOrDefault(lost, ""));
-    assertThat(hashes()).isEqualTo(saved);
+    assertThat(hashes("roll")).isEqualTo(saved);
   }
 }

@@ -34,8 +34,12 @@ final class EachNightIT {
   @TempDir static Path temp;
   private static SavingNode node;
 
+  /** The stacks that the next test can use as they are. */
+  private final Set<String> unchanged = new HashSet<>(Set.of("wiki", "clock"));
+
   @TempDir Path state;
   private Instant now = Instant.parse("2026-03-02T12:00:00Z");
+  private ZoneOffset zone = ZoneOffset.UTC;
   private final InstantSource clock = () -> now;
   private final AtomicLong room = new AtomicLong(Long.MAX_VALUE);
 
@@ -43,7 +47,7 @@ final class EachNightIT {
   static void start() throws Exception {
     Dockerd.needed();
     assumeTrue(Files.isExecutable(Path.of("/usr/bin/docker-compose")), "needs docker-compose");
-    node = SavingNode.start(temp, List.of());
+    node = SavingNode.withArchives(temp);
   }
 
   @AfterAll
@@ -55,35 +59,32 @@ final class EachNightIT {
 
   @BeforeEach
   void install() {
-    create("wiki", "volumes: [\"data:/data\"]", "volumes: {data: {}}");
-    create("clock", "", "");
+    if (!node.stacks().keeps("wiki")) {
+      createWithData("wiki");
+      // Each backup would stop and start it.
+      node.stacks().down("wiki", Progress.NONE);
+    }
+    if (!node.stacks().keeps("clock")) {
+      node.createIdle("clock", "", "");
+    }
   }
 
   @AfterEach
-  void removeAll() {
-    node.stacks().names().forEach(name -> node.stacks().remove(name, false, Progress.NONE));
-    backups().list().forEach(saved -> backups().delete(saved.id()));
+  void removeWhatChanged() throws IOException {
+    Files.deleteIfExists(node.stacks().storage().stateFile("wiki", "backup-baseline.json"));
+    node.stacks().names().stream()
+        .filter(name -> !unchanged.contains(name))
+        .forEach(name -> node.stacks().remove(name, false, Progress.NONE));
   }
 
-  private static void create(String name, String inService, String more) {
+  private static void createWithData(String name) {
     node.stacks()
-        .create(
-            name,
-            StackFiles.of(
-                """
-                services:
-                  app:
-                    image: stand-in:1
-                    %s
-                %s
-                """
-                    .formatted(inService, more)),
-            "ana",
-            Progress.NONE);
+        .create(name, SavingNode.standIn("'data:/data'", "data: {}"), "ana", Progress.NONE);
   }
 
   private Backups backups() {
-    return new Backups(node.saved(), node.engine(), node.stacks(), new DiskFloor(1), clock);
+    return new Backups(
+        state.resolve("backups"), node.engine(), node.stacks(), new DiskFloor(1), clock);
   }
 
   /** Returns the schedules as the agent has them after a start. */
@@ -94,7 +95,7 @@ final class EachNightIT {
         node.stacks(),
         room::get,
         clock,
-        ZoneOffset.UTC,
+        () -> zone,
         new Random(7));
   }
 
@@ -128,6 +129,36 @@ final class EachNightIT {
   }
 
   @Test
+  void aStackThatGotDataSinceTheLastLookIsUnsavedOnceItsScheduleEnds() throws IOException {
+    Schedules schedules = ofNewNode();
+    unchanged.remove("clock");
+    assertThat(schedules.cover("clock")).isEmpty();
+    schedules.set("clock", Optional.empty(), LocalTime.of(11, 0), Retention.USUAL);
+    node.stacks().remove("clock", false, Progress.NONE);
+    createWithData("clock");
+
+    schedules.remove("clock");
+
+    assertThat(schedules.unsaved()).extracting(Schedules.Unsaved::stack).contains("clock");
+  }
+
+  @Test
+  void followsANewTimeZone() throws IOException {
+    Schedules schedules = ofNewNode();
+    LocalTime at = LocalTime.ofInstant(now, zone).plusHours(6).withSecond(0).withNano(0);
+    schedules.set("wiki", Optional.empty(), at, Retention.USUAL);
+    pass(schedules, Duration.ZERO);
+    int before = backups().list().size();
+    pass(schedules, Duration.ofHours(2));
+    assertThat(backups().list()).hasSize(before);
+
+    zone = ZoneOffset.ofHours(5);
+    pass(schedules, Duration.ofMinutes(1));
+
+    assertThat(backups().list()).hasSize(before + 1);
+  }
+
+  @Test
   void triesAFailedBackupAgainAFewTimes() throws IOException {
     Schedules schedules = ofNewNode();
     schedules.set("wiki", Optional.empty(), LocalTime.of(11, 0), Retention.USUAL);
@@ -150,6 +181,32 @@ final class EachNightIT {
     pass(schedules, Duration.ofMinutes(1));
     pass(schedules, Duration.ofHours(3));
     assertThat(backups().list()).hasSize(1);
+    assertThat(schedules.list().get(0).problem()).isEmpty();
+  }
+
+  @Test
+  void triesAgainIfTheAppDidNotStartAfterItsBackup() throws IOException {
+    String compose =
+        """
+        services:
+          app:
+            image: %s
+            network_mode: none
+            init: true
+            entrypoint: [sh, -c, "echo >>/d/starts; [ $$(wc -l </d/starts) != 2 ] && exec sleep 10000"]
+            volumes: [data:/d]
+        volumes: {data: {}}
+        """
+            .formatted(Dockerd.BUSYBOX);
+    node.stacks().create("diary", StackFiles.of(compose), "ana", Progress.NONE);
+    Schedules schedules = open();
+    schedules.set("diary", Optional.empty(), LocalTime.of(11, 0), Retention.USUAL);
+
+    pass(schedules, Duration.ofDays(1));
+    assertThat(backups().list()).hasSize(1);
+    assertThat(schedules.list().get(0).problem()).contains("Could not bring up");
+
+    pass(schedules, Duration.ofMinutes(1));
     assertThat(schedules.list().get(0).problem()).isEmpty();
   }
 
@@ -211,7 +268,7 @@ final class EachNightIT {
         .singleElement()
         .matches(one -> one.stack().equals("wiki") && one.open() && one.size() > 300_000);
 
-    create("photos", "volumes: [\"data:/data\"]", "volumes: {data: {}}");
+    createWithData("photos");
     pass(schedules, Duration.ZERO);
     assertThat(schedules.of("photos")).as("installed since").isPresent();
 
@@ -227,7 +284,7 @@ final class EachNightIT {
 
   @Test
   void whatIsRemovedWhileOthersAreSavedIsNoFailure() throws IOException {
-    create("zoo", "volumes: [\"data:/data\"]", "volumes: {data: {}}");
+    createWithData("zoo");
     Files.writeString(state.resolve("backup-choices.json"), "{}");
     Schedules schedules =
         new Schedules(
@@ -242,7 +299,7 @@ final class EachNightIT {
               return room.get();
             },
             clock,
-            ZoneOffset.UTC,
+            () -> ZoneOffset.UTC,
             new Random(7));
     pass(schedules, Duration.ZERO);
     assertThat(schedules.list()).hasSize(2);
@@ -269,12 +326,13 @@ final class EachNightIT {
   @Test
   void keepsGoodBackupsWhenTheDataAreLost() throws Exception {
     Schedules schedules = ofNewNode();
-    write("dd if=/dev/urandom of=/v/film bs=1M count=4");
+    unchanged.remove("wiki");
+    node.inVolume("wiki_data", "dd if=/dev/urandom of=film bs=1M count=4");
     schedules.set("wiki", Optional.empty(), LocalTime.of(3, 0), new Retention(1, 0, 0));
     pass(schedules, Duration.ofDays(1));
     SavedStack good = backups().list().get(0);
 
-    write("rm -rf /v/*");
+    node.inVolume("wiki_data", "find . -mindepth 1 -delete");
     pass(schedules, Duration.ofDays(1));
     pass(schedules, Duration.ofDays(1));
     assertThat(backups().list()).as("of two empty ones the newer stays").hasSize(2).contains(good);
@@ -302,26 +360,12 @@ final class EachNightIT {
     assertThat(backups().list()).hasSize(2).doesNotContain(before.get(1)).contains(before.get(0));
   }
 
-  private static void write(String command) throws Exception {
-    String unused =
-        node.dockerd()
-            .docker(
-                "run",
-                "--rm",
-                "--network=none",
-                "-v",
-                "wiki_data:/v",
-                "stand-in:1",
-                "sh",
-                "-c",
-                command);
-  }
-
   @Test
   void aStackThatGetsDataIsScheduledWithoutWaitingAnHour() throws IOException {
     Schedules schedules = ofNewNode();
     pass(schedules, Duration.ZERO);
     schedules.followOperations();
+    unchanged.remove("clock");
     node.stacks()
         .update(
             "clock",
@@ -338,6 +382,8 @@ final class EachNightIT {
   void theDivergedSideIsNotBackedUpAgainAndAFailbackIsAtOnce() throws IOException {
     Schedules schedules = ofNewNode();
     pass(schedules, Duration.ZERO);
+    unchanged.remove("wiki");
+    node.stacks().up("wiki", Progress.NONE);
     node.stacks().relief().hold("wiki", "It runs at cellar.");
     SavedStack aside = backups().setAside("wiki");
     pass(schedules, Duration.ofDays(1));

@@ -55,12 +55,13 @@ final class GoesOnIT {
         """
         services:
           app:
-            image: stand-in:1
+            image: %s
+            network_mode: none
             environment: {MARK: %s}
             volumes: ["data:/data"]
         volumes: {data: {}}
         """
-            .formatted(mark));
+            .formatted(StandIns.IMAGE, mark));
   }
 
   private static void update(Progress progress) {
@@ -79,23 +80,9 @@ final class GoesOnIT {
         .docker("ps", "-q", "--no-trunc", "--filter", "label=com.docker.compose.project=" + stack);
   }
 
-  private static void inData(String script) throws Exception {
-    node.dockerd()
-        .docker(
-            "run",
-            "--rm",
-            "--network=none",
-            "-v",
-            "small_data:/v",
-            "stand-in:1",
-            "sh",
-            "-c",
-            "cd /v; " + script);
-  }
-
   @Test
   void whatCannotBeSavedIsNeitherChangedNorStopped() throws Exception {
-    inData("mknod random c 1 8");
+    node.inVolume("small_data", "mknod random c 1 8");
     String before = running("small");
     assertThat(before).isNotEmpty();
 
@@ -120,7 +107,7 @@ final class GoesOnIT {
     assertThatThrownBy(() -> update(Progress.NONE)).hasMessageContaining("Did not change small");
     assertThat(running("small")).isEmpty();
     node.stacks().up("small", Progress.NONE);
-    inData("rm random");
+    node.inVolume("small_data", "rm random");
   }
 
   @Test

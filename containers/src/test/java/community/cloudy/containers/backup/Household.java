@@ -47,7 +47,7 @@ final class Household implements AutoCloseable {
   private static final String IMAGE = "keeper:1";
   private static final Yaml UNWELL =
       YamlReader.read("unwell", "{test: [CMD, 'false'], interval: 1s, retries: 1}");
-  private static final String PROGRAM = "trap 'exit 0' TERM; while :; do sleep 0.1; done";
+  private static final String PROGRAM = "trap 'exit 0' TERM; sleep 10000 & wait";
 
   /**
    * A stack to be kept.

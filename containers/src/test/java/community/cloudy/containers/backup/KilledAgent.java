@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.Supplier;
 
 /**
  * Does one operation and dies at a step. It uses released methods only, so it runs on a release
@@ -26,7 +27,11 @@ final class KilledAgent {
   private KilledAgent() {}
 
   /** An app with two volumes, which first runs {@code script}. */
-  static StackFiles app(String script, String more) {
+  static StackFiles app(String script) {
+    return app(script, "network_mode: none");
+  }
+
+  static StackFiles app(String script, String network) {
     return StackFiles.of(
         """
         services:
@@ -34,20 +39,22 @@ final class KilledAgent {
             image: %s
             restart: always
             entrypoint: [sh, -c, "%s; trap 'exit 0' TERM; sleep 10000 & wait"]
-            healthcheck: {test: [CMD, test, '!', -e, /a/migrated], interval: 1s, retries: 1}
-            volumes: ["a:/a", "b:/b"]
+            healthcheck: {test: [CMD, test, '!', -e, /a/migrated], interval: 3s, retries: 1}
+            # Compose 2 takes "a:/a" for a path of Windows.
+            volumes: [{type: volume, source: a, target: /a}, {type: volume, source: b, target: /b}]
             %s
         volumes: {a: {}, b: {}}
         """
-            .formatted(Dockerd.BUSYBOX, script, more));
+            .formatted(Dockerd.BUSYBOX, script, network));
   }
 
-  static Stacks stacks(Path folder, Path socket, Engine engine) {
+  static Stacks stacks(
+      Path folder, Path socket, Engine engine, Supplier<Optional<Compose>> compose) {
     return new Stacks(
         folder.resolve("stacks"),
         engine,
         new Policy(Settings.of(Settings.LIMITS, "127.0.0.1", socket)),
-        Compose.finder(socket, folder),
+        compose,
         InstantSource.system(),
         new Times(Duration.ofMinutes(1), Duration.ofMillis(300)));
   }
@@ -69,7 +76,9 @@ final class KilledAgent {
     Path folder = Path.of(arguments[0]);
     Engine engine =
         Engine.at(EngineConfig.of("unix://" + arguments[1]), InstantSource.system(), new Random(1));
-    Stacks stacks = stacks(folder, Path.of(arguments[1]), engine);
+    Path socket = Path.of(arguments[1]);
+    Path home = Path.of(System.getProperty("compose.home", arguments[0]));
+    Stacks stacks = stacks(folder, socket, engine, Compose.finder(socket, home));
     Backups backups = backups(folder, engine, stacks);
     Progress dying =
         (step, done, total) -> {
@@ -81,7 +90,7 @@ final class KilledAgent {
       case "update" ->
           stacks.update(
               "app",
-              app("touch /a/migrated", ""),
+              app("touch /a/migrated"),
               Optional.empty(),
               "ana",
               backups.saving("app", dying),

@@ -53,6 +53,7 @@ final class NightsIT {
   void install() throws Exception {
     disk = Files.createDirectory(state.resolve("disk"));
     Exec.run("mount", "-t", "tmpfs", "-o", "size=150m", "small", disk.toString());
+    EmptyRepository.lay(disk, SavingNode.repository(temp).key());
     restart();
     node.createIdle("album", "'pics:/pics', 'db:/db'", "pics: {}, db: {}");
     node.stacks().down("album", Progress.NONE);
@@ -82,7 +83,7 @@ final class NightsIT {
               return floor.room(disk);
             },
             () -> now,
-            ZoneOffset.UTC,
+            () -> ZoneOffset.UTC,
             random);
   }
 

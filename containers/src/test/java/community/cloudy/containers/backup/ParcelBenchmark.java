@@ -41,7 +41,7 @@ final class ParcelBenchmark {
   @Test
   void eachCopyStartsWithAllThatWasCommitted(@TempDir Path folder) throws Exception {
     String bin = "$$(ls -d /usr/lib/postgresql/*/bin)";
-    try (SavingNode node = SavingNode.withRepository(folder)) {
+    try (SavingNode node = SavingNode.start(folder, List.of(), SavingNode.laid(folder))) {
       for (Database one :
           List.of(
               new Database(
@@ -151,7 +151,7 @@ final class ParcelBenchmark {
   @ParameterizedTest
   @ValueSource(ints = {10, 100})
   void filesBesidePlainRestic(int thousands, @TempDir Path folder) throws Exception {
-    try (SavingNode node = SavingNode.withRepository(folder)) {
+    try (SavingNode node = SavingNode.start(folder, List.of(), SavingNode.laid(folder))) {
       String compose =
           "services: {app: {image: 'stand-in:1', volumes: ['data:/data']}}\nvolumes: {data: {}}";
       node.stacks().create("files", StackFiles.of(compose), "ana", Progress.NONE);

@@ -39,12 +39,14 @@ final class ParcelIT {
       """
       services:
         app:
-          image: stand-in:1
+          image: %s
+          network_mode: none
           restart: unless-stopped
           volumes: ["data:/data"]
           %s
       volumes: {data: {}}
-      """;
+      """
+          .formatted(StandIns.IMAGE, "%s");
 
   @TempDir static Path temp;
   private static SavingNode node;
@@ -66,10 +68,16 @@ final class ParcelIT {
   }
 
   @BeforeEach
-  void install() {
-    node.stacks().create("wiki", StackFiles.of(APP.formatted("")), "ana", Progress.NONE);
+  void open() throws Exception {
     here = node.backups().parcel("here", PASSWORD);
     there = node.backups().parcel("there", PASSWORD);
+    lay("here");
+    lay("there");
+  }
+
+  private static void lay(String parcel) throws Exception {
+    Path folder = node.saved().resolve("parcels").resolve(parcel);
+    EmptyRepository.lay(folder, folder.resolve("key"));
   }
 
   @AfterEach
@@ -82,6 +90,10 @@ final class ParcelIT {
     }
     here.delete();
     there.delete();
+  }
+
+  private static void create(StackFiles files) {
+    node.stacks().create("wiki", files, "ana", Progress.NONE);
   }
 
   private static String id(String stack) {
@@ -117,6 +129,15 @@ final class ParcelIT {
 
   @Test
   void onlyWhatChangedIsSentAndABadPieceLeavesTheLastCopyWhole() throws Exception {
+    // Each makes a repository of its own.
+    here.delete();
+    there.delete();
+    // As apps have it, with a network; and with an image that goes along.
+    create(
+        StackFiles.of(
+            APP.formatted("")
+                .replace("network_mode: none", "")
+                .replace(StandIns.IMAGE, "stand-in:1")));
     String started = inspected("{{.State.StartedAt}}");
     Copy first = here.pack("wiki", Progress.NONE);
     fetch(first, here::open);
@@ -150,13 +171,14 @@ final class ParcelIT {
     assertThat(inspected("{{.State.StartedAt}} {{.State.Status}}")).isEqualTo(started + " running");
   }
 
-  @Test
-  void whatARemovedStackLeftUnderThatNameIsSavedBeforeACopyIsShown() throws Exception {
+  private void whatARemovedStackLeftUnderThatNameIsSavedBeforeACopyIsShown(Copy copy, Grant needed)
+      throws Exception {
     node.stacks().create("wiki-attic", StackFiles.of(APP.formatted("")), "ana", Progress.NONE);
     in("wiki-attic", "echo mine > /data/diary");
     node.stacks().remove("wiki-attic", true, Progress.NONE);
+    node.stacks().grant("wiki-attic", needed, "ana");
 
-    here.show(here.pack("wiki", Progress.NONE), "wiki-attic", Progress.NONE);
+    here.show(copy, "wiki-attic", Progress.NONE);
 
     String saved =
         node.backups().list().stream()
@@ -180,13 +202,7 @@ final class ParcelIT {
         {id: wiki, version: "1", title: {en: W}, tagline: {en: W}, description: {en: W}, category: documents,
          licence: MIT, memory: 16m, disk: 1m, backup: {volumes: [data], before: {service: app, command: ["true"]}}}
         """;
-    node.stacks()
-        .update(
-            "wiki",
-            StackFiles.of(compose).with("app.yaml", app),
-            Optional.empty(),
-            "ana",
-            Progress.NONE);
+    create(StackFiles.of(compose).with("app.yaml", app));
     String backup = node.backups().create("wiki", "asked", Progress.NONE).id();
     assertThat(node.backups().manifest(backup).data()).hasSize(1);
     in("wiki", "echo undumped > /db/rows");
@@ -201,13 +217,32 @@ final class ParcelIT {
   }
 
   @Test
+  void aFolderThatIsNamedByItsAbsolutePathIsMountedWhereACopyOrWhatWasSetAsideStarts()
+      throws Exception {
+    String mount = node.stacks().queries().home("wiki") + "/pages:/data";
+    create(StackFiles.of(APP.formatted("").replace("data:/data", mount)));
+    in("wiki", "echo first > /data/page");
+    Copy copy = here.pack("wiki", Progress.NONE);
+
+    here.start(copy, "wiki-attic", Progress.NONE);
+
+    assertThat(in("wiki-attic", "cat /data/page")).isEqualTo("first");
+    assertThat(List.of("wiki", "wiki-attic")).noneMatch(it -> here.isOutdated(copy, it));
+
+    in("wiki", "echo second > /data/page");
+    String aside = node.backups().setAside("wiki").id();
+    node.backups().restore(aside, Optional.of("wiki-attic"), true, "ana", Progress.NONE);
+
+    assertThat(in("wiki-attic", "cat /data/page")).isEqualTo("second");
+  }
+
+  @Test
   void thePolicyJudgesWhatIsOnlyShownAsItWouldRunAndADeviceCannotGoAlong() throws Exception {
     Grant device = Grant.parse("device:/dev/zero");
     node.stacks().grant("wiki", device, "ana");
     String more =
         "devices: [/dev/zero]\n    environment: {A: 'http://10.1.1.1:80', B: pad.attic.z, C: 10.1.1.12}";
-    node.stacks()
-        .update("wiki", StackFiles.of(APP.formatted(more)), Optional.empty(), "ana", Progress.NONE);
+    create(StackFiles.of(APP.formatted(more)));
     assertThat(node.stacks().relief().obstacles("wiki", List.of("10.1.1.1", "attic.z", "10.1.1")))
         .containsExactly(
             new Obstacle("app uses devices of this box.", true),
@@ -216,14 +251,14 @@ final class ParcelIT {
     Copy copy = here.pack("wiki", Progress.NONE);
     assertThatThrownBy(() -> here.show(copy, "wiki-attic", Progress.NONE))
         .isInstanceOf(PolicyException.class);
-    node.stacks().grant("wiki-attic", device, "ana");
-    here.show(copy, "wiki-attic", Progress.NONE);
+    whatARemovedStackLeftUnderThatNameIsSavedBeforeACopyIsShown(copy, device);
     here.start(copy, "wiki-attic", Progress.NONE);
     assertThat(node.stacks().names()).contains("wiki-attic");
   }
 
   @Test
   void aStackThatAsksFirstIsStartedOnlyWhenItIsLetGoAndNeverStaysFrozen() throws Exception {
+    create(StackFiles.of(APP.formatted("")));
     node.stacks().relief().keepUp("wiki");
     assertThat(inspected("{{.HostConfig.RestartPolicy.Name}}")).isEqualTo("no");
     node.stacks().relief().freeze("wiki");
@@ -250,13 +285,7 @@ final class ParcelIT {
   @Test
   void aRetainedCopyOutlivesLaterOnesAndRunsItsOwnImage() throws Exception {
     build("first");
-    node.stacks()
-        .update(
-            "wiki",
-            StackFiles.of(APP.formatted("").replace("stand-in", "notes")),
-            Optional.empty(),
-            "ana",
-            Progress.NONE);
+    create(StackFiles.of(APP.formatted("").replace(StandIns.IMAGE, "notes:1")));
     Copy first = here.pack("wiki", Progress.NONE);
     fetch(first, here::open);
     there.retain(first);
@@ -267,6 +296,7 @@ final class ParcelIT {
     node.dockerd().docker("rmi", "-f", first.imageIds().get("notes:1"));
     assertThat(here.isOutdated(first, "wiki")).isTrue();
     here.delete();
+    lay("here");
     fetch(here.pack("wiki", Progress.NONE), here::open);
 
     there.show(first, "wiki-attic", Progress.NONE);
@@ -282,13 +312,7 @@ final class ParcelIT {
          category: documents, licence: MIT, memory: 16m, disk: 1m,
          failover: {ignore: [data/*.cache], database: {volume: data, file: rows, service: app, command: [cat, /data/rows]}}}
         """;
-    node.stacks()
-        .update(
-            "wiki",
-            StackFiles.of(APP.formatted("")).with("app.yaml", app),
-            Optional.empty(),
-            "ana",
-            Progress.NONE);
+    create(StackFiles.of(APP.formatted("")).with("app.yaml", app));
     in("wiki", "echo one >/data/rows");
     Copy base = here.pack("wiki", Progress.NONE);
     in("wiki", "touch /data/page.cache");
@@ -306,6 +330,7 @@ final class ParcelIT {
 
   @Test
   void aReplicaIsUpOnceItsCheckPassesThoughDockerHasNotRunIt() throws Exception {
+    create(StackFiles.of(APP.formatted("")));
     // The check passes at its second run.
     String check =
         "healthcheck: {test: 'test -e /asked && touch /passed || ! touch /asked', interval: 1h}";

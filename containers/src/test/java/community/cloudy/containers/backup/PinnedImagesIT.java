@@ -20,7 +20,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -102,8 +101,8 @@ final class PinnedImagesIT {
   private static void release(String repository, String mark) throws Exception {
     Path folder = Files.createTempDirectory(temp, "release");
     Files.writeString(folder.resolve("mark"), mark + "\n");
-    Files.writeString(
-        folder.resolve("Dockerfile"), "FROM stand-in:1\nCOPY mark /\nENV OF=" + repository);
+    Files.writeString(folder.resolve("of"), repository);
+    Files.writeString(folder.resolve("Dockerfile"), "FROM stand-in:1\nCOPY mark of /");
     docker("build", "-q", "-t", image(repository), folder.toString());
     docker("push", "-q", image(repository));
   }
@@ -121,21 +120,12 @@ final class PinnedImagesIT {
   }
 
   private Saving saving() {
-    awaitFreeId();
+
     return node.backups().saving("app", progress);
   }
 
-  /** Ids of backups have whole seconds. */
-  private static void awaitFreeId() {
-    await()
-        .until(
-            () ->
-                node.backups().list().stream()
-                    .allMatch(it -> it.made().plusSeconds(1).isBefore(Instant.now())));
-  }
-
   private String backUp() {
-    awaitFreeId();
+
     return node.backups().create("app", "asked", progress).id();
   }
 
@@ -285,12 +275,15 @@ final class PinnedImagesIT {
   @Test
   void anAdoptedStackGoesBackToWhatWasAdoptedAndTakesAnUploadedFile() throws Exception {
     release("theirs", "one");
-    String adopted = APP.formatted("image: " + image("theirs"));
+    String started = APP.formatted("image: " + image("theirs"));
     Path file =
         Files.writeString(
-            Files.createDirectory(temp.resolve("app")).resolve("docker-compose.yml"), adopted);
+            Files.createDirectory(temp.resolve("app")).resolve("docker-compose.yml"), started);
     Exec.run("docker-compose", "-H", node.dockerd().host(), "-f", file.toString(), "up", "-d");
-    stacks.adopt("app", "ana");
+    // What runs is then not quite what was adopted, and still not the edit that fails.
+    String adopted = APP.formatted("image: " + image("theirs") + "\n    user: '0'");
+    Files.writeString(file, adopted);
+    assertThat(stacks.adopt("app", true, "ana")).hasSize(1);
     Files.writeString(file, adopted.replace("exec sleep 10000", "exit 1"));
 
     assertThatThrownBy(

@@ -1,6 +1,7 @@
 package community.cloudy.containers.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import community.cloudy.base.SafeFile;
@@ -14,7 +15,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,7 +64,7 @@ final class PlacesIT {
         node.engine(),
         node.stacks(),
         floor,
-        InstantSource.system());
+        SavingNode.CLOCK);
   }
 
   @Test
@@ -83,6 +83,15 @@ final class PlacesIT {
     ByteArrayOutputStream replaced = new ByteArrayOutputStream();
     node.backups().writeFile(node.backups().list().get(0).id(), "/roof", replaced);
     assertThat(replaced.toString(StandardCharsets.UTF_8)).isEqualTo("new");
+
+    Path elsewhere = Files.move(photos, temp.resolve("elsewhere"));
+    Files.createSymbolicLink(photos, elsewhere);
+    assertThatThrownBy(() -> node.backups().putBack(id, "roof", Progress.NONE))
+        .hasMessageContaining("a link or a file");
+    Files.delete(photos);
+    Files.delete(Files.move(elsewhere, photos).resolve("roof"));
+    node.backups().putBack(id, "roof", Progress.NONE);
+    assertThat(roof).hasContent("old");
 
     node.stacks().remove("gallery", false, Progress.NONE);
     Files.delete(roof);
@@ -209,8 +218,11 @@ final class PlacesIT {
             }
           };
 
-      assertThat(trials.test(node.backups().restic(), save("library"), looking).proof())
+      String id = save("library");
+      assertThat(trials.test(node.backups().restic(), id, looking).proof())
           .isEqualTo(Trials.Proof.STARTED_WITHOUT_MEDIA);
+
+      nothingIsPutBackInPart(id, disk, pics);
 
       Files.move(pics.resolve("roof.JPG"), pics.resolve("large.db"));
       assertThatThrownBy(() -> trials.test(node.backups().restic(), save("library"), Progress.NONE))
@@ -219,5 +231,29 @@ final class PlacesIT {
     } finally {
       Exec.run("umount", "--lazy", disk.toString());
     }
+  }
+
+  private static void nothingIsPutBackInPart(String id, Path disk, Path pics) throws Exception {
+    assertThatThrownBy(() -> node.backups().putBack(id, "roof.JPG", Progress.NONE))
+        .hasMessageContaining("Make room");
+    Path filler = disk.resolve("filler");
+    Progress filling =
+        (step, done, total) -> {
+          if (step.startsWith("restore ")) {
+            assertThatCode(() -> Files.write(filler, new byte[3 << 19])).doesNotThrowAnyException();
+          }
+        };
+
+    assertThatThrownBy(() -> node.backups().putBack(id, "index.db", filling))
+        .hasMessageContaining("Could not bring back");
+
+    Files.delete(filler);
+    assertThat(pics.toFile().list()).containsExactlyInAnyOrder("roof.JPG", "index.db");
+    assertThat(node.dockerd().docker("ps", "-q", "-f", "name=library"))
+        .as("runs again")
+        .isNotBlank();
+
+    node.backups().putBack(id, "index.db", Progress.NONE);
+    assertThat(pics.resolve("index-restored.db")).as("with space").hasSize(1 << 20);
   }
 }

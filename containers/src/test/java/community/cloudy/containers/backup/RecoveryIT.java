@@ -66,9 +66,14 @@ final class RecoveryIT {
   }
 
   @BeforeEach
-  void open() {
+  void prepare() throws Exception {
+    EmptyRepository.lay(folder.resolve("backups"), folder.resolve("key"));
+    open();
+  }
+
+  private void open() {
     engine = Engine.at(EngineConfig.of(dockerd.host()), InstantSource.system(), new Random(1));
-    stacks = KilledAgent.stacks(folder, dockerd.socket(), engine);
+    stacks = KilledAgent.stacks(folder, dockerd.socket(), engine, dockerd.compose());
     backups = KilledAgent.backups(folder, engine, stacks);
   }
 
@@ -89,16 +94,16 @@ final class RecoveryIT {
 
   private void create(StackFiles files) throws Exception {
     stacks.create("app", files, "ana", Progress.NONE);
-    inApp("touch /a/first /b/first");
+    Files.createFile(inVolume("a", "first"));
+    Files.createFile(inVolume("b", "first"));
   }
 
   private static String inApp(String script) throws Exception {
     return dockerd.docker("exec", dockerd.container("app", "app"), "sh", "-c", script);
   }
 
-  private static void inVolumes(String script) throws Exception {
-    dockerd.docker(
-        "run", "--rm", "-v", "app_a:/a", "-v", "app_b:/b", Dockerd.BUSYBOX, "sh", "-c", script);
+  private Path inVolume(String volume, String file) {
+    return Path.of(engine.volumes().inspect("app_" + volume).path(), file);
   }
 
   private static String files() throws Exception {
@@ -116,6 +121,8 @@ final class RecoveryIT {
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-Dcompose.home=" + System.getProperty("compose.home", folder.toString()),
                 "-cp",
                 classes,
                 KilledAgent.class.getName(),
@@ -150,7 +157,7 @@ final class RecoveryIT {
   @CsvSource({"wait until it is well, false", "wait until it is well, true", "restore b, true"})
   void aFailingUpdateEndsAtTheOldVersionWithTheOldData(String step, boolean released)
       throws Exception {
-    create(KilledAgent.app("true", ""));
+    create(KilledAgent.app("true"));
     kill("update", step);
     if (released) {
       asReleased(step.startsWith("restore"));
@@ -187,13 +194,13 @@ final class RecoveryIT {
   }
 
   private void update(String script, Progress progress) {
-    StackFiles next = KilledAgent.app(script, "");
+    StackFiles next = KilledAgent.app(script);
     stacks.update("app", next, Optional.empty(), "ana", backups.saving("app", progress), progress);
   }
 
   @Test
   void whatWasWrittenDuringACancelledUpdateIsInTheBackupThatTheAnswerNames() throws Exception {
-    create(KilledAgent.app("true", ""));
+    create(KilledAgent.app("true"));
     startAgent();
 
     Throwable answer =
@@ -211,11 +218,11 @@ final class RecoveryIT {
   @Test
   void whatWasWrittenDuringAFailedRestoreOnANewBoxIsInTheBackupThatTheAnswerNames()
       throws Exception {
-    create(KilledAgent.app("true", ""));
+    create(KilledAgent.app("true"));
     stacks.down("app", Progress.NONE);
-    inVolumes("touch /a/migrated");
+    Files.createFile(inVolume("a", "migrated"));
     String unfit = backups.create("app", "asked", Progress.NONE).id();
-    inVolumes("rm /a/migrated");
+    Files.delete(inVolume("a", "migrated"));
     StackStorage.awaitData(folder.resolve("stacks"), "app");
     startAgent();
 
@@ -232,13 +239,13 @@ final class RecoveryIT {
 
   @Test
   void dataThatCannotBeBackedUpAreNotRolledBack() throws Exception {
-    create(KilledAgent.app("true", ""));
+    create(KilledAgent.app("true"));
     startAgent();
     Progress visitor = visitor("touch /b/letter; mknod /b/device c 1 8", () -> {});
 
     assertThatThrownBy(() -> update("touch /a/migrated", visitor))
         .hasMessageContainingAll("stays stopped", "is a device");
-    inVolumes("rm /b/device");
+    Files.delete(inVolume("b", "device"));
 
     await().atMost(SOON).ignoreExceptions().until(() -> files().equals("/a/first /b/first"));
     assertThat(stacks.get("app").applied()).isEqualTo(1);
@@ -248,7 +255,7 @@ final class RecoveryIT {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void aRestoreIsUndoneEvenIfTheBackupDiskIsReadOnly(boolean released) throws Exception {
-    create(KilledAgent.app("true", ""));
+    create(KilledAgent.app("true"));
     backups.create("app", "asked", Progress.NONE);
     inApp("touch /a/second /b/second");
     kill("restore", "get the images");
@@ -270,7 +277,7 @@ final class RecoveryIT {
 
   @Test
   void dockerDoesNotStartAStackThatIsStoppedForAnOperation() throws Exception {
-    create(KilledAgent.app("true", ""));
+    create(KilledAgent.app("true"));
     kill("backup", "save what changed");
     dockerd.restart();
     String withoutAgent = inspect(".State.Status");
@@ -306,7 +313,7 @@ final class RecoveryIT {
          backup: {volumes: [a, b], before: {service: app, command: [touch, /b/maintenance]},
                   after: {service: app, command: [rm, /b/maintenance]}}}
         """;
-    create(KilledAgent.app("true", "").with("app.yaml", app));
+    create(KilledAgent.app("true").with("app.yaml", app));
     kill("backup", "save what changed");
     String during = files();
 
@@ -318,7 +325,7 @@ final class RecoveryIT {
 
   @Test
   void aBackupThatNobodyAskedForIsAJobAndCancellingItResumesTheApp() throws Exception {
-    create(KilledAgent.app("true", ""));
+    create(KilledAgent.app("true"));
     startAgent();
     stacks.showJobsBy(
         new JobRunner() {
@@ -343,10 +350,10 @@ final class RecoveryIT {
 
   @Test
   void aVanishedVolumeHoldsTheStackUntilARestoreSucceeds() throws Exception {
-    create(KilledAgent.app("true", ""));
+    create(KilledAgent.app("true"));
     String good = backups.create("app", "asked", Progress.NONE).id();
     stacks.down("app", Progress.NONE);
-    inVolumes("touch /a/migrated");
+    Files.createFile(inVolume("a", "migrated"));
     String bad = backups.create("app", "asked", Progress.NONE).id();
     dockerd.docker("volume", "rm", "app_a");
     startAgent();
@@ -373,7 +380,7 @@ final class RecoveryIT {
 
   @Test
   void filesBesideEmptyVolumesStopAnUpdateButCachesAndLogsDoNot() throws Exception {
-    stacks.create("app", KilledAgent.app("true", ""), "ana", Progress.NONE);
+    stacks.create("app", KilledAgent.app("true"), "ana", Progress.NONE);
     startAgent();
     String fill = "for f in %s; do mkdir -p ${f%%/*}; dd if=/dev/zero of=$f bs=1k count=600; done";
     inApp(
@@ -393,6 +400,6 @@ final class RecoveryIT {
 
   private void updateTo(String script) {
     stacks.update(
-        "app", KilledAgent.app(script, ""), Optional.empty(), "ana", Saving.NONE, Progress.NONE);
+        "app", KilledAgent.app(script), Optional.empty(), "ana", Saving.NONE, Progress.NONE);
   }
 }

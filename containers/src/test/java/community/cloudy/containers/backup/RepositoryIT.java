@@ -21,7 +21,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,8 +29,8 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -42,11 +41,17 @@ final class RepositoryIT {
 
   @TempDir static Path temp;
   private static SavingNode node;
+  private static SavedStack first;
+
+  // A test has backups of its own: deleting one has restic prune in the background.
+  private Path folder;
+  private Backups backups;
 
   @BeforeAll
   static void start() throws Exception {
     node = SavingNode.withRepository(temp);
     node.stacks().create("small", files(), "anna", Progress.NONE);
+    first = node.backups().create("small", "asked", Progress.NONE);
   }
 
   @AfterAll
@@ -56,40 +61,40 @@ final class RepositoryIT {
     }
   }
 
-  @AfterEach
-  void removeBackups() {
-    node.backups().list().forEach(saved -> node.backups().delete(saved.id()));
+  @BeforeEach
+  void open() throws Exception {
+    folder = Files.createTempDirectory(temp, "backups");
+    EmptyRepository.lay(folder, SavingNode.repository(temp).key());
+
+    backups = again(new DiskFloor(1));
+  }
+
+  /** Gives this test a copy of the first backup. */
+  private SavedStack copyOfFirst() throws Exception {
+    run(node.saved(), "cp -aT . " + folder);
+    return first;
   }
 
   private static StackFiles files() {
-    return StackFiles.of(
-        """
-        services:
-          app:
-            image: stand-in:1
-            volumes: ["data:/data", "./notes:/notes", "more:/more"]
-        volumes: {data: {}, more: {}}
-        """);
+    return SavingNode.standIn("'data:/data', './notes:/notes'", "data: {}");
   }
 
-  private static SavedStack save(String stack) {
-    return node.backups().create(stack, "asked", Progress.NONE);
+  private SavedStack save(String stack) {
+    return backups.create(stack, "asked", Progress.NONE);
   }
 
-  private static void restore(SavedStack saved, String as) {
-    node.backups().restore(saved.id(), Optional.of(as), false, "anna", Progress.NONE);
+  private void restore(SavedStack saved, String as) {
+    backups.restore(saved.id(), Optional.of(as), false, "anna", Progress.NONE);
   }
 
   /** Returns another view of the same backups, as after a restart. */
-  private static Backups again(DiskFloor floor) {
+  private Backups again(DiskFloor floor) {
     Keeping keeping = SavingNode.repository(temp);
-    return new Backups(
-        node.saved(), keeping, node.engine(), node.stacks(), floor, InstantSource.system());
+    return new Backups(folder, keeping, node.engine(), node.stacks(), floor, SavingNode.CLOCK);
   }
 
-  private static Path data(String stack) throws Exception {
-    return Path.of(
-        node.dockerd().docker("volume", "inspect", "-f", "{{.Mountpoint}}", stack + "_data"));
+  private static Path data(String stack) {
+    return Path.of(node.engine().volumes().inspect(stack + "_data").path());
   }
 
   private static void run(Path folder, String script) throws Exception {
@@ -140,31 +145,6 @@ final class RepositoryIT {
   }
 
   @Test
-  void whatIsBeingReadGoesAfterThat() throws Exception {
-    SavedStack saved = save("small");
-    ByteArrayOutputStream whole = new ByteArrayOutputStream();
-    OutputStream deleting =
-        new OutputStream() {
-          @Override
-          public void write(int one) {
-            if (whole.size() == 0) {
-              node.backups().delete(saved.id());
-            }
-            whole.write(one);
-          }
-        };
-
-    node.backups().writePlain(saved.id(), deleting);
-
-    assertThat(node.backups().list()).isEmpty();
-    assertThat(again(new DiskFloor(1)).list()).isEmpty();
-    SavedStack back =
-        new PlainBackups(temp.resolve("read"), new DiskFloor(1))
-            .read(new ByteArrayInputStream(whole.toByteArray()));
-    assertThat(back.id()).isEqualTo(saved.id());
-  }
-
-  @Test
   void whatIsWrittenThroughAMappingIsInIt() throws Exception {
     Path file = data("small").resolve("mapped");
     Files.write(file, new byte[4096]);
@@ -184,10 +164,10 @@ final class RepositoryIT {
             }
           };
 
-      SavedStack saved = node.backups().create("small", "asked", writer);
+      SavedStack saved = backups.create("small", "asked", writer);
 
       ByteArrayOutputStream content = new ByteArrayOutputStream();
-      node.backups().writeFile(saved.id(), "/mapped", content);
+      backups.writeFile(saved.id(), "/mapped", content);
       assertThat(content.toByteArray()).startsWith(2);
     }
     Files.delete(file);
@@ -210,20 +190,20 @@ final class RepositoryIT {
 
   @Test
   void onlyASecondPassThatEndedWellIsABackup() throws Exception {
-    Path locks = node.saved().resolve("repository/restic/locks");
+    Path locks = folder.resolve("repository/restic/locks");
     for (String at : List.of(FIRST_PASS, SECOND_PASS)) {
       List<Integer> seen = new ArrayList<>();
       Progress cut =
           (step, done, total) -> {
             if (step.equals(at)) {
-              seen.add(node.backups().list().size());
+              seen.add(backups.list().size());
               throw new IllegalStateException("the power failed");
             }
           };
-      assertThatThrownBy(() -> node.backups().create("small", "asked", cut))
+      assertThatThrownBy(() -> backups.create("small", "asked", cut))
           .hasMessageContaining("the power failed");
       assertThat(seen).containsExactly(0);
-      assertThat(node.backups().list()).isEmpty();
+      assertThat(backups.list()).isEmpty();
       assertThat(again(new DiskFloor(1)).list()).isEmpty();
       assertThat(node.stacks().get("small").up()).isTrue();
     }
@@ -239,9 +219,9 @@ final class RepositoryIT {
 
   @Test
   void aListDoesNotNeedItsNotes() throws Exception {
-    SavedStack saved = save("small");
-    Manifest manifest = node.backups().manifest(saved.id());
-    run(node.saved().resolve("repository/notes"), "rm -f -- *.json");
+    SavedStack saved = copyOfFirst();
+    Manifest manifest = backups.manifest(saved.id());
+    run(folder.resolve("repository/notes"), "rm -f -- *.json");
 
     Backups again = again(new DiskFloor(1));
 
@@ -261,78 +241,105 @@ final class RepositoryIT {
     assertThat(old.size()).isGreaterThan(photo.length);
     assertThat(young.size()).as("equal pieces are stored once").isLessThan(100_000);
 
-    node.backups().thin("small", "asked", made -> Set.of(old.made()));
+    backups.thin("small", "asked", made -> Set.of(old.made()));
 
-    assertThat(node.backups().list())
+    assertThat(backups.list())
         .extracting(SavedStack::id)
         .containsExactlyInAnyOrder(young.id(), other.id());
-    assertThat(node.backups().check(other.id(), Progress.NONE).stack()).isEqualTo("second");
-    assertThat(node.backups().check(young.id(), Progress.NONE).data()).hasSize(3);
+    assertThat(backups.check(other.id(), Progress.NONE).stack()).isEqualTo("second");
+    assertThat(backups.check(young.id(), Progress.NONE).data()).hasSize(2);
     node.stacks().remove("second", false, Progress.NONE);
+    Files.delete(data("small").resolve("photo"));
   }
 
   @Test
-  void isCarriedElsewhereAsAnArchive() throws Exception {
-    SavedStack saved = save("small");
-    Path elsewhere = Files.createDirectories(temp.resolve("elsewhere"));
-    try (OutputStream out = Files.newOutputStream(elsewhere.resolve(saved.id() + ".zip"))) {
-      node.backups().export(saved.id(), out, Progress.NONE);
-    }
-    ByteArrayOutputStream plain = new ByteArrayOutputStream();
-    node.backups().writePlain(saved.id(), plain);
-    ByteArrayOutputStream again = new ByteArrayOutputStream();
-    node.backups().writePlain(saved.id(), again);
-    ByteArrayOutputStream zip = new ByteArrayOutputStream();
-    node.backups().export(saved.id(), zip, Progress.NONE);
-    assertThat(elsewhere.resolve(saved.id() + ".zip"))
-        .as("a download can be resumed")
-        .hasBinaryContent(zip.toByteArray());
-    // What neighbours have already is not sent again.
-    assertThat(again.toByteArray()).isEqualTo(plain.toByteArray());
-    Path brought = Files.createDirectories(temp.resolve("brought"));
-    new PlainBackups(brought, new DiskFloor(1)).read(new ByteArrayInputStream(plain.toByteArray()));
-
-    for (Path folder : List.of(elsewhere, brought)) {
-      Backups there =
-          new Backups(
-              folder, node.engine(), node.stacks(), new DiskFloor(1), InstantSource.system());
-      there.restore(saved.id(), Optional.of("other"), false, "anna", Progress.NONE);
-      assertThat(node.content("other_data")).isEqualTo(node.content("small_data"));
-      node.stacks().remove("other", false, Progress.NONE);
-    }
-    assertThat(node.saved().resolve("repository/work")).isEmptyDirectory();
-  }
-
-  @Test
-  void bringsBackAnImageThatWasMadeHere() throws Exception {
+  void comesBackWithAnImageThatWasMadeHereAndIsCarriedElsewhereAsAnArchive() throws Exception {
     node.dockerd().docker("tag", "stand-in:1", "garden/tool:3");
-    StackFiles files = StackFiles.of("services: {app: {image: 'garden/tool:3'}}\n");
-    node.stacks().create("garden", files, "anna", Progress.NONE);
+    String compose = new String(files().content().get(StackFiles.COMPOSE), StandardCharsets.UTF_8);
+    node.stacks()
+        .create(
+            "garden",
+            StackFiles.of(compose.replace(StandIns.IMAGE, "garden/tool:3")),
+            "anna",
+            Progress.NONE);
     SavedStack saved = save("garden");
+    String content = node.content("garden_data");
     node.stacks().remove("garden", false, Progress.NONE);
     node.dockerd().docker("rmi", "garden/tool:3");
 
     restore(saved, "garden");
 
     assertThat(node.stacks().get("garden").up()).isTrue();
-    assertThat(node.backups().manifest(saved.id()).savedImages())
+    assertThat(backups.manifest(saved.id()).savedImages())
         .extracting(Manifest.Image::name)
         .containsExactly("garden/tool:3");
     node.stacks().remove("garden", false, Progress.NONE);
+    for (Path carried : List.of(exported(saved), brought(saved))) {
+      Backups there =
+          new Backups(carried, node.engine(), node.stacks(), new DiskFloor(1), SavingNode.CLOCK);
+      there.restore(saved.id(), Optional.of("other"), false, "anna", Progress.NONE);
+      assertThat(node.content("other_data")).isEqualTo(content);
+      node.stacks().remove("other", false, Progress.NONE);
+    }
+  }
+
+  /** Returns a folder with the archive that people download. */
+  private Path exported(SavedStack saved) throws IOException {
+    Path elsewhere = Files.createDirectories(temp.resolve("elsewhere"));
+    try (OutputStream out = Files.newOutputStream(elsewhere.resolve(saved.id() + ".zip"))) {
+      backups.export(saved.id(), out, Progress.NONE);
+    }
+    ByteArrayOutputStream zip = new ByteArrayOutputStream();
+    backups.export(saved.id(), zip, Progress.NONE);
+    assertThat(elsewhere.resolve(saved.id() + ".zip"))
+        .as("a download can be resumed")
+        .hasBinaryContent(zip.toByteArray());
+    return elsewhere;
+  }
+
+  /** Returns a folder with what neighbours get, of a backup that is deleted while it is read. */
+  private Path brought(SavedStack saved) throws IOException {
+    ByteArrayOutputStream plain = new ByteArrayOutputStream();
+    backups.writePlain(saved.id(), plain);
+    assertThat(folder.resolve("repository/work")).isEmptyDirectory();
+    ByteArrayOutputStream whole = new ByteArrayOutputStream();
+    OutputStream deleting =
+        new OutputStream() {
+          @Override
+          public void write(int one) {
+            if (whole.size() == 0) {
+              backups.delete(saved.id());
+            }
+            whole.write(one);
+          }
+        };
+
+    backups.writePlain(saved.id(), deleting);
+
+    assertThat(backups.list()).isEmpty();
+    assertThat(again(new DiskFloor(1)).list()).isEmpty();
+    // What neighbours have already is not sent again.
+    assertThat(whole.toByteArray()).isEqualTo(plain.toByteArray());
+    Path brought = Files.createDirectories(temp.resolve("brought"));
+    SavedStack back =
+        new PlainBackups(brought, new DiskFloor(1))
+            .read(new ByteArrayInputStream(whole.toByteArray()));
+    assertThat(back.id()).isEqualTo(saved.id());
+    return brought;
   }
 
   @Test
-  void isTriedBesideItsStack() {
-    SavedStack saved = save("small");
+  void isTriedBesideItsStack() throws Exception {
+    SavedStack saved = copyOfFirst();
 
-    assertThat(node.backups().tryOut(saved.id(), Progress.NONE)).isPositive();
+    assertThat(backups.tryOut(saved.id(), Progress.NONE)).isPositive();
 
     assertThat(node.stacks().keeps("cloudy-trial")).isFalse();
   }
 
   @Test
   void whatTheDiskSpoilsIsNeitherKeptNorMissedByTheNext() throws Exception {
-    run(temp, "rm -rf backups/repository");
+
     AtomicBoolean spoilt = new AtomicBoolean();
     Progress disk =
         (step, done, total) -> {
@@ -341,25 +348,26 @@ final class RepositoryIT {
           }
         };
 
-    assertThatThrownBy(() -> node.backups().create("small", "asked", disk))
+    assertThatThrownBy(() -> backups.create("small", "asked", disk))
         .isInstanceOfSatisfying(
             BackupException.class,
             e -> assertThat(e.reason()).isEqualTo(RefusedException.Code.DAMAGED));
-    assertThat(node.backups().list()).isEmpty();
+    assertThat(backups.list()).isEmpty();
     assertThat(node.stacks().get("small").up()).isTrue();
 
     SavedStack next = save("small");
 
-    assertThat(node.backups().integrity().report().damagedAt()).isPresent();
-    assertThat(node.backups().check(next.id(), Progress.NONE).data()).hasSize(3);
+    assertThat(backups.integrity().report().damagedAt()).isPresent();
+    assertThat(backups.check(next.id(), Progress.NONE).data()).hasSize(2);
   }
 
   @Test
   void aBackupForWhichThereIsNoRoomLeavesTheDiskAsItWas() throws Exception {
     Path disk = Files.createDirectories(temp.resolve("disk"));
-    run(disk, "mount -t tmpfs -o size=300m small .");
+    run(disk, "mount -t tmpfs -o size=130m small .");
     try {
       Keeping keeping = SavingNode.repository(temp);
+      EmptyRepository.lay(disk, keeping.key());
       Backups small =
           new Backups(
               disk,
@@ -367,10 +375,10 @@ final class RepositoryIT {
               node.engine(),
               node.stacks(),
               new DiskFloor(100 << 20),
-              InstantSource.system());
+              SavingNode.CLOCK);
       SavedStack saved = small.create("small", "asked", Progress.NONE);
       long free = Files.getFileStore(disk).getUsableSpace();
-      run(data("small"), "head -c 280M /dev/urandom >film");
+      run(data("small"), "head -c 110M /dev/urandom >film");
 
       assertThatThrownBy(() -> small.create("small", "asked", Progress.NONE))
           .isInstanceOfSatisfying(
@@ -382,7 +390,7 @@ final class RepositoryIT {
         assertThat(files).noneMatch(file -> file.toString().contains("-tmp-"));
       }
       assertThat(small.list()).containsExactly(saved);
-      assertThat(small.check(saved.id(), Progress.NONE).data()).hasSize(3);
+      assertThat(small.check(saved.id(), Progress.NONE).data()).hasSize(2);
       assertThat(node.stacks().get("small").up()).isTrue();
     } finally {
       run(data("small"), "rm -f film");
@@ -391,14 +399,15 @@ final class RepositoryIT {
   }
 
   /** Changes some bytes of each file of data, as a failing disk does. */
-  private static void spoil() {
-    Path packs = node.saved().resolve("repository/restic/data");
+  private void spoil() {
+    Path packs = folder.resolve("repository/restic/data");
     try (Stream<Path> files = Files.walk(packs)) {
       for (Path pack : files.filter(Files::isRegularFile).toList()) {
         Files.setPosixFilePermissions(pack, PosixFilePermissions.fromString("rw-r-----"));
         byte[] bytes = Files.readAllBytes(pack);
-        // What no backup needs any more may lie in the same file.
-        for (int at = 100; at < bytes.length; at += 5_000) {
+        // In every blob, which has 32 bytes at least. If the stack's own files were spared, the
+        // backup ahead of a restore would bring the lost data in again.
+        for (int at = 0; at < bytes.length; at += 32) {
           bytes[at] ^= 0x55;
         }
         Files.write(pack, bytes);
@@ -410,20 +419,19 @@ final class RepositoryIT {
 
   @Test
   void damageIsFoundAndChangesNothing() throws Exception {
-    SavedStack saved = save("small");
+    SavedStack saved = copyOfFirst();
     spoil();
     String before = node.content("small_data");
 
-    assertThatThrownBy(() -> node.backups().check(saved.id(), Progress.NONE))
+    assertThatThrownBy(() -> backups.check(saved.id(), Progress.NONE))
         .isInstanceOfSatisfying(
             BackupException.class,
             e -> assertThat(e.reason()).isEqualTo(RefusedException.Code.DAMAGED));
     assertThatThrownBy(
-            () -> node.backups().restore(saved.id(), Optional.empty(), true, "anna", Progress.NONE))
+            () -> backups.restore(saved.id(), Optional.empty(), true, "anna", Progress.NONE))
         .isInstanceOf(BackupException.class);
 
     assertThat(node.content("small_data")).isEqualTo(before);
-    run(temp, "rm -rf backups/repository");
   }
 
   @Test
@@ -435,15 +443,15 @@ final class RepositoryIT {
             "Could not save small: data/random is a device, which no backup brings back. Take it"
                 + " out of its data.");
 
-    assertThat(node.backups().list()).isEmpty();
+    assertThat(backups.list()).isEmpty();
     run(data("small"), "rm random");
   }
 
   @Test
   void resticOpensItByAQuickKeyAndByNoOtherPassword() throws Exception {
-    save("small");
+    copyOfFirst();
     Keeping keeping = SavingNode.repository(temp);
-    Path repository = node.saved().resolve("repository/restic");
+    Path repository = folder.resolve("repository/restic");
     Path wrong = Files.writeString(temp.resolve("wrong"), "another password");
 
     assertThat(repository.resolve("keys").toFile().listFiles())

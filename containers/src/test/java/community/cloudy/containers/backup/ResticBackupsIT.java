@@ -7,14 +7,13 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import community.cloudy.base.SafeFile;
 import community.cloudy.containers.Exec;
 import community.cloudy.containers.Progress;
+import community.cloudy.containers.backup.repository.Repository;
 import community.cloudy.containers.backup.repository.Restic;
-import community.cloudy.containers.stacks.StackFiles;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -39,17 +38,15 @@ final class ResticBackupsIT {
   static void copyElsewhere() throws Exception {
     node = SavingNode.withRepository(temp);
     keeping = SavingNode.repository(temp);
-    StackFiles files =
-        StackFiles.of(
-            """
-            services: {app: {image: "stand-in:1", volumes: ["data:/data"]}}
-            volumes: {data: {}}
-            """);
-    node.stacks().create("small", files, "anna", Progress.NONE);
-    content = node.content("small_data");
+    node.stacks()
+        .create("small", SavingNode.standIn("'data:/data'", "data: {}"), "anna", Progress.NONE);
     saved = node.backups().create("small", "asked", Progress.NONE);
-    elsewhere = temp.resolve("elsewhere");
-    String unused = restic(elsewhere, Optional.empty(), "init");
+    content = node.content("small_data");
+    // With a file of its own for the same password it has another master key, as a neighbour's has.
+    Path other = Files.createDirectory(temp.resolve("elsewhere"));
+    Files.copy(keeping.key(), SavingNode.repository(other).key());
+    new Repository(other, SavingNode.repository(other), SavingNode.CLOCK).make();
+    elsewhere = other.resolve("restic");
     Optional<String> copied =
         node.backups()
             .restic()
@@ -102,7 +99,7 @@ final class ResticBackupsIT {
   private static Backups backups(Path folder, Path key) {
     Keeping kept = new Keeping(Optional.of(Form.REPOSITORY), key, keeping.restic());
     return new Backups(
-        folder, kept, node.engine(), node.stacks(), new DiskFloor(1), InstantSource.system());
+        folder, kept, node.engine(), node.stacks(), new DiskFloor(1), SavingNode.CLOCK);
   }
 
   private static String cuts(Path folder) throws IOException {
@@ -128,6 +125,7 @@ final class ResticBackupsIT {
   @Test
   void whatTheDiskHasDamagedIsReplaced() throws Exception {
     Path disk = temp.resolve("bad-disk");
+    EmptyRepository.lay(disk, keeping.key());
     Backups backups = backups(disk, keeping.key());
     SavedStack first = backups.restic().take(saved.id(), (to, watch) -> back(to));
     try (Stream<Path> files = Files.walk(disk.resolve("repository/restic/data"))) {
@@ -228,6 +226,7 @@ final class ResticBackupsIT {
     Path sparse = Path.of(node.engine().info().root(), "volumes/small_data/_data/sparse");
     try {
       Exec.run("truncate", "-s", "60M", sparse.toString());
+      EmptyRepository.lay(disk.resolve("backups"), keeping.key());
       Backups backups = backups(disk.resolve("backups"), keeping.key());
       String id = backups.create("small", "asked", Progress.NONE).id();
 

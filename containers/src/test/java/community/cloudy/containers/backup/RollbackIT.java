@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import community.cloudy.containers.Dockerd;
 import community.cloudy.containers.Exec;
+import community.cloudy.containers.Noting;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.backup.repository.Restic;
 import community.cloudy.containers.data.Moved;
 import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.containers.policy.Grant;
-import community.cloudy.containers.stacks.Saving;
 import community.cloudy.containers.stacks.StackException;
 import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.Stacks;
@@ -21,7 +21,6 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -45,20 +44,11 @@ final class RollbackIT {
   private Path disk;
   private Path data;
   private final List<String> notes = new ArrayList<>();
-  private final Progress noting =
-      new Progress() {
-        @Override
-        public void report(String step, long done, long total) {}
-
-        @Override
-        public void note(String note) {
-          notes.add(note);
-        }
-      };
+  private final Progress noting = new Noting(notes);
 
   @BeforeAll
   static void start() throws Exception {
-    node = SavingNode.withRepository(temp);
+    node = SavingNode.start(temp, List.of(), SavingNode.laid(temp));
   }
 
   @AfterAll
@@ -73,10 +63,9 @@ final class RollbackIT {
     stack = "app" + ++count;
     // Folders in /tmp are expected to vanish.
     disk = Files.createTempDirectory(Path.of("/mnt"), stack);
-    Exec.run("mount", "-t", "tmpfs", "-o", "size=20m", stack, disk.toString());
+    Exec.run("mount", "-t", "tmpfs", "-o", "size=6m", stack, disk.toString());
     data = Files.createDirectory(disk.resolve("data"));
     node.stacks().grant(stack, new Grant(Grant.Kind.BIND, disk.toString()), "ana");
-    node.stacks().create(stack, app("true"), "ana", Progress.NONE);
   }
 
   @AfterEach
@@ -101,7 +90,7 @@ final class RollbackIT {
             restart: "no"
             working_dir: /data
             entrypoint: [sh, -ec, "trap 'exit 0' TERM; %s; touch /dev/shm/up; sleep 10000 & wait"]
-            healthcheck: {test: [CMD, test, -e, /dev/shm/up], interval: 1s, retries: 60}
+            healthcheck: {test: [CMD, test, -e, /dev/shm/up], interval: 3s, retries: 20}
             volumes: ["%s:/data", %s]
         """
             .formatted(Dockerd.BUSYBOX, script, folder, String.join(", ", mounts)));
@@ -122,8 +111,8 @@ final class RollbackIT {
             progress);
   }
 
-  private void change(String script) {
-    node.stacks().update(stack, app(script), Optional.empty(), "ana", Saving.NONE, Progress.NONE);
+  private void create(StackFiles files) {
+    node.stacks().create(stack, files, "ana", Progress.NONE);
   }
 
   private String save() {
@@ -162,7 +151,7 @@ final class RollbackIT {
             node.engine(),
             next,
             new DiskFloor(1),
-            InstantSource.system())
+            SavingNode.CLOCK)
         .sweep();
     next.restore();
     assertThat(node.engine().containers().list(Map.of(ComposeLabels.PROJECT, stack)))
@@ -171,19 +160,28 @@ final class RollbackIT {
   }
 
   @Test
-  void aRollbackOnAFullDiskPutsBackOnlyWhatDiffers() throws Exception {
+  void aRollbackOnAFullDiskPutsBackOnlyWhatDiffersAlsoWhereOnlyTheFailedVersionWrote()
+      throws Exception {
+    create(app("true"));
     shell(
-        "head -c 18M /dev/urandom >photo; echo 1 >version; mkdir old; touch old/file; setfacl -dm u:1234:rwx .");
+        "head -c 5400K /dev/urandom >photo; echo 1 >version; mkdir old; touch old/file; setfacl -dm u:1234:rwx .");
     List<String> before = content();
     String photo = shell("stat -c %i photo");
 
-    assertThatThrownBy(() -> update("echo 2 >version; mv old new; false", Progress.NONE))
-        .hasMessageContaining("Version 1 is back");
+    shell("mkdir ../more; echo mine >../more/letter");
+    StackFiles next =
+        app(
+            "echo 2 >version; mv old new; echo spoilt >/more/letter; false",
+            data,
+            "'" + disk + "/more:/more'");
+
+    assertThatThrownBy(() -> update(next, Progress.NONE)).hasMessageContaining("Version 1 is back");
 
     assertThat(content()).isEqualTo(before);
     assertThat(shell("stat -c %i photo")).isEqualTo(photo);
     assertThat(shell("getfacl -Rns version old")).as("inherited ACLs").isEmpty();
     assertThat(shell("getfacl -n .")).contains("default:user:1234:rwx");
+    assertThat(disk.resolve("more/letter")).hasContent("mine");
     node.backups()
         .writeFile(
             node.backups().rolledBack().get(0).id(), "new/file", OutputStream.nullOutputStream());
@@ -239,8 +237,9 @@ final class RollbackIT {
 
   @Test
   void aRestoreByDifferenceGivesExactlyWhatWasSaved() throws Exception {
+    create(app("true"));
     shell(
-        "head -c 12M /dev/urandom >photo; mkdir many in out; echo film >in/film; ln in/film out/; seq -f many/%g 3000 | xargs touch");
+        "head -c 3600K /dev/urandom >photo; mkdir many in out; echo film >in/film; ln in/film out/; seq -f many/%g 3000 | xargs touch");
     String photo = shell("stat -c %i photo");
     for (int seed = 0; seed < Integer.getInteger("restore.runs", 2); seed++) {
       Random random = new Random(seed);
@@ -264,7 +263,8 @@ final class RollbackIT {
 
   @Test
   void aRollbackOfASparseFileThatFillsTheDiskIsFinishedAfterACrash() throws Exception {
-    shell("head -c 17M /dev/urandom >database; truncate -s 40M database");
+    create(app("true"));
+    shell("head -c 5100K /dev/urandom >database; truncate -s 12M database");
     List<String> before = content();
 
     assertThatThrownBy(() -> update("cat /dev/zero >>database", crashing()))
@@ -277,7 +277,8 @@ final class RollbackIT {
 
   @Test
   void aRestoreOnAFullDiskIsUndoneAfterACrashAndItsBackupCannotBeDeleted() throws Exception {
-    shell("head -c 18M /dev/urandom >database");
+    create(app("true"));
+    shell("head -c 5400K /dev/urandom >database");
     String id = save();
     shell("echo row >>database");
     List<String> before = content();
@@ -292,9 +293,9 @@ final class RollbackIT {
 
   @Test
   void aFailedRestoreIsUndoneAlsoInFilesThatOnlyTheRestoredAppChanged() throws Exception {
-    change("if [ -e old ]; then echo spoilt >same; rm -r new-* .cloudy-restore; fi");
+    create(app("if [ -e old ]; then echo spoilt >same; rm -r new-* .cloudy-restore; fi"));
     node.stacks().down(stack, Progress.NONE);
-    shell("head -c 18M /dev/urandom >photo; echo same >same; touch old");
+    shell("head -c 5400K /dev/urandom >photo; echo same >same; touch old");
     String id = save();
     shell("rm old; echo row >new-row");
     List<String> before = content();
@@ -306,9 +307,10 @@ final class RollbackIT {
 
   @Test
   void aRestoreThatCannotFitDeletesNothing() throws Exception {
-    shell("head -c 12M /dev/urandom >database");
+    create(app("true"));
+    shell("head -c 3600K /dev/urandom >database");
     String id = save();
-    shell("truncate -s 1M database; head -c 12M /dev/zero >../other");
+    shell("truncate -s 300K database; head -c 3600K /dev/zero >../other");
     List<String> before = content();
 
     assertThatThrownBy(() -> restore(id, Progress.NONE)).hasMessageContaining("Make room");
@@ -318,6 +320,7 @@ final class RollbackIT {
 
   @Test
   void aFolderThatOthersWriteIsNotPutBackAndTheOldVersionMeetsNoNewerData() throws Exception {
+    create(app("true"));
     shell("echo 1 >version");
     node.dockerd().docker("create", "-v", disk + ":/all", Dockerd.BUSYBOX, "true");
 
@@ -332,15 +335,12 @@ final class RollbackIT {
 
   @Test
   void anUpdateThatAnArchiveCouldNotUndoIsRefusedBeforeItStarts() throws Exception {
-    shell("head -c 12M /dev/zero >database");
+    create(app("true"));
+    shell("head -c 3600K /dev/zero >database");
     Stacks stacks = node.stacksAnew(temp);
     Backups archives =
         new Backups(
-            temp.resolve("archives"),
-            node.engine(),
-            stacks,
-            new DiskFloor(1),
-            InstantSource.system());
+            temp.resolve("archives"), node.engine(), stacks, new DiskFloor(1), SavingNode.CLOCK);
 
     assertThatThrownBy(
             () ->
@@ -359,8 +359,9 @@ final class RollbackIT {
   @Test
   void theRestoreTestRunsOnTheSavedFolderAndLeavesTheLiveOneAlone() throws Exception {
     shell("echo row >database");
-    change("test -s database; echo pid >lock");
+    create(app("test -s database; echo pid >lock"));
     String good = save();
+    aCloneThatWorksOnTheOriginalsFolderSaysSo(good);
     shell("rm database lock");
 
     node.backups().tryOut(good, Progress.NONE);
@@ -373,32 +374,33 @@ final class RollbackIT {
         .isInstanceOf(StackException.class);
   }
 
-  @Test
-  void aFolderThatOnlyTheFailedVersionMountsIsPutBackToo() throws Exception {
-    shell("mkdir ../more; echo mine >../more/letter");
-    StackFiles next = app("echo spoilt >/more/letter; false", data, "'" + disk + "/more:/more'");
+  private void aCloneThatWorksOnTheOriginalsFolderSaysSo(String id) {
+    node.stacks().grant("clone", new Grant(Grant.Kind.BIND, disk.toString()), "ana");
 
-    assertThatThrownBy(() -> update(next, Progress.NONE)).hasMessageContaining("Version 1 is back");
+    node.backups().restore(id, Optional.of("clone"), false, false, List.of(), "ana", noting);
+    node.stacks().remove("clone", false, Progress.NONE);
 
-    assertThat(disk.resolve("more/letter")).hasContent("mine");
+    assertThat(notes).anyMatch(it -> it.contains("clone gets no copy of"));
+    assertThat(data.resolve("database")).hasContent("row");
   }
 
   @Test
-  void whatTheAppWroteIntoAnUploadedFileSurvivesAFailedUpdate() throws Exception {
-    String mount = "'./users:/users'";
-    node.stacks()
-        .update(
-            stack,
-            app("true", data, mount).with("users", "ana"),
-            Optional.empty(),
-            "ana",
-            Progress.NONE);
-    Path users =
-        Files.writeString(node.stacks().queries().home(stack).resolve("users"), "ana, pau");
+  void whatTheAppWritesIntoUploadedFilesAlsoAsItStopsSurvivesUpdatesWithItsOwner()
+      throws Exception {
+    String mounts = "'./log:/log', './users:/users'";
+    String logging = "trap 'printf %s >>/log; chown 1234 /log; exit 0' TERM";
+    create(app(logging.formatted("b"), data, mounts).with("log", "a").with("users", "ana"));
+    Path log = node.stacks().queries().home(stack).resolve("log");
 
-    assertThatThrownBy(() -> update(app("echo eva >/users; false", data, mount), Progress.NONE))
+    update(app(logging.formatted("c"), data, mounts), Progress.NONE);
+    assertThat(log).hasContent("ab");
+    assertThat(Files.getAttribute(log, "unix:uid")).isEqualTo(1234);
+
+    Path users = Files.writeString(log.resolveSibling("users"), "ana, pau");
+    // Version 3 is the one that ran, with what it wrote.
+    assertThatThrownBy(() -> update(app("echo eva >/users; false", data, mounts), Progress.NONE))
         .hasMessageContainingAll("is back", "kept as version 4");
-
+    assertThat(log).hasContent("abc");
     assertThat(users).hasContent("ana, pau");
     ByteArrayOutputStream rejected = new ByteArrayOutputStream();
     node.backups().writeFile(node.backups().rolledBack().get(0).id(), "users", rejected);
@@ -406,23 +408,8 @@ final class RollbackIT {
   }
 
   @Test
-  void whatTheAppWritesIntoAnUploadedFileAsItStopsSurvivesAnUpdateWithItsOwner() throws Exception {
-    String mount = "'./log:/log'";
-    String logging = "trap 'printf %s >>/log; chown 1234 /log; exit 0' TERM";
-    update(app(logging.formatted("b"), data, mount).with("log", "a"), Progress.NONE);
-    Path log = node.stacks().queries().home(stack).resolve("log");
-
-    update(app(logging.formatted("c"), data, mount), Progress.NONE);
-    assertThat(log).hasContent("ab");
-    assertThat(Files.getAttribute(log, "unix:uid")).isEqualTo(1234);
-
-    assertThatThrownBy(() -> update(app("false", data, mount), Progress.NONE))
-        .hasMessageContaining("is back");
-    assertThat(log).hasContent("abc");
-  }
-
-  @Test
   void aFolderThatIsGoneHoldsTheStackUntilAnUpdateSaysWhereItIs() throws Exception {
+    create(app("true"));
     shell("echo row >database");
     node.stacks().down(stack, Progress.NONE);
     Path moved = Files.move(data, disk.resolve("moved"));
@@ -446,12 +433,10 @@ final class RollbackIT {
     Path folder = Files.createDirectory(parent.resolve("data"));
     try {
       node.stacks().grant(stack, new Grant(Grant.Kind.BIND, parent.toString()), "ana");
-      String compose = node.stacks().queries().composeFile(stack);
-      update(
+      create(
           StackFiles.of(
-              new String(app("true", folder).content().get(compose), UTF_8)
-                  .replace("\"no\"", "always")),
-          Progress.NONE);
+              new String(app("true", folder).content().get(StackFiles.COMPOSE), UTF_8)
+                  .replace("\"no\"", "always")));
       Path moved = Files.move(folder, parent.resolve("moved"));
 
       node.dockerd().restart();
@@ -478,17 +463,6 @@ final class RollbackIT {
   }
 
   @Test
-  void aCloneThatWorksOnTheOriginalsFolderSaysSo() throws Exception {
-    shell("echo row >database");
-    node.stacks().grant("clone", new Grant(Grant.Kind.BIND, disk.toString()), "ana");
-    node.backups().restore(save(), Optional.of("clone"), false, false, List.of(), "ana", noting);
-    node.stacks().remove("clone", false, Progress.NONE);
-
-    assertThat(notes).anyMatch(it -> it.contains("clone gets no copy of"));
-    assertThat(data.resolve("database")).hasContent("row");
-  }
-
-  @Test
   void aFailedRestoreKeepsWhatAnAppWithItsOwnBackupCommandWroteLast() throws Exception {
     String hooks =
         """
@@ -497,13 +471,7 @@ final class RollbackIT {
          backup: {volumes: [], before: {service: app, command: ["true"]},
                   after: {service: app, command: [touch, /data/late]}}}
         """;
-    node.stacks()
-        .update(
-            stack,
-            app("test ! -e old").with("app.yaml", hooks),
-            Optional.empty(),
-            "ana",
-            Progress.NONE);
+    create(app("test ! -e old").with("app.yaml", hooks));
     shell("touch old database");
     String id = save();
     shell("rm old late");
@@ -515,18 +483,17 @@ final class RollbackIT {
 
   @Test
   void aFailbackFitsOnAFullDisk() throws Exception {
-    node.createIdle("album", "'pics:/pics'", "pics: {}");
-    node.stacks().move("album", disk, "ana", Progress.NONE);
-    data = Moved.folder(node.engine().volumes().inspect("album_pics")).orElseThrow();
-    shell("head -c 18M /dev/urandom >photo; echo theirs >index");
-    Parcel parcel = node.backups().parcel("album", "a password of the two nodes");
-    Parcel.Copy replica = parcel.pack("album", Progress.NONE);
+    node.createIdle(stack, "'pics:/pics'", "pics: {}");
+    node.stacks().move(stack, disk, "ana", Progress.NONE);
+    data = Moved.folder(node.engine().volumes().inspect(stack + "_pics")).orElseThrow();
+    shell("head -c 5400K /dev/urandom >photo; echo theirs >index");
+    Parcel parcel = node.backups().parcel(stack, "a password of the two nodes");
+    Parcel.Copy replica = parcel.pack(stack, Progress.NONE);
     String photo = shell("echo ours >index; stat -c %i photo");
 
-    parcel.start(replica, "album", Progress.NONE);
+    parcel.start(replica, stack, Progress.NONE);
 
     assertThat(data.resolve("index")).hasContent("theirs");
     assertThat(shell("stat -c %i photo")).isEqualTo(photo);
-    node.stacks().remove("album", false, Progress.NONE);
   }
 }

@@ -10,7 +10,6 @@ import community.cloudy.containers.backup.SavedEntry.Kind;
 import community.cloudy.containers.backup.SavedFiles.Asked;
 import community.cloudy.containers.backup.SavedFiles.Found;
 import community.cloudy.containers.backup.SavedFiles.Version;
-import community.cloudy.containers.stacks.StackFiles;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -18,12 +17,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 import org.junit.jupiter.api.AfterAll;
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Files are found and taken out of backups of both forms, whatever they are called. */
+/** Files are found, taken out and put back from backups of both forms, whatever they are called. */
 final class SavedFilesIT {
   private static final int MANY = 20_500;
 
@@ -40,13 +40,16 @@ final class SavedFilesIT {
   private static final Map<Form, Backups> BACKUPS = new TreeMap<>();
   private static final Map<Form, String> SAVED = new TreeMap<>();
 
+  /** The same with {@link #MANY} files more, through which each look has to read. */
+  private static final Map<Form, String> LARGE = new TreeMap<>();
+
   @BeforeAll
   static void start() throws Exception {
     node = SavingNode.withRepository(temp);
     node.stacks()
-        .create("photos", files("volumes: [\"data:/data\"]", "{data: {}}"), "a", Progress.NONE);
-    run(
-        "photos",
+        .create("photos", SavingNode.standIn("'data:/data'", "data: {}"), "a", Progress.NONE);
+    node.inVolume(
+        "photos_data",
         """
         mkdir -p '2026/the roof' 2026/empty many
         echo north >'2026/the roof/roof.jpg'; echo plan >2026/'Plànol de la "teulada" [1]*.txt'
@@ -54,16 +57,19 @@ final class SavedFilesIT {
         mkdir "$(printf 'vell\\340')"; echo old >"$(printf 'vell\\340')/roof.txt"
         ln -s 'the roof/roof.jpg' 2026/link; echo twice >2026/first; ln 2026/first 2026/second; mkfifo 2026/pipe
         touch -d '2026-03-04 05:06:07Z' '2026/the roof/roof.jpg'
-        seq -f 'many/IMG_%%05g.jpg' %d | xargs touch
-        """
-            .formatted(MANY));
+        touch many/IMG_00001.jpg
+        chown -hR 33:34 2026; chmod 2750 '2026/the roof'; chmod 640 2026/Pl*
+        """);
+    // Each backup would stop and start it.
+    node.stacks().down("photos", Progress.NONE);
     BACKUPS.put(Form.REPOSITORY, node.backups());
     Path archives = temp.resolve("archives");
     BACKUPS.put(
         Form.ARCHIVE,
-        new Backups(
-            archives, node.engine(), node.stacks(), new DiskFloor(1), InstantSource.system()));
+        new Backups(archives, node.engine(), node.stacks(), new DiskFloor(1), SavingNode.CLOCK));
     BACKUPS.forEach((form, backups) -> SAVED.put(form, save(backups, "photos").id()));
+    node.inVolume("photos_data", "seq -f 'many/IMG_%05g.jpg' " + MANY + " | xargs touch");
+    BACKUPS.forEach((form, backups) -> LARGE.put(form, save(backups, "photos").id()));
   }
 
   @AfterAll
@@ -73,21 +79,8 @@ final class SavedFilesIT {
     }
   }
 
-  private static StackFiles files(String mounts, String volumes) {
-    return StackFiles.of(
-        "services: {app: {image: \"stand-in:1\", %s}}\nvolumes: %s\n".formatted(mounts, volumes));
-  }
-
   private static SavedStack save(Backups backups, String stack) {
     return backups.create(stack, "asked", Progress.NONE);
-  }
-
-  private static void run(String stack, String script) throws Exception {
-    String data =
-        node.dockerd().docker("volume", "inspect", "-f", "{{.Mountpoint}}", stack + "_data");
-    Process done =
-        new ProcessBuilder("sh", "-euc", script).directory(new java.io.File(data)).start();
-    assertThat(done.waitFor()).isZero();
   }
 
   private static Found list(Form form, String path, String wanted) {
@@ -159,15 +152,13 @@ final class SavedFilesIT {
   @Test
   void aLargeFolderComesInPages() {
     for (Form form : Form.values()) {
-      Found first = list(form, "/many", "");
+      SavedFiles files = BACKUPS.get(form).files();
+      Found first = files.list(LARGE.get(form), new Asked("/many", "", "", 1000));
       assertThat(first.entries()).hasSize(1000);
       assertThat(first.more()).isTrue();
 
       Found last =
-          BACKUPS
-              .get(form)
-              .files()
-              .list(SAVED.get(form), new Asked("/many", "", "/data/many/IMG_20490.jpg", 1000));
+          files.list(LARGE.get(form), new Asked("/many", "", "/data/many/IMG_20490.jpg", 1000));
 
       assertThat(names(last)).hasSize(10).startsWith("IMG_20491.jpg").endsWith("IMG_20500.jpg");
       assertThat(last.more()).isFalse();
@@ -204,9 +195,68 @@ final class SavedFilesIT {
                   BACKUPS
                       .get(form)
                       .files()
-                      .writeFolder(SAVED.get(form), "/many", OutputStream.nullOutputStream()))
+                      .writeFolder(LARGE.get(form), "/many", OutputStream.nullOutputStream()))
           .hasMessageContaining("more than 20000 files");
     }
+  }
+
+  private static String live(String script) throws Exception {
+    return node.inVolume("photos_data", script);
+  }
+
+  private static String putBack(Form form, String path) {
+    return BACKUPS.get(form).putBack(SAVED.get(form), path, Progress.NONE).now();
+  }
+
+  @Test
+  void aFileIsPutBackAloneWithItsFolderAndAFolderWhole() throws Exception {
+    String stat = "stat -c '%n %f %u %g %Y'";
+    String all = "; find . -exec " + stat + " {} + | sort; cat caf* Pl* */*.jpg; readlink link";
+    String whole = live("cd 2026" + all);
+    String plan = live(stat + " 2026 2026/Pl*");
+    String path = "/data/2026/Plànol de la \"teulada\" [1]*.txt";
+    for (Form form : Form.values()) {
+      live("rm -r 2026");
+
+      assertThat(putBack(form, path)).isEqualTo(path);
+
+      assertThat(live(stat + " 2026 2026/*")).isEqualTo(plan);
+    }
+
+    assertThat(putBack(Form.REPOSITORY, "2026")).isEqualTo("/data/2026-restored");
+    assertThat(live("cd 2026-restored" + all)).isEqualTo(whole);
+    assertThat(live(stat + " 2026 2026/*")).isEqualTo(plan);
+    assertThat(live("ls -Ab")).doesNotContain(".cloudy-restore");
+  }
+
+  @Test
+  void nothingIsReplacedOrPutBackThroughALink() throws Exception {
+    String folder = "/data/vell\uefe0/";
+    live("cd vell*; echo new >roof.txt; ln -s ../planted roof-restored.txt");
+
+    assertThat(putBack(Form.REPOSITORY, folder + "roof.txt"))
+        .isEqualTo(folder + "roof-restored-2.txt");
+    assertThat(live("cd vell*; cat roof.txt roof-restored-2.txt").lines())
+        .containsExactly("new", "old");
+
+    // There the helper container has a folder of the agent.
+    live("old=$(echo vell*); rm -r $old; ln -s /tmp $old");
+    assertThatThrownBy(() -> putBack(Form.REPOSITORY, folder + "roof.txt"))
+        .hasMessageContaining("a link or a file");
+    assertThat(node.stacks().work().resolve("roof.txt")).doesNotExist();
+    assertThat(live("ls -Ab")).doesNotContain("planted", ".cloudy-restore");
+  }
+
+  @Test
+  void nothingIsPutBackByAWrongPathOrDuringOtherWork() {
+    Map.of("/data", "a whole volume", "/data/../x", "Name a folder", "/none", "There is no file")
+        .forEach(
+            (path, reason) ->
+                assertThatThrownBy(() -> putBack(Form.ARCHIVE, path)).hasMessageContaining(reason));
+    Supplier<String> other =
+        () -> CompletableFuture.supplyAsync(() -> putBack(Form.ARCHIVE, "2026")).join();
+    assertThatThrownBy(() -> node.stacks().alone("photos", other))
+        .hasMessageContaining("Something is being done");
   }
 
   @Test
@@ -214,7 +264,7 @@ final class SavedFilesIT {
     node.stacks()
         .create(
             "two",
-            files("volumes: [\"notes:/data\", \"./more:/more\"]", "{notes: {}}"),
+            SavingNode.standIn("'notes:/data', './more:/more'", "notes: {}"),
             "a",
             Progress.NONE);
     for (Backups backups : BACKUPS.values()) {
@@ -234,10 +284,11 @@ final class SavedFilesIT {
   void otherVersionsOfAFileAreThoseThatDiffer() throws Exception {
     Backups backups = node.backups();
     node.stacks()
-        .create("plans", files("volumes: [\"data:/data\"]", "{data: {}}"), "a", Progress.NONE);
+        .create("plans", SavingNode.standIn("'data:/data'", "data: {}"), "a", Progress.NONE);
+    node.stacks().down("plans", Progress.NONE);
     List<String> ids = new ArrayList<>();
     for (String write : List.of("printf a >'plan [b]*'", ":", "printf bb >'plan [b]*'")) {
-      run("plans", write);
+      node.inVolume("plans_data", write);
       ids.add(save(backups, "plans").id());
     }
 

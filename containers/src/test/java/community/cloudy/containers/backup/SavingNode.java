@@ -16,58 +16,93 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicLong;
 
-/** An engine of its own and what stands on it, with stand-ins for images. */
+/** An engine and what stands on it, with stand-ins for images. */
 record SavingNode(Dockerd dockerd, Engine engine, Stacks stacks, Backups backups, Path saved)
     implements AutoCloseable {
+  private static final AtomicLong SECOND = new AtomicLong();
+
+  /** Never tells a second twice: backups are named by it, and a quick one takes less. */
+  static final InstantSource CLOCK =
+      () ->
+          Instant.ofEpochSecond(
+              SECOND.updateAndGet(last -> Math.max(last + 1, Instant.now().getEpochSecond())));
+
   /** Returns how a node keeps its backups in the repository. */
   static Keeping repository(Path folder) {
     Path restic = Path.of(System.getProperty("cloudy.restic", Keeping.RESTIC.toString()));
     return new Keeping(Optional.of(Form.REPOSITORY), folder.resolve("backups.key"), restic);
   }
 
-  /** Starts one that does so; leaves the tests out where something is missing. */
+  /**
+   * Starts one that does so, on the shared engine; leaves the tests out where something is missing.
+   */
   static SavingNode withRepository(Path folder) throws Exception {
+    Keeping keeping = laid(folder);
+    return on(Dockerd.shared(), folder, List.of(), keeping);
+  }
+
+  /** Lays an empty repository for a node in {@code folder}. */
+  static Keeping laid(Path folder) throws Exception {
     Dockerd.needed();
     assumeTrue(Files.isExecutable(Path.of("/usr/bin/docker-compose")), "needs docker-compose");
     Keeping keeping = repository(folder);
     assumeTrue(Files.isExecutable(keeping.restic()), "needs restic");
-    return start(folder, List.of(), keeping);
+    EmptyRepository.lay(folder.resolve("backups"), keeping.key());
+    return keeping;
+  }
+
+  /** Starts one that keeps archives, on the shared engine. */
+  static SavingNode withArchives(Path folder) throws Exception {
+    return on(Dockerd.shared(), folder, List.of(), Keeping.archives(folder));
   }
 
   static SavingNode start(Path folder, List<String> images) throws Exception {
     return start(folder, images, Keeping.archives(folder));
   }
 
+  /** Starts one with an engine of its own. */
   static SavingNode start(Path folder, List<String> images, Keeping keeping) throws Exception {
-    Dockerd dockerd = Dockerd.start(Files.createDirectories(folder.resolve("engine")));
+    return on(
+        Dockerd.start(Files.createDirectories(folder.resolve("engine"))), folder, images, keeping);
+  }
+
+  private static SavingNode on(Dockerd dockerd, Path folder, List<String> images, Keeping keeping)
+      throws Exception {
     StandIns.load(dockerd, Files.createDirectories(folder.resolve("image")), images);
-    InstantSource clock = InstantSource.system();
-    Engine engine = Engine.at(EngineConfig.of(dockerd.host()), clock, new Random(1));
+    Engine engine =
+        Engine.at(EngineConfig.of(dockerd.host()), InstantSource.system(), new Random(1));
     Stacks stacks = stacks(folder, dockerd, engine);
     Path saved = folder.resolve("backups");
-    Backups backups = new Backups(saved, keeping, engine, stacks, new DiskFloor(1), clock);
+    Backups backups = new Backups(saved, keeping, engine, stacks, new DiskFloor(1), CLOCK);
     return new SavingNode(dockerd, engine, stacks, backups, saved);
   }
 
   /** Returns owner, mode, size and hash of all that is in a volume. */
   String content(String volume) throws IOException, InterruptedException {
-    return dockerd.docker(
-        "run",
-        "--rm",
-        "--network=none",
-        "-v",
-        volume + ":/v",
-        "stand-in:1",
-        "sh",
-        "-c",
-        "cd /v; find . | sort | while read -r f; do stat -c '%n %f %u %g %h' \"$f\";"
-            + " test -f \"$f\" && sha256sum \"$f\"; done; readlink deep/out");
+    return inVolume(
+        volume,
+        "find . -exec stat -c '%n %f %u %g %h' {} + | sort;"
+            + " find . -type f -exec sha256sum {} + | sort; readlink deep/out");
+  }
+
+  /** Runs a script in the folder of a volume. */
+  String inVolume(String volume, String script) throws IOException, InterruptedException {
+    return Exec.run("env", "-C", engine.volumes().inspect(volume).path(), "sh", "-ec", script);
+  }
+
+  /** Returns a stack of the stand-in, which fills a volume at /data. A network would cost time. */
+  static StackFiles standIn(String mounts, String volumes) {
+    return StackFiles.of(
+        "services: {app: {image: '%s', network_mode: none, volumes: [%s]}}\nvolumes: {%s}\n"
+            .formatted(StandIns.IMAGE, mounts, volumes));
   }
 
   /** Creates a stack whose one service writes nothing. */

@@ -22,9 +22,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -33,7 +36,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class ShippedAppsPolicyIT {
   private static final Map<AppId, AppFolder> APPS = ShippedApps.all();
 
+  @TempDir static Path home;
+  private static Supplier<Optional<Compose>> compose;
   @TempDir Path temp;
+
+  @BeforeAll
+  static void findCompose() {
+    compose = Compose.finder(home.resolve("no.sock"), home);
+  }
 
   static Set<AppId> ids() {
     return APPS.keySet();
@@ -60,7 +70,7 @@ final class ShippedAppsPolicyIT {
   @MethodSource("ids")
   void isAllowed(AppId id) {
     assumeTrue(Files.isExecutable(Path.of("/usr/bin/docker-compose")), "needs docker-compose");
-    Path socket = temp.resolve("no.sock");
+    Path socket = home.resolve("no.sock");
     InstantSource clock = InstantSource.system();
     try (Engine engine = Engine.at(EngineConfig.of("unix://" + socket), clock, new Random(1))) {
       Stacks stacks =
@@ -68,7 +78,7 @@ final class ShippedAppsPolicyIT {
               temp.resolve("stacks"),
               engine,
               new Policy(Settings.of(Settings.LIMITS, "10.1.2.3", socket)),
-              Compose.finder(socket, temp),
+              compose,
               clock,
               Times.USUAL);
 

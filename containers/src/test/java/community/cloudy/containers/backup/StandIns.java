@@ -1,7 +1,6 @@
 package community.cloudy.containers.backup;
 
 import community.cloudy.containers.Dockerd;
-import community.cloudy.containers.Exec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +13,9 @@ import java.util.Map;
  * those name are there, they answer where health checks ask, and they fill their volumes once.
  */
 final class StandIns {
+  /** The registry has it by this name, so backups need not hold it; they do hold stand-in:1. */
+  static final String IMAGE = "127.0.0.1:5000/cloudy/stand-in:1";
+
   private static final Map<String, String> PROGRAMS =
       Map.of(
           "stand-in",
@@ -63,38 +65,32 @@ final class StandIns {
   /** Makes one image with all the programs and gives it each of {@code names}. */
   static void load(Dockerd dockerd, Path folder, List<String> names)
       throws IOException, InterruptedException {
+    if (dockerd.docker("images", "-q", IMAGE).isEmpty()) {
+      make(dockerd, folder);
+    }
+    dockerd.docker("tag", IMAGE, "stand-in:1");
+    for (String name : names) {
+      dockerd.docker("tag", IMAGE, name);
+    }
+  }
+
+  private static void make(Dockerd dockerd, Path folder) throws IOException, InterruptedException {
     Path bin = Files.createDirectories(folder.resolve("bin"));
     for (Map.Entry<String, String> program : PROGRAMS.entrySet()) {
-      Path file = bin.resolve(program.getKey());
-      Files.writeString(file, "#!/bin/sh\n" + program.getValue());
-      Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
+      script(bin.resolve(program.getKey()), program.getValue());
     }
+    script(folder.resolve("entrypoint.sh"), "exec stand-in\n");
+    script(folder.resolve("cron.sh"), "");
+    Path etc = Files.createDirectories(folder.resolve("etc"));
     Files.writeString(
-        folder.resolve("passwd"), "root:x:0:0::/:/bin/sh\nmosquitto:x:1883:1883::/:/bin/sh\n");
-    Files.writeString(folder.resolve("group"), "root:x:0:\nmosquitto:x:1883:\n");
-    Files.writeString(
-        folder.resolve("Dockerfile"),
-        """
-        FROM %s
-        RUN rm /bin/nc; echo exec stand-in >/entrypoint.sh; touch /cron.sh; chmod +x /*.sh
-        COPY bin/ /bin/
-        COPY passwd group /etc/
-        CMD ["stand-in"]
-        """
-            .formatted(Dockerd.BUSYBOX));
-    Exec.run(
-        "env",
-        "DOCKER_BUILDKIT=0",
-        "/usr/bin/docker",
-        "-H",
-        dockerd.host(),
-        "build",
-        "-q",
-        "-t",
-        "stand-in:1",
-        folder.toString());
-    for (String name : names) {
-      dockerd.docker("tag", "stand-in:1", name);
-    }
+        etc.resolve("passwd"), "root:x:0:0::/:/bin/sh\nmosquitto:x:1883:1883::/:/bin/sh\n");
+    Files.writeString(etc.resolve("group"), "root:x:0:\nmosquitto:x:1883:\n");
+    dockerd.importOverBusybox(folder, "stand-in", IMAGE);
+    dockerd.docker("push", "-q", IMAGE);
+  }
+
+  private static void script(Path file, String text) throws IOException {
+    Files.writeString(file, "#!/bin/sh\n" + text);
+    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
   }
 }

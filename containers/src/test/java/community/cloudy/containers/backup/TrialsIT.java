@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,7 +33,7 @@ final class TrialsIT {
   static void start() throws Exception {
     Dockerd.needed();
     assumeTrue(Files.isExecutable(Path.of("/usr/bin/docker-compose")), "needs docker-compose");
-    node = SavingNode.start(temp, List.of());
+    node = SavingNode.withArchives(temp);
   }
 
   @AfterAll
@@ -42,6 +43,12 @@ final class TrialsIT {
     }
   }
 
+  /** Their health checks would go on. */
+  @AfterEach
+  void removeStacks() {
+    node.stacks().names().forEach(name -> node.stacks().remove(name, false, Progress.NONE));
+  }
+
   /** Makes a stack that is well while a check succeeds, and returns its backup. */
   private static Path saved(String stack, String check) {
     StackFiles files =
@@ -49,12 +56,12 @@ final class TrialsIT {
             """
             services:
               app:
-                image: stand-in:1
-                healthcheck: {test: [CMD-SHELL, "%s"], interval: 1s, retries: 3}
+                image: %s
+                healthcheck: {test: [CMD-SHELL, "%s"], interval: 2s, retries: 3}
                 volumes: ["data:/data"]
             volumes: {data: {}}
             """
-                .formatted(check));
+                .formatted(StandIns.IMAGE, check));
     node.stacks().create(stack, files, "anna", Progress.NONE);
     SavedStack saved = node.backups().create(stack, "asked", Progress.NONE);
     return node.saved().resolve(saved.id() + ".zip");
@@ -139,7 +146,6 @@ final class TrialsIT {
     assertThat(node.stacks().get("taken").up()).isTrue();
     SavedStack next = node.backups().create("taken", "asked", Progress.NONE);
     assertThat(node.backups().manifest(next.id()).tenant()).contains("");
-    node.stacks().remove("taken", false, Progress.NONE);
   }
 
   @Test

@@ -38,7 +38,7 @@ final class CarrierIT {
     new Random(1).nextBytes(known);
     Files.write(from.resolve("known"), known);
     Path pipes = Files.createDirectory(folder.resolve("pipes"));
-    try (Dockerd dockerd = Dockerd.start(Files.createDirectory(folder.resolve("engine")));
+    try (Dockerd dockerd = Dockerd.shared();
         Engine engine =
             Engine.at(EngineConfig.of(dockerd.host()), InstantSource.system(), new Random(1));
         Carrier carrier = Carrier.at(engine, List.of(place(from), place(to)), pipes)) {

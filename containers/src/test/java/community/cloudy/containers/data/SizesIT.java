@@ -7,7 +7,6 @@ import community.cloudy.containers.Dockerd;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.engine.EngineConfig;
 import community.cloudy.containers.engine.Volume;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -18,18 +17,17 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Counting is in nobody's way, and leaves nothing behind. */
 final class SizesIT {
-  @TempDir static Path folder;
+
   private static Dockerd dockerd;
   private static Engine engine;
 
   @BeforeAll
   static void start() throws Exception {
     Dockerd.needed();
-    dockerd = Dockerd.start(folder);
+    dockerd = Dockerd.shared();
     engine = Engine.at(EngineConfig.of(dockerd.host()), InstantSource.system(), new Random(1));
   }
 

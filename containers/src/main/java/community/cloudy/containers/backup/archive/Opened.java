@@ -46,6 +46,11 @@ public interface Opened extends AutoCloseable {
     return data(place);
   }
 
+  /** Returns what brings at least one path of a place, and the folders on its way. */
+  default Data part(Manifest.Data place, String path) {
+    return data(place);
+  }
+
   /** Returns what a carrier needs for that. */
   Tools tools();
 

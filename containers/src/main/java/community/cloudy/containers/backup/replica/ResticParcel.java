@@ -125,9 +125,7 @@ public final class ResticParcel implements Parcel {
     Optional<App> app =
         App.among(files.content())
             .filter(it -> Backups.saved(places, Optional.of(it)).equals(places));
-    Content what =
-        new Content(
-            stack, Manifest.REPLICA, stacks.queries().composeFile(stack), files, places, false);
+    Content what = Content.of(stacks, stack, Manifest.REPLICA, files, places, false);
     Progress watched = backups.watched(progress);
     watched.report(Message.of("step-copy", stack), 0, Progress.UNKNOWN);
     AtomicReference<Changes> then = new AtomicReference<>(Changes.NONE);

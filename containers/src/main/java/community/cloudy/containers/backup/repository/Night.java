@@ -10,6 +10,7 @@ import community.cloudy.containers.backup.SavedEntry;
 import community.cloudy.containers.backup.SavedStack;
 import community.cloudy.containers.backup.Shelf;
 import community.cloudy.containers.backup.archive.Opened;
+import community.cloudy.containers.backup.archive.RawName;
 import community.cloudy.containers.backup.archive.Spot;
 import community.cloudy.containers.data.Script;
 import community.cloudy.containers.data.Tools;
@@ -228,6 +229,18 @@ public final class Night implements Opened {
 
   /** Returns what brings the data of a place from {@code excerpt}, a snapshot with some of them. */
   Data data(String excerpt, Manifest.Data place, Optional<List<String>> damaged) {
+    return data(excerpt, place, "", damaged);
+  }
+
+  @Override
+  public Data part(Manifest.Data place, String path) {
+    // Restic takes a pattern, and Docker only UTF-8.
+    String pattern = RawName.known(path).replaceAll("[\\\\*\\[\\]\\ufffd]", "?");
+    return data(source, place, "/" + pattern, Optional.empty());
+  }
+
+  private Data data(
+      String excerpt, Manifest.Data place, String below, Optional<List<String>> damaged) {
     String path = place(manifest.stack(), place.volume());
     String holes = beside(manifest.stack()) + "/" + HOLES;
     return new Data(
@@ -242,7 +255,7 @@ public final class Night implements Opened {
                       "restore",
                       excerpt,
                       "--target=" + folder,
-                      "--include=" + path,
+                      "--include=" + path + below,
                       "--include=" + holes + "*");
           List<String> lost =
               new PartialRestore(repository, snapshot).run(carrier, restore, folder, path);

@@ -69,8 +69,9 @@ final class Passes implements AutoCloseable {
     carrier = Carrier.at(engine, places, all, pipes, repository.tools());
   }
 
-  /** Refuses devices, and notes what restic does not keep; comes before any pass. */
+  /** Counts files, refuses devices, and notes what restic does not keep; comes before any pass. */
   void prepare() throws IOException {
+    what.counting().in(carrier);
     if (!targets.isEmpty()) {
       String device =
           script(Script.BEFORE_BACKUP, mark, Night.beside(what.stack()) + "/" + Night.HOLES)

@@ -60,8 +60,10 @@ public record Storing(
     try (Passes passes = new Passes(repository, what, stage, engine, pipes, progress)) {
       passes.prepare();
       // Before a rollback the app is down already, and a first pass would only prolong that.
+      // But a pass that stores lost parts again ends as if it could not read those files.
       Optional<Snapshot> first =
           Manifest.ROLLED_BACK.contains(what.reason())
+                  && repository.scrub().damage().incomplete().isEmpty()
               ? Optional.empty()
               : Optional.of(passes.first());
       Snapshot made =

@@ -34,8 +34,8 @@ record OtherWriters(Engine engine, Stacks stacks, String stack) {
   }
 
   private static boolean overlap(Path one, Path other) {
-    Path first = Links.follow(one);
-    Path second = Links.follow(other);
+    Path first = Links.followIfSeen(one);
+    Path second = Links.followIfSeen(other);
     return first.startsWith(second) || second.startsWith(first);
   }
 

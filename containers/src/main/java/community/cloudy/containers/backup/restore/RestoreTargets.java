@@ -2,6 +2,7 @@ package community.cloudy.containers.backup.restore;
 
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
+import community.cloudy.containers.HostFiles;
 import community.cloudy.containers.Links;
 import community.cloudy.containers.backup.BackupException;
 import community.cloudy.containers.backup.Coverage;
@@ -147,7 +148,7 @@ final class RestoreTargets {
   }
 
   private boolean hasFiles(Path folder) throws IOException {
-    return !Files.notExists(folder)
+    return HostFiles.mayExist(folder)
         && HostWrites.hasFiles(engine, Place.folder("", folder.toString()));
   }
 
@@ -238,12 +239,7 @@ final class RestoreTargets {
         (path, size) -> {
           long sum = size + needed.getOrDefault(disk(path), 0L);
           needed.put(disk(path), sum);
-          // A tenant may use all of their own disk.
-          long room =
-              (stacks.tenancy().owner(stack).isPresent() && !path.equals(root)
-                      ? new DiskFloor(0)
-                      : floor)
-                  .room(path);
+          long room = room(floor, path, root);
           if (sum > room || sum < 0) {
             throw noSpace(manifest, path.toString(), sum, room);
           }
@@ -255,6 +251,22 @@ final class RestoreTargets {
         it ->
             add.accept(
                 it.folder().map(HostWrites::existing).orElse(root), it.data().part().size()));
+  }
+
+  /** Refuses unless the disk of one target has space for so many bytes. */
+  void checkSpace(Manifest manifest, DiskFloor floor, Target target, long bytes) {
+    Path root = Path.of(engine.info().root());
+    Path path = target.folder().map(HostWrites::existing).orElse(root);
+    long room = room(floor, path, root);
+    if (bytes > room) {
+      throw noSpace(manifest, path.toString(), bytes, room);
+    }
+  }
+
+  /** A tenant may use all of their own disk. */
+  private long room(DiskFloor floor, Path path, Path root) {
+    boolean isTheirs = stacks.tenancy().owner(stack).isPresent() && !path.equals(root);
+    return (isTheirs ? new DiskFloor(0) : floor).room(path);
   }
 
   private static Object disk(Path path) {

@@ -140,8 +140,8 @@ public final class Restoring {
     if (!stacks.keeps(stack)) {
       throw conflict(Message.of("restore-unmanaged"));
     }
-    String mine = stacks.queries().composeFile(stack);
-    StackFiles files = files().renamed(archive.manifest().composeFile(), mine);
+    StackFiles files =
+        stacks.queries().asRestored(stack, files(), archive.manifest().composeFile());
     try {
       restoreAccess();
       stacks.storage().prepareRestore(stack, files);

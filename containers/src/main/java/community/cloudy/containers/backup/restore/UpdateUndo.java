@@ -97,13 +97,8 @@ public final class UpdateUndo implements UpdateBackups {
     Stream.concat(replaced.stream(), listed(stack, files).stream())
         .forEach(place -> places.putIfAbsent(place.key(), place));
     Content what =
-        new Content(
-            stack,
-            reason,
-            stacks.queries().composeFile(stack),
-            files,
-            List.copyOf(places.values()),
-            stacks.get(stack).swarm());
+        Content.of(
+            stacks, stack, reason, files, List.copyOf(places.values()), stacks.get(stack).swarm());
     return backups.write(what, new Quiesce.Stop(false), progress).id();
   }
 

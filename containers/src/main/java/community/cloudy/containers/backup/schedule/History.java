@@ -72,6 +72,11 @@ public record History(List<Made> made, Optional<Instant> pinned) {
         : Optional.ofNullable(emptied().get(made.get(made.size() - 1).time())).map(Made::time);
   }
 
+  /** Tells whether one that was made at {@code time} or later holds next to nothing. */
+  public boolean isEmptiedSince(Instant time) {
+    return emptied().keySet().stream().anyMatch(it -> !it.isBefore(time));
+  }
+
   /** Returns all but the newest good one, which nothing may take the place of. */
   List<Made> dispensable() {
     Set<Instant> emptied = emptied().keySet();

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,14 +32,14 @@ public final class Saver {
   private final Backups backups;
   private final LongSupplier room;
   private final InstantSource clock;
-  private final ZoneId zone;
+  private final Supplier<ZoneId> zone;
 
   /**
    * Makes them in {@code backups}.
    *
    * @param room returns how many bytes may come to them
    */
-  public Saver(Backups backups, LongSupplier room, InstantSource clock, ZoneId zone) {
+  public Saver(Backups backups, LongSupplier room, InstantSource clock, Supplier<ZoneId> zone) {
     this.backups = backups;
     this.room = room;
     this.clock = clock;
@@ -59,7 +60,8 @@ public final class Saver {
       SavedStack saved = create(stack, yielding);
       History history = history(stack);
       // Others are people's own.
-      backups.thin(stack, SCHEDULED, made -> history.superfluous(made, schedule.retention(), zone));
+      backups.thin(
+          stack, SCHEDULED, made -> history.superfluous(made, schedule.retention(), zone.get()));
       return Optional.ofNullable(new History(history.made()).emptied().get(saved.made()))
           .map(good -> emptied(history, saved, good))
           .orElse("");

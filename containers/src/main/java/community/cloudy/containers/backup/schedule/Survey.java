@@ -9,6 +9,7 @@ import community.cloudy.containers.backup.Form;
 import community.cloudy.containers.backup.SavedStack;
 import community.cloudy.containers.backup.Shelf;
 import community.cloudy.containers.data.Census;
+import community.cloudy.containers.data.Counting;
 import community.cloudy.containers.data.HostWrites;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.engine.Engine;
@@ -19,7 +20,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /** Decides which places a backup holds, and compares their files with the {@link Baseline}. */
@@ -31,15 +32,23 @@ public record Survey(
    * Has {@code save} back up the right places while nobody else changes the stack, and notes them.
    */
   public SavedStack around(
-      String stack, String reason, StackFiles files, Function<List<Place>, SavedStack> save) {
+      String stack,
+      String reason,
+      StackFiles files,
+      BiFunction<List<Place>, Counting, SavedStack> save) {
     stacks.storage().requireVolumes(stack);
     if (!reason.equals(Backups.BEFORE_UPDATE)) {
       stacks.storage().layers().check(stack);
     }
-    Map<Place, Census> census = census(stack, files);
-    List<Place> places = List.copyOf(census.keySet());
-    coverage.vanished(stack).forEach(place -> census.put(place, NOTHING));
-    SavedStack saved = save.apply(places);
+    List<Place> wanted = wanted(stack, files);
+    Counting counting = new Counting(wanted);
+    List<Place> places =
+        wanted.stream().distinct().filter(it -> fits(stack, it, counting)).toList();
+    List<Place> vanished = coverage.vanished(stack);
+    SavedStack saved = save.apply(places, counting);
+    Map<Place, Census> census = counting.counted();
+    census.keySet().retainAll(places);
+    vanished.forEach(place -> census.put(place, NOTHING));
     Baseline.file(stacks, stack).changeIfIntact(it -> it.after(saved.made(), reason, census));
     coverage.saved(stack, shelf.manifest(saved.id()));
     return saved;
@@ -54,7 +63,10 @@ public record Survey(
 
   /** Returns about how many bytes a stack's data have grown since its last good backup. */
   long growth(String stack) {
-    return Baseline.bytes(census(stack, stacks.files(stack)).values())
+    Counting counting = new Counting(wanted(stack, stacks.files(stack)));
+    Map<Place, Census> census = census(stack, counting);
+    census.keySet().removeIf(it -> !fits(stack, it, counting));
+    return Baseline.bytes(census.values())
         - Baseline.bytes(Baseline.file(stacks, stack).get().places().values());
   }
 
@@ -67,23 +79,25 @@ public record Survey(
    * A shared place that was never saved and does not fit is left out: a film library must not keep
    * the app's database from being saved.
    */
-  private Map<Place, Census> census(String stack, StackFiles files) {
-    Path target = HostWrites.existing(folder.toAbsolutePath());
+  private boolean fits(String stack, Place place, Counting counting) {
+    return !Coverage.isShared(place)
+        || wasSaved(stack, place)
+        || census(stack, counting).getOrDefault(place, NOTHING).bytes() <= floor.room(target());
+  }
+
+  private Path target() {
+    return HostWrites.existing(folder.toAbsolutePath());
+  }
+
+  private Map<Place, Census> census(String stack, Counting counting) {
     try {
-      Map<Place, Census> census = Census.of(engine, wanted(stack, files), stacks.work());
-      census
-          .entrySet()
-          .removeIf(
-              it ->
-                  Coverage.isShared(it.getKey())
-                      && it.getValue().bytes() > floor.room(target)
-                      && !wasSaved(stack, it.getKey()));
-      return census;
+      counting.finish(engine, stacks.work());
+      return counting.counted();
     } catch (IOException e) {
-      floor.check(Message.of("action-save", stack), target, 0);
+      floor.check(Message.of("action-save", stack), target(), 0);
       throw Shelf.failed(Message.of("action-save", stack), e);
     } catch (EngineException e) {
-      floor.check(Message.of("action-save", stack), target, 0);
+      floor.check(Message.of("action-save", stack), target(), 0);
       throw e;
     }
   }

@@ -47,6 +47,7 @@ final class ArchiveMemoryTest {
                 System.getProperty("java.home") + "/bin/java",
                 "-Xmx26m",
                 "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
                 "-cp",
                 System.getProperty("java.class.path"),
                 ArchiveMemoryTest.class.getName(),
