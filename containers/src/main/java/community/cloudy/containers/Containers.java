@@ -114,7 +114,7 @@ public final class Containers {
   /** Judges what the engine made. */
   public List<Refusal> judge(String id, Scope scope) {
     ContainerDetail made = engine.containers().inspect(id);
-    return policy.judge(made, volumes(made), scope);
+    return policy.judge(made, volumes(made), scope, engine::defaultRuntime);
   }
 
   private List<Volume> volumes(ContainerDetail made) {

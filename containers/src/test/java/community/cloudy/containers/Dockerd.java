@@ -4,8 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import community.cloudy.base.SafeFile;
 import community.cloudy.containers.stacks.Compose;
 import java.io.IOException;
+import java.net.UnixDomainSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -106,6 +111,30 @@ public final class Dockerd implements AutoCloseable {
     }
   }
 
+  /**
+   * Returns the one that the tests of this process use in turn, for they need no other: they
+   * neither end it nor its registry, nor look into its folder. To close it removes what they left,
+   * except for images named like {@link #BUSYBOX}.
+   */
+  public static synchronized Dockerd shared() throws Exception {
+    if (shared == null) {
+      needed();
+      shared = start(Files.createTempDirectory("engine"));
+      Runtime.getRuntime().addShutdownHook(new Thread(shared::discard));
+    }
+    return shared;
+  }
+
+  private void discard() {
+    try {
+      stop();
+      SafeFile.deleteTree(folder);
+    } catch (IOException | InterruptedException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  private static Dockerd shared;
   private static int count;
 
   private static synchronized int next() {
@@ -178,11 +207,12 @@ public final class Dockerd implements AutoCloseable {
     return other.map(OtherDebian::enter).orElse(List.of());
   }
 
-  private boolean answers() throws InterruptedException {
+  private boolean answers() {
     assertThat(engine.isAlive()).as("dockerd runs").isTrue();
-    try {
-      docker("version");
-      return true;
+    try (SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(socket()))) {
+      // It listens from its start, and answers once it is ready.
+      channel.write(StandardCharsets.US_ASCII.encode("GET /_ping HTTP/1.0\r\n\r\n"));
+      return channel.read(ByteBuffer.allocate(1024)) > 0;
     } catch (IOException e) {
       return false;
     }
@@ -240,10 +270,24 @@ public final class Dockerd implements AutoCloseable {
       }
     }
     Files.writeString(root.resolve("etc/passwd"), "root:x:0:0:root:/root:/bin/sh\n");
-    Path tar = folder.resolve("busybox.tar");
-    Exec.run("tar", "-C", root.toString(), "-cf", tar.toString(), ".");
-    docker(
-        "import", "--change=CMD [\"/bin/sh\"]", "--change=ENV PATH=/bin", tar.toString(), BUSYBOX);
+    importTree(root, "/bin/sh", BUSYBOX);
+  }
+
+  /** Makes an image of busybox with the files of a folder laid over it: cheaper than a build. */
+  public void importOverBusybox(Path files, String program, String image)
+      throws IOException, InterruptedException {
+    Path root = Files.createTempDirectory(folder, "image");
+    for (Path part : List.of(folder.resolve("busybox"), files)) {
+      Exec.run("cp", "-aT", "--remove-destination", part.toString(), root.toString());
+    }
+    importTree(root, program, image);
+  }
+
+  private void importTree(Path root, String program, String image)
+      throws IOException, InterruptedException {
+    String tar = root + ".tar";
+    Exec.run("tar", "-C", root.toString(), "-cf", tar, ".");
+    docker("import", "--change=CMD [\"" + program + "\"]", "--change=ENV PATH=/bin", tar, image);
   }
 
   /**
@@ -328,37 +372,58 @@ public final class Dockerd implements AutoCloseable {
     throw new IOException("no control group " + controller + " of " + container);
   }
 
-  /** Removes all containers and stops both programs. */
+  /** Removes all containers and stops both programs, unless it is {@link #shared}. */
   @Override
   public void close() throws IOException {
     try {
-      if (engine != null) {
-        stopEngine();
+      if (equals(shared)) {
+        empty();
+      } else {
+        stop();
       }
-      if (registry != null) {
-        end(registry);
-      }
-      unmount();
-      if (other.isPresent()) {
-        other.get().close();
-      }
-      Exec.run("ip", "netns", "del", namespace);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("interrupted while dockerd stops", e);
     }
   }
 
+  private void empty() throws IOException, InterruptedException {
+    forAll(docker("ps", "-aq").lines(), "rm", "-fv");
+    forAll(docker("volume", "ls", "-q").lines(), "volume", "rm");
+    Stream<String> images = docker("images", "--format={{.Repository}}:{{.Tag}}").lines();
+    forAll(
+        images.filter(it -> !it.startsWith("127.0.0.1:5000/cloudy/") && !it.contains("<none>")),
+        "rmi");
+    docker("system", "prune", "--force");
+  }
+
+  private void forAll(Stream<String> names, String... command)
+      throws IOException, InterruptedException {
+    String[] whole = Stream.concat(Stream.of(command), names).toArray(String[]::new);
+    if (whole.length > command.length) {
+      docker(whole);
+    }
+  }
+
+  private void stop() throws IOException, InterruptedException {
+    if (engine != null) {
+      stopEngine();
+    }
+    if (registry != null) {
+      end(registry);
+    }
+    unmount();
+    if (other.isPresent()) {
+      other.get().close();
+    }
+    Exec.run("ip", "netns", "del", namespace);
+  }
+
   private void stopEngine() throws IOException, InterruptedException {
     if (!engine.isAlive()) {
       startEngine();
     }
-    String ids = docker("ps", "-aq");
-    if (!ids.isEmpty()) {
-      List<String> command = new ArrayList<>(List.of("rm", "-fv"));
-      command.addAll(List.of(ids.split("\n", -1)));
-      docker(command.toArray(String[]::new));
-    }
+    forAll(docker("ps", "-aq").lines(), "rm", "-fv");
     engine.destroy();
     if (!engine.waitFor(60, TimeUnit.SECONDS)) {
       end(engine);

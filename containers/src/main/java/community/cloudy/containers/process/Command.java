@@ -1,5 +1,6 @@
 package community.cloudy.containers.process;
 
+import community.cloudy.base.Message;
 import community.cloudy.gossip.serf.DaemonThreads;
 import java.io.IOException;
 import java.io.InputStream;
@@ -74,6 +75,62 @@ public final class Command {
       Duration atMost,
       int limit)
       throws IOException {
+    return run(argv, environment, folder, input, new Patience(atMost, false), limit);
+  }
+
+  /**
+   * Runs {@code argv} for as long as it keeps printing; the rest is as above.
+   *
+   * @param silence after which it is killed
+   */
+  public static Result runWhilePrinting(
+      List<String> argv, Map<String, String> environment, Path folder, Duration silence, int limit)
+      throws IOException {
+    return run(argv, environment, folder, NOTHING, new Patience(silence, true), limit);
+  }
+
+  /** How long a program is waited for: in all, or since it last printed. */
+  private static final class Patience {
+    private final Duration most;
+    private final boolean isRenewed;
+    private volatile long since = System.nanoTime();
+
+    Patience(Duration most, boolean isRenewed) {
+      this.most = most;
+      this.isRenewed = isRenewed;
+    }
+
+    void printed() {
+      if (isRenewed) {
+        since = System.nanoTime();
+      }
+    }
+
+    private long leftMillis() {
+      return most.minusNanos(System.nanoTime() - since).toMillis();
+    }
+
+    void await(Process process) throws IOException, InterruptedException {
+      since = System.nanoTime();
+      while (!process.waitFor(leftMillis(), TimeUnit.MILLISECONDS)) {
+        if (leftMillis() <= 0) {
+          throw new IOException(
+              isRenewed
+                  ? Message.of("program-silent", most.toSeconds()).toString()
+                  : "it did not end within " + most.toSeconds() + " s");
+        }
+      }
+    }
+  }
+
+  private static Result run(
+      List<String> argv,
+      Map<String, String> environment,
+      Path folder,
+      Path input,
+      Patience patience,
+      int limit)
+      throws IOException {
     List<String> whole = new ArrayList<>(LEAD_AND_FOLLOW);
     whole.addAll(argv);
     ProcessBuilder builder = new ProcessBuilder(whole).directory(folder.toFile());
@@ -81,12 +138,10 @@ public final class Command {
     builder.environment().putAll(environment);
     builder.redirectInput(ProcessBuilder.Redirect.from(input.toFile()));
     Process process = builder.start();
-    CompletableFuture<Text> output = reading(process.getInputStream(), limit, "stdout");
-    CompletableFuture<Text> errors = reading(process.getErrorStream(), limit, "stderr");
+    CompletableFuture<Text> output = reading(process.getInputStream(), limit, patience, "stdout");
+    CompletableFuture<Text> errors = reading(process.getErrorStream(), limit, patience, "stderr");
     try {
-      if (!process.waitFor(atMost.toMillis(), TimeUnit.MILLISECONDS)) {
-        throw new IOException("it did not end within " + atMost.toSeconds() + " s");
-      }
+      patience.await(process);
       Text said = output.join();
       return new Result(process.exitValue(), said.end(), said.whole(), errors.join().end());
     } catch (InterruptedException e) {
@@ -118,13 +173,14 @@ public final class Command {
     process.destroyForcibly();
   }
 
-  private static CompletableFuture<Text> reading(InputStream in, int limit, String name) {
+  private static CompletableFuture<Text> reading(
+      InputStream in, int limit, Patience patience, String name) {
     CompletableFuture<Text> result = new CompletableFuture<>();
     DaemonThreads.start(
         "command-" + name,
         () -> {
           try (in) {
-            result.complete(end(in, limit));
+            result.complete(end(in, limit, patience));
           } catch (IOException | UncheckedIOException e) {
             result.complete(new Text("", false));
           }
@@ -135,12 +191,13 @@ public final class Command {
   /** The last bytes of a stream, and whether there were no others. */
   private record Text(String end, boolean whole) {}
 
-  private static Text end(InputStream in, int limit) throws IOException {
+  private static Text end(InputStream in, int limit, Patience patience) throws IOException {
     byte[] kept = new byte[2 * limit];
     int length = 0;
     int read;
     boolean whole = true;
     while ((read = in.read(kept, length, kept.length - length)) >= 0) {
+      patience.printed();
       length += read;
       if (length == kept.length) {
         System.arraycopy(kept, limit, kept, 0, limit);

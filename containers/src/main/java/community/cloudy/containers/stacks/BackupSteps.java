@@ -8,6 +8,7 @@ import community.cloudy.containers.data.Tools;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.lifecycle.Action;
 import community.cloudy.containers.policy.Grant;
+import community.cloudy.containers.stacks.controller.StackController;
 import community.cloudy.containers.stacks.controller.StackControllers;
 import community.cloudy.containers.stacks.controller.StackQueue.Turn;
 import community.cloudy.containers.stacks.controller.Updates;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -149,6 +151,58 @@ public final class BackupSteps {
         places,
         tools,
         note -> controllers.of(name).exchange(note, progress));
+  }
+
+  /**
+   * Has {@code adding} add files to a place while the stack is stopped. What it has prepared there
+   * is removed and the stack resumed, also after a failure or a crash.
+   *
+   * @param first is run ahead of that, once nobody else may change the stack
+   * @throws StackException under any hold, and during another operation
+   */
+  public <T> T addTo(
+      String name,
+      Supplier<Place> first,
+      Tools tools,
+      Progress progress,
+      Function<Exchanges, T> adding) {
+    StackController stack = controllers.of(name);
+    return stack.turn(
+        Turn.EXCLUSIVE,
+        () -> {
+          stack.requireStartable();
+          List<Place> places = List.of(first.get());
+          return stack.orRelease(
+              progress,
+              () -> {
+                stack.quiesce(new Quiesce.Stop(true), progress);
+                Exchanges exchanges = exchange(name, places, tools, progress);
+                T result;
+                try {
+                  result = adding.apply(exchanges);
+                } catch (RuntimeException e) {
+                  tidy(exchanges, e);
+                  throw e;
+                }
+                exchanges.confirm();
+                stack.release(true, progress);
+                return result;
+              });
+        });
+  }
+
+  /** Also after a cancelled job. If it fails, the controller tries again. */
+  private static void tidy(Exchanges exchanges, RuntimeException failure) {
+    boolean cancelled = Thread.interrupted();
+    try {
+      exchanges.undo();
+    } catch (RuntimeException e) {
+      failure.addSuppressed(e);
+    } finally {
+      if (cancelled) {
+        Thread.currentThread().interrupt();
+      }
+    }
   }
 
   /** Sets the backups that undo an update after a crash. */

@@ -108,18 +108,8 @@ public final class Compose {
    *
    * @param warnings hears what Compose warns of, such as a variable that is not set
    */
-  String config(Project project, Consumer<String> warnings) {
-    return config(project, List.of(), warnings);
-  }
-
-  /** Returns the same with {@code overrides} merged into the project's file, in their order. */
-  public String config(Project project, List<Path> overrides, Consumer<String> warnings) {
-    List<String> arguments = new ArrayList<>();
-    overrides.forEach(file -> arguments.addAll(List.of("-f", file.toString())));
-    arguments.add("config");
-    Command.Result result =
-        call(
-            Message.of("action-read"), project, QUICK, MAX_MODEL, arguments.toArray(String[]::new));
+  public String config(Project project, Consumer<String> warnings) {
+    Command.Result result = call(Message.of("action-read"), project, QUICK, MAX_MODEL, "config");
     if (!result.whole()) {
       throw failed(
           Message.of("action-read"),
@@ -153,9 +143,11 @@ public final class Compose {
     run(Message.of("action-create-new"), project, arguments.toArray(String[]::new));
   }
 
-  /** Starts what was made. */
-  public void start(Project project) {
-    run(Message.of("action-start"), project, "up", "-d", "--no-recreate", "--no-build");
+  /** Starts these services and those that they need; all if none is named. */
+  public void start(Project project, List<String> services) {
+    List<String> arguments = new ArrayList<>(List.of("up", "-d", "--no-recreate", "--no-build"));
+    arguments.addAll(services);
+    run(Message.of("action-start"), project, arguments.toArray(String[]::new));
   }
 
   public void restart(Project project) {

@@ -2,6 +2,7 @@ package community.cloudy.containers.stacks;
 
 import community.cloudy.base.SafeFile;
 import community.cloudy.containers.FileTrouble;
+import community.cloudy.containers.HostFiles;
 import community.cloudy.containers.Mounted;
 import community.cloudy.containers.stacks.store.Disks;
 import java.io.IOException;
@@ -37,12 +38,15 @@ public final class FolderDisk {
 
   /** Returns where the disk of the folder was mounted, if it is not there any more. */
   public synchronized Optional<Path> missing() {
+    if (HostFiles.isInHiddenHome(folder)) {
+      return Optional.empty();
+    }
     List<Mounted> mounted = Mounted.all();
     List<String> noted = noted();
     // What another machine noted, or for another folder, says nothing of this one.
     boolean counts =
         noted.size() == 3 && noted.subList(0, 2).equals(List.of(Disks.machine(), folder + ""));
-    if (counts && mounted.stream().noneMatch(it -> it.place().equals(Path.of(noted.get(2))))) {
+    if (counts && !Disks.isMounted(Path.of(noted.get(2)), mounted)) {
       return Optional.of(Path.of(noted.get(2)));
     }
     Optional<Path> disk = Disks.disk(Disks.real(folder), mounted);

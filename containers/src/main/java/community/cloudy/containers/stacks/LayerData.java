@@ -4,7 +4,6 @@ import community.cloudy.base.Message;
 import community.cloudy.base.Printable;
 import community.cloudy.base.RefusedException.Code;
 import community.cloudy.containers.data.WritableLayer;
-import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.containers.engine.Container;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.engine.EngineException;
@@ -104,7 +103,7 @@ public final class LayerData implements StackListener {
     Set<String> disposable = disposable(stack).read();
     Set<String> places = new TreeSet<>();
     for (Container container : new Projects(engine).containers(stack)) {
-      String service = container.labels().getOrDefault(ComposeLabels.SERVICE, "");
+      String service = container.service();
       if (!disposable.contains(service)) {
         new WritableLayer(engine, container.id(), store.work())
             .dataFolder()

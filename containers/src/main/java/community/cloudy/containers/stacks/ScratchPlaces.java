@@ -36,7 +36,7 @@ public record ScratchPlaces(List<String> sources) {
   public Optional<Path> copy(Path home, String source) {
     Path path = Path.of(source).normalize();
     // The policy resolves links, so backups have the real path.
-    for (Path spelling : List.of(path, path.isAbsolute() ? Links.follow(path) : path)) {
+    for (Path spelling : List.of(path, path.isAbsolute() ? Links.followIfSeen(path) : path)) {
       for (int i = 0; i < sources.size(); i++) {
         if (spelling.startsWith(sources.get(i))) {
           return Optional.of(

@@ -2,12 +2,15 @@ package community.cloudy.containers.stacks;
 
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException.Code;
+import community.cloudy.containers.compose.FormerFolders;
+import community.cloudy.containers.compose.ProjectFile;
 import community.cloudy.gossip.discovery.store.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -24,8 +27,7 @@ public record StackFiles(SortedMap<String, byte[]> content) {
   public static final String COMPOSE = "compose.yaml";
 
   /** The names that Compose looks for, in its order. */
-  public static final List<String> COMPOSE_FILES =
-      List.of(COMPOSE, "compose.yml", "docker-compose.yaml", "docker-compose.yml");
+  public static final List<String> COMPOSE_FILES = ProjectFile.USUAL;
 
   /** The file of variables. */
   public static final String ENV = ".env";
@@ -36,6 +38,8 @@ public record StackFiles(SortedMap<String, byte[]> content) {
   private static final Pattern PATH =
       Pattern.compile(
           "[A-Za-z0-9_.@+-][A-Za-z0-9_.@+ -]*(/[A-Za-z0-9_.@+-][A-Za-z0-9_.@+ -]*){0,7}");
+
+  public static final StackFiles NONE = new StackFiles(new TreeMap<>());
 
   /** Checks names and sizes. */
   public StackFiles {
@@ -56,6 +60,11 @@ public record StackFiles(SortedMap<String, byte[]> content) {
   /** Returns the files of a stack that is one Compose file. */
   public static StackFiles of(String compose) {
     return new StackFiles(new TreeMap<>(Map.of(COMPOSE, compose.getBytes(StandardCharsets.UTF_8))));
+  }
+
+  /** Returns one of them. */
+  public Optional<byte[]> read(String path) {
+    return Optional.ofNullable(content.get(path));
   }
 
   /** Returns these with one more, or another content of one. */
@@ -85,10 +94,16 @@ public record StackFiles(SortedMap<String, byte[]> content) {
     return new StackFiles(more);
   }
 
-  /** Returns a hash of all names and contents: the same exactly if all are the same. */
+  /**
+   * Returns a hash of all names and contents: the same exactly if all are the same. Where the
+   * folder has been does not count, for a replica gains that on its way.
+   */
   public String hash() {
     MessageDigest all = Sha256.begin();
     for (Map.Entry<String, byte[]> file : content.entrySet()) {
+      if (file.getKey().equals(FormerFolders.NAME)) {
+        continue;
+      }
       all.update(
           (file.getKey() + '\0' + file.getValue().length + '\0').getBytes(StandardCharsets.UTF_8));
       all.update(file.getValue());

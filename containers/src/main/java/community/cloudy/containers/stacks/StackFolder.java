@@ -4,6 +4,8 @@ import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException.Code;
 import community.cloudy.base.SafeFile;
 import community.cloudy.containers.FileTrouble;
+import community.cloudy.containers.HostFiles;
+import community.cloudy.containers.PathTrouble;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SeekableByteChannel;
@@ -60,10 +62,11 @@ public final class StackFolder {
           folder.newByteChannel(name, Set.of(StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS))) {
         return Optional.of(content(in));
       }
-    } catch (NoSuchFileException e) {
-      return Optional.empty();
     } catch (IOException e) {
-      throw failed(Message.of("action-read"), file, e);
+      if (e instanceof NoSuchFileException && !HostFiles.isInHiddenHome(path)) {
+        return Optional.empty();
+      }
+      throw failed(Message.of("action-read"), file, unread(file, e), e);
     } finally {
       close(open);
     }
@@ -135,13 +138,31 @@ public final class StackFolder {
         boolean closed =
             !Files.getPosixFilePermissions(path).contains(PosixFilePermission.OTHERS_EXECUTE);
         FileModes.createFolders(target.resolveSibling(""));
-        if (write(target, file.getValue(), mode) && closed) {
+        if (isOthersCopy(target, file.getValue())) {
+          continue;
+        }
+        // Its former owner and its containers must still be able to read it.
+        boolean wasPublic = has(target, PosixFilePermission.OTHERS_READ);
+        if (write(target, file.getValue(), mode) && (closed || wasPublic)) {
           FileModes.set(target, mode);
         }
       } catch (IOException e) {
         throw failed(Message.of("action-write"), file.getKey(), e);
       }
     }
+  }
+
+  private static boolean has(Path file, PosixFilePermission right) throws IOException {
+    return Files.exists(file) && Files.getPosixFilePermissions(file).contains(right);
+  }
+
+  /** Writing such a file again would only take it from its owner. */
+  private static boolean isOthersCopy(Path file, byte[] content) throws IOException {
+    return Files.isRegularFile(file)
+        && Files.isReadable(file)
+        && Files.size(file) == content.length
+        && !Files.getOwner(file).getName().equals(System.getProperty("user.name"))
+        && Arrays.equals(content, Files.readAllBytes(file));
   }
 
   /**
@@ -190,10 +211,25 @@ public final class StackFolder {
     }
   }
 
+  /** Opening the folder for writing also lets the agent read its Compose and variable files. */
+  private Message unread(String file, IOException e) {
+    return PathTrouble.reading(path.resolve(file))
+        .filter(it -> it.fix().has("path-open-read-fix"))
+        .map(
+            it ->
+                PathTrouble.writing(path)
+                    .map(all -> new PathTrouble(it.cause(), all.fix()))
+                    .orElse(it))
+        .map(PathTrouble::message)
+        .orElseGet(() -> FileTrouble.message(e));
+  }
+
   private StackException failed(Message verb, String file, IOException e) {
+    return failed(verb, file, FileTrouble.message(e), e);
+  }
+
+  private StackException failed(Message verb, String file, Message why, IOException e) {
     return new StackException(
-        Code.STORAGE,
-        Message.of("part-stack-file-failed", verb, file, path, FileTrouble.message(e)),
-        e);
+        Code.STORAGE, Message.of("part-stack-file-failed", verb, file, path, why), e);
   }
 }

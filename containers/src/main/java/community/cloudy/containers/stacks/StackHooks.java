@@ -1,5 +1,6 @@
 package community.cloudy.containers.stacks;
 
+import community.cloudy.containers.compose.ProjectFile;
 import community.cloudy.containers.lifecycle.StackRecord;
 import community.cloudy.containers.stacks.store.Journal;
 import community.cloudy.containers.stacks.store.StackStore;
@@ -83,7 +84,12 @@ public final class StackHooks {
   public Map<String, byte[]> supplied(
       String name, Journal journal, Function<String, Optional<byte[]>> reader) {
     return supplier.apply(
-        new Target(name, journal.file(), reader, journal.ports(), journal.trial()));
+        new Target(
+            name,
+            ProjectFile.main(journal.file(), it -> reader.apply(it).isPresent()),
+            reader,
+            journal.ports(),
+            journal.trial()));
   }
 
   /** Returns the files that would be replaced if a stack with these files were applied now. */

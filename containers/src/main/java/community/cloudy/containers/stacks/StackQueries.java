@@ -6,6 +6,7 @@ import community.cloudy.containers.stacks.controller.AppliedStacks;
 import community.cloudy.containers.stacks.controller.Overview;
 import community.cloudy.containers.stacks.controller.StackControllers;
 import community.cloudy.containers.stacks.controller.Wishes;
+import community.cloudy.containers.stacks.model.ProjectLayout;
 import community.cloudy.containers.stacks.store.Journal;
 import community.cloudy.containers.stacks.store.StackStore;
 import java.nio.file.Path;
@@ -60,7 +61,9 @@ public final class StackQueries {
 
   /** Says what would become of something wanted; nothing is changed. Throws as the other does. */
   public Plan plan(String name, Wanted wanted) {
-    StackNames.check(name);
+    if (!stacks.keeps(name)) {
+      StackNames.checkNew(name);
+    }
     return stacks.alone(name, () -> wishes.plan(name, wanted));
   }
 
@@ -119,6 +122,19 @@ public final class StackQueries {
   /** Returns the name of a stack's Compose file in its folder. */
   public String composeFile(String name) {
     return stacks.managed(name).file();
+  }
+
+  /** Returns a backup's files, of which {@code main} is the main one, as they replace its own. */
+  public StackFiles asRestored(String name, StackFiles saved, String main) {
+    Journal journal = stacks.managed(name);
+    return ProjectLayout.ofRestore(
+        saved, main, ProjectLayout.main(journal, store.folder(name, journal)::read));
+  }
+
+  /** Returns the files in its folder that Compose would merge, and that it ignores undecided. */
+  public List<String> ignoredFiles(String name) {
+    Journal journal = stacks.managed(name);
+    return ProjectLayout.ignored(name, journal, store.folder(name, journal)::read);
   }
 
   /** Returns the names of the images that stacks need to come up, whether they are up or down. */

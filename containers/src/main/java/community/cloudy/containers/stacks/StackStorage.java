@@ -2,7 +2,9 @@ package community.cloudy.containers.stacks;
 
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException.Code;
+import community.cloudy.containers.HostFiles;
 import community.cloudy.containers.Mounted;
+import community.cloudy.containers.compose.ProjectFile;
 import community.cloudy.containers.data.HostData;
 import community.cloudy.containers.data.HostWrites;
 import community.cloudy.containers.data.Place;
@@ -224,7 +226,7 @@ public final class StackStorage {
     }
     Journal journal = store.journal(name);
     Optional<Path> folder = journal.adopted();
-    if (folder.isPresent() && Files.notExists(folder.get().resolve(journal.file()))) {
+    if (folder.isPresent() && HostFiles.isAbsent(folder.get().resolve(journal.file()))) {
       holds.requireDisks(name);
       HostWrites.createFolder(engine, folder.get());
       writeAdopted(name, files);
@@ -258,6 +260,23 @@ public final class StackStorage {
       } catch (IOException asRoot) {
         throw StackStore.failed(Message.of("action-write"), folder.path(), asRoot);
       }
+    }
+  }
+
+  /** Ends the merging of files in its folder, if a version that comes back merged none. */
+  public void dropProjectFile(String name, int version) {
+    Journal journal = store.journal(name);
+    Path file = store.folder(name, journal).path().resolve(ProjectFile.NAME);
+    if (!Files.exists(file)
+        || store.versions(name).files(version).read(ProjectFile.NAME).isPresent()) {
+      return;
+    }
+    try {
+      Files.delete(file);
+    } catch (IOException e) {
+      // In an adopted folder that is root's, a file can only be replaced.
+      String alone = ProjectFile.alone(journal.file()).text();
+      writeBack(name, StackFiles.NONE.with(ProjectFile.NAME, alone));
     }
   }
 

@@ -15,6 +15,7 @@ import community.cloudy.containers.policy.Exceptions;
 import community.cloudy.containers.policy.Grant;
 import community.cloudy.containers.policy.Policy;
 import community.cloudy.containers.policy.Refusal;
+import community.cloudy.containers.stacks.controller.AdoptedVersions.Adoptable;
 import community.cloudy.containers.stacks.controller.Allowances;
 import community.cloudy.containers.stacks.controller.AppliedStacks;
 import community.cloudy.containers.stacks.controller.Overview;
@@ -202,7 +203,7 @@ public final class Stacks {
 
   /** Makes a stack like the other, of all that is wanted. */
   public void create(String name, Wanted wanted, String by, Progress progress) {
-    StackNames.check(name);
+    StackNames.checkNew(name);
     controllers.inTurn(
         name,
         Turn.CHANGE,
@@ -227,6 +228,7 @@ public final class Stacks {
     if (overview.get(name).isPresent()) {
       throw new StackException(Code.EXISTS, Message.of("stack-exists", name));
     }
+    StackNames.checkApart(name, store.names());
   }
 
   /**
@@ -892,11 +894,19 @@ public final class Stacks {
    * @throws community.cloudy.containers.policy.PolicyException if the policy refuses its files
    */
   public void adopt(String name, String by) {
+    List<Message> unused = adopt(name, false, by);
+  }
+
+  /**
+   * Adopts in the same way, and returns what applying its files will change.
+   *
+   * @param anyway whether its files may give something else than what runs now
+   */
+  public List<Message> adopt(String name, boolean anyway, String by) {
     StackNames.check(name);
-    controllers.inTurn(
+    return alone(
         name,
-        Turn.EXCLUSIVE,
-        stack -> {
+        () -> {
           if (store.exists(name)) {
             throw new StackException(Code.EXISTS, Message.of("stack-kept-already", name));
           }
@@ -904,12 +914,16 @@ public final class Stacks {
           if (containers.isEmpty()) {
             throw unknown(name);
           }
+          StackNames.checkApart(name, store.names());
+          Projects.folder(containers)
+              .ifPresent(it -> new ProjectFolder(name, it).requireReadable());
           Adoption adoption = Adoption.of(name, containers, store.root());
-          Journal journal = updates.adopted().adoptable(name, adoption, containers);
-          storage.add(name, adoption.folder(), adoption.added());
-          store.write(name, journal);
+          Adoptable adoptable = updates.adopted().adoptable(name, adoption, anyway);
+          storage.add(name, adoption.folder(), adoptable.added());
+          store.write(name, adoptable.journal());
           updates.adopted().keepAdopted(name, by);
           log.info("stack adopted name={} by={}", name, by);
+          return adoptable.notes();
         });
   }
 

@@ -13,17 +13,32 @@ import java.util.Optional;
  * @param allow what an admin allows it in the same step
  * @param swarm whether the Swarm is to run it that this node manages; counts for a new one alone
  * @param upload the SHA-256 of what a new one's folder begins with, which {@link Uploads} has
+ * @param composeFiles those to merge, in order, as with {@code -f}; if empty, a new stack has those
+ *     that Compose would find, and another keeps its own
  */
 public record Wanted(
     StackFiles files,
     Map<String, String> variables,
     List<Grant> allow,
     boolean swarm,
-    Optional<String> upload) {
+    Optional<String> upload,
+    List<String> composeFiles) {
   /** Copies what could change. */
   public Wanted {
     variables = Map.copyOf(variables);
     allow = List.copyOf(allow);
+    composeFiles = List.copyOf(composeFiles);
+    composeFiles.forEach(StackFiles::checkPath);
+  }
+
+  /** Returns what is wanted without a choice of Compose files. */
+  public Wanted(
+      StackFiles files,
+      Map<String, String> variables,
+      List<Grant> allow,
+      boolean swarm,
+      Optional<String> upload) {
+    this(files, variables, allow, swarm, upload, List.of());
   }
 
   /** Returns what is wanted of a stack without an upload. */

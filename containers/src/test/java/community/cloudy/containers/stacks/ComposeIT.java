@@ -16,14 +16,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The real Compose as it comes, goes and speaks; no engine is needed for that. */
 class ComposeIT {
-  /** The engine's plugin as far as its client and the agent can tell; the work does the other. */
+  /** The engine's plugin as far as the agent can tell; the work does the other. */
   private static final String PLUGIN =
       """
       #!/bin/sh
-      case "$1 $2" in
-        docker-cli-plugin-metadata*) echo '{"SchemaVersion": "0.1.0", "Vendor": "test"}' ;;
-        "compose version") echo 'Docker Compose version v2.99.0' ;;
-        *) shift; WORK ;;
+      case "$1" in
+        version) echo 'Docker Compose version v2.99.0' ;;
+        *) WORK ;;
       esac
       """;
 

@@ -17,14 +17,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** An agent that is killed in the middle of an update leaves nothing half done. */
 final class CrashIT {
-  @TempDir static Path engineFolder;
+
   private static Dockerd dockerd;
 
-  @TempDir Path root;
+  @TempDir static Path root;
 
   @BeforeAll
   static void startEngine() throws Exception {
-    dockerd = Dockerd.start(engineFolder);
+    dockerd = Dockerd.shared();
+    try (StacksRig rig = new StacksRig(dockerd.socket(), root)) {
+      rig.stacks.create("s", StacksRig.sleeper("one", ""), "ana", Progress.NONE);
+    }
   }
 
   @AfterAll
@@ -44,16 +47,19 @@ final class CrashIT {
     "wait until it is well, true"
   })
   void anUpdateThatWasKilledIsEndedByTheNext(String step, boolean stays) throws Exception {
+    int before;
     try (StacksRig rig = new StacksRig(dockerd.socket(), root)) {
-      rig.stacks.create("s", StacksRig.sleeper("one", ""), "ana", Progress.NONE);
+      before = rig.stacks.get("s").applied();
     }
-    killAt(step, stays ? step : "none");
+    String mark = "after version " + before;
+
+    killAt(step, stays ? step : "none", mark);
 
     try (StacksRig rig = new StacksRig(dockerd.socket(), root)) {
       rig.stacks.restore();
 
       Stack stack = rig.stacks.get("s");
-      assertThat(stack.applied()).isEqualTo(2);
+      assertThat(stack.applied()).isEqualTo(before + 1);
       assertThat(stack.changed()).isFalse();
       assertThat(stack.problem()).isEmpty();
       List<String> ids = List.of(dockerd.docker("ps", "-aq").split("\n"));
@@ -61,23 +67,25 @@ final class CrashIT {
       assertThat(
               dockerd.docker(
                   "inspect", "-f", "{{.Config.Entrypoint}} {{.State.Running}}", ids.get(0)))
-          .contains("two")
+          .contains(mark)
           .endsWith("true");
-      rig.stacks.remove("s", false, Progress.NONE);
     }
   }
 
-  private void killAt(String step, String stay) throws Exception {
+  private void killAt(String step, String stay, String mark) throws Exception {
     Process process =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
                 "-Dcompose.home=" + System.getProperty("compose.home", root.toString()),
                 "-cp",
                 System.getProperty("java.class.path"),
                 InterruptedUpdate.class.getName(),
                 dockerd.socket().toString(),
                 root.toString(),
-                stay)
+                stay,
+                mark)
             .redirectError(ProcessBuilder.Redirect.INHERIT)
             .start();
     try (BufferedReader lines = process.inputReader()) {

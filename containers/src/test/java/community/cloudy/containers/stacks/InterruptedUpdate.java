@@ -11,13 +11,13 @@ import java.util.concurrent.locks.LockSupport;
 final class InterruptedUpdate {
   private InterruptedUpdate() {}
 
-  /** Takes the engine's socket, the folder of stacks and the step to stay at. */
+  /** Takes the engine's socket, the folder of stacks, the step to stay at and the new mark. */
   public static void main(String[] arguments) {
     String stay = arguments[2];
     StacksRig rig = new StacksRig(Path.of(arguments[0]), Path.of(arguments[1]));
     rig.stacks.update(
         "s",
-        StacksRig.sleeper("two", ""),
+        StacksRig.sleeper(arguments[3], ""),
         Optional.empty(),
         "ana",
         (step, done, total) -> {

@@ -26,7 +26,7 @@ final class MissingDiskIT {
     Dockerd.needed();
     Path disk = Files.createDirectories(temp.resolve("usb disk"));
     Path photos = disk.resolve("photos");
-    try (Dockerd dockerd = Dockerd.start(Files.createDirectories(temp.resolve("engine")));
+    try (Dockerd dockerd = Dockerd.shared();
         StacksRig rig = new StacksRig(dockerd.socket(), temp.resolve("stacks"))) {
       mount(disk);
       try {

@@ -8,6 +8,7 @@ import community.cloudy.containers.policy.PolicyException;
 import community.cloudy.containers.policy.Refusal;
 import community.cloudy.containers.stacks.model.Resolver;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -326,6 +327,28 @@ final class PolicyMatrixIT {
     assertThat(refusals("services: {a: {image: x, volumes: ['/path/to:/x', '/path/to/ssl:/y']}}"))
         .extracting(Refusal::key)
         .contains("services.a.volumes.0", "services.a.volumes.1");
+  }
+
+  @Test
+  void readsAnEnvFileHoweverItWasSaved() throws IOException {
+    Files.writeString(
+        compose.folder().resolve("site.env"),
+        "TOWN=Lleidà\r\nURL=${A}/x\r\n",
+        StandardCharsets.UTF_16);
+
+    String run =
+        judged("services: {a: {image: x, env_file: site.env}}", "services: {}", "A=h\n").text();
+
+    assertThat(run).contains("\"TOWN\": \"Lleidà\"", "\"URL\": \"h/x\"");
+  }
+
+  @Test
+  void givesComposesOwnReasonAndBlamesNoSoundKey() {
+    assertThatThrownBy(
+            () ->
+                refusals(
+                    "services: {a: {extends: b, depends_on: [none]}, b: {image: x, env_file: .env}}"))
+        .hasMessageContainingAll("Compose says", "none");
   }
 
   @Test

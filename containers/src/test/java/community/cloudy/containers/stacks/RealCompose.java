@@ -3,6 +3,8 @@ package community.cloudy.containers.stacks;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import community.cloudy.containers.Links;
+import community.cloudy.containers.compose.EnvHistory;
+import community.cloudy.containers.compose.ProjectFile;
 import community.cloudy.containers.policy.Exceptions;
 import community.cloudy.containers.policy.Policy;
 import community.cloudy.containers.policy.Scope;
@@ -69,14 +71,15 @@ final class RealCompose {
     StackFolder folder = new StackFolder(folder());
     folder.write(files(texts));
     Path staging = Files.createTempDirectory(root, "staging");
-    Path empty = root.resolve("empty.env");
-    Files.writeString(empty, "");
     Scope scope = new Scope("stack", Optional.of(folder()), exceptions, Set.of(), Links::follow);
     return new Resolver(compose, POLICY)
         .resolve(
             scope,
-            new Resolver.Written(StackFiles.COMPOSE, folder::read, Optional.empty()),
-            new StackFolder(staging),
-            empty);
+            new Resolver.Written(
+                ProjectFile.main(StackFiles.COMPOSE, texts::containsKey),
+                folder::read,
+                Optional.empty(),
+                EnvHistory.none()),
+            new StackFolder(staging));
   }
 }

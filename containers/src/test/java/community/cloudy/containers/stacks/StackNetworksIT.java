@@ -8,7 +8,6 @@ import community.cloudy.containers.Progress;
 import community.cloudy.containers.engine.SubnetPool;
 import community.cloudy.settings.Hosts;
 import community.cloudy.settings.Network;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +28,7 @@ final class StackNetworksIT {
   @BeforeAll
   static void start() throws Exception {
     Dockerd.needed();
-    dockerd = Dockerd.start(Files.createDirectories(temp.resolve("engine")));
+    dockerd = Dockerd.shared();
     rig = new StacksRig(dockerd.socket(), temp.resolve("stacks"));
   }
 

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import community.cloudy.containers.Dockerd;
 import community.cloudy.containers.Exec;
+import community.cloudy.containers.Noting;
 import community.cloudy.containers.Progress;
+import community.cloudy.containers.data.Place;
 import community.cloudy.containers.policy.Grant;
 import community.cloudy.containers.policy.PolicyException;
 import java.io.IOException;
@@ -14,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
@@ -25,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Stacks with the real engine and the real Compose. */
 final class StacksIT {
-  @TempDir static Path engineFolder;
+  @TempDir static Path elsewhere;
   private static Dockerd dockerd;
 
   @TempDir Path root;
@@ -33,7 +36,7 @@ final class StacksIT {
 
   @BeforeAll
   static void startEngine() throws Exception {
-    dockerd = Dockerd.start(engineFolder);
+    dockerd = Dockerd.shared();
   }
 
   @AfterAll
@@ -165,7 +168,7 @@ final class StacksIT {
   }
 
   @Test
-  void aFileEditedByHandIsSeenAndAppliedOnRequest() throws Exception {
+  void aFileEditedByHandIsSeenAppliedOnRequestAndNotOverwritten() throws Exception {
     rig.stacks.create("s", StacksRig.sleeper("one", ""), "ana", Progress.NONE);
     Path file = root.resolve("s/compose.yaml");
     Files.writeString(file, Files.readString(file).replace("one", "two"));
@@ -182,11 +185,6 @@ final class StacksIT {
 
     assertThat(arguments("s")).contains("one");
     assertThat(Files.readString(file)).contains("one");
-  }
-
-  @Test
-  void anEditMeanwhileIsNotOverwritten() throws Exception {
-    rig.stacks.create("s", StacksRig.sleeper("one", ""), "ana", Progress.NONE);
     String hash = rig.stacks.get("s").hash();
     Files.writeString(root.resolve("s/.env"), "A=1\n");
 
@@ -313,7 +311,7 @@ final class StacksIT {
 
   @Test
   void aStackOfOthersIsShownAndAdopted() throws Exception {
-    Path folder = Files.createDirectories(engineFolder.resolve("theirs"));
+    Path folder = Files.createDirectories(elsewhere.resolve("theirs"));
     Files.write(
         folder.resolve("docker-compose.yml"),
         StacksRig.sleeper("one", "").content().get("compose.yaml"));
@@ -337,10 +335,42 @@ final class StacksIT {
     assertThat(folder.resolve("docker-compose.yml")).exists();
   }
 
+  @Test
+  void anAdoptedServiceThatIsRenamedLeavesItsVolumesToTheStack() throws Exception {
+    Path folder = Files.createDirectories(elsewhere.resolve("old"));
+    String file =
+        """
+        services:
+          %1$s:
+            image: %2$s
+            command: [sleep, "1000"]
+            init: true
+            network_mode: none
+            volumes: [/db, "%1$s:/files"]
+        volumes: {%1$s: {}}
+        """;
+    Files.writeString(folder.resolve("compose.yaml"), file.formatted("db", Dockerd.BUSYBOX));
+    compose(folder, "up", "-d");
+    rig.stacks.adopt("old", "ana");
+    dockerd.docker("exec", container(rig.stacks.get("old"), "db"), "touch", "/db/row");
+    List<Place> volumes =
+        rig.stacks.data("old").own().stream().filter(it -> it.kind() == Place.Kind.VOLUME).toList();
+    List<String> notes = new ArrayList<>();
+    Progress noting = new Noting(notes);
+
+    StackFiles renamed = StackFiles.of(file.formatted("postgres", Dockerd.BUSYBOX));
+    rig.stacks.update("old", renamed, Optional.empty(), "ana", noting);
+    assertThat(volumes).hasSize(2).allMatch(it -> notes.toString().contains(it.source()));
+    assertThat(rig.stacks.data("old").own()).containsAll(volumes);
+
+    rig.stacks.rollback("old", 1, "ana", Progress.NONE);
+    assertThat(dockerd.docker("exec", container(rig.stacks.get("old"), "db"), "ls", "/db"))
+        .contains("row");
+  }
+
   private static void compose(Path folder, String... arguments) throws Exception {
     List<String> command =
-        new java.util.ArrayList<>(
-            List.of("env", "-C", folder.toString(), "DOCKER_HOST=" + dockerd.host()));
+        new ArrayList<>(List.of("env", "-C", folder.toString(), "DOCKER_HOST=" + dockerd.host()));
     command.add("docker-compose");
     command.addAll(List.of(arguments));
     Exec.run(command);

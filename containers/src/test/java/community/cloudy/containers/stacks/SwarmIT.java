@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import community.cloudy.containers.Dockerd;
+import community.cloudy.containers.Noting;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.SwarmRig;
 import community.cloudy.containers.activation.Activation;
@@ -119,11 +120,38 @@ final class SwarmIT {
         .strip();
   }
 
+  /** One stack goes through all of it: to start it on three engines costs most. */
   @Test
-  void servicesRunOnAllNodesAndDataStayHere() throws Exception {
+  void aStackRunsIsStoppedRemovedAndRestoredAndLosesANode() throws Exception {
+    servicesRunOnAllNodesAndDataStayHere();
+    String starts = starts();
+    Backups backups =
+        new Backups(
+            folder.resolve("saved"),
+            rig.engine,
+            rig.stacks,
+            new DiskFloor(1),
+            InstantSource.system());
+    SavedStack saved = backups.create("shop", "asked", Progress.NONE);
+    downLeavesNothingButData();
+    isRemovedOnceNobodyUsesItsNetworkAnyMore();
+
+    backups.restore(saved.id(), Optional.empty(), false, PORTS, "ana", Progress.NONE);
+
+    assertThat(service("web").state()).isEqualTo(ServiceState.State.OK);
+    assertThat(nodes(service("web"))).hasSize(3);
+    assertThat(starts()).startsWith(starts);
+    aNodeThatDoesNotAnswerIsNamed();
+  }
+
+  private void servicesRunOnAllNodesAndDataStayHere() throws Exception {
     List<String> notes = new ArrayList<>();
     assertThat(rig.stacks.queries().inSwarm()).isEmpty();
-    rig.stacks.create("shop", shared(SHOP), "ana", noting(notes));
+    rig.stacks.create(
+        "shop",
+        shared(SHOP + "networks: {default: {attachable: true}}\n"),
+        "ana",
+        new Noting(notes));
 
     assertThat(service("web").state()).isEqualTo(ServiceState.State.OK);
     assertThat(nodes(service("web"))).hasSize(3);
@@ -192,43 +220,10 @@ final class SwarmIT {
     return logs;
   }
 
-  private static Progress noting(List<String> notes) {
-    return new Progress() {
-      @Override
-      public void report(String step, long done, long total) {}
-
-      @Override
-      public void note(String sentence) {
-        notes.add(sentence);
-      }
-    };
-  }
-
   private static String starts() throws IOException, InterruptedException {
     return swarm
         .first()
         .docker("run", "--rm", "-v", "shop_data:/data", Dockerd.BUSYBOX, "cat", "/data/starts");
-  }
-
-  @Test
-  void aBackupBringsItBackToAllNodesWithItsData() throws Exception {
-    rig.stacks.create("shop", shared(SHOP), "ana", Progress.NONE);
-    Backups backups =
-        new Backups(
-            folder.resolve("saved"),
-            rig.engine,
-            rig.stacks,
-            new DiskFloor(1),
-            InstantSource.system());
-    String before = starts();
-    SavedStack saved = backups.create("shop", "asked", Progress.NONE);
-    rig.stacks.remove("shop", false, Progress.NONE);
-
-    backups.restore(saved.id(), Optional.empty(), false, PORTS, "ana", Progress.NONE);
-
-    assertThat(service("web").state()).isEqualTo(ServiceState.State.OK);
-    assertThat(nodes(service("web"))).hasSize(3);
-    assertThat(starts()).startsWith(before);
   }
 
   @Test
@@ -247,9 +242,8 @@ final class SwarmIT {
     assertThat(page(1)).isEqualTo("good day");
   }
 
-  @Test
-  void aNodeThatDoesNotAnswerIsNamed() throws Exception {
-    rig.stacks.create("shop", shared(SHOP), "ana", Progress.NONE);
+  private void aNodeThatDoesNotAnswerIsNamed() throws Exception {
+
     try {
       swarm.killLast();
       await()
@@ -268,9 +262,8 @@ final class SwarmIT {
         .until(() -> service("web").state() == ServiceState.State.OK);
   }
 
-  @Test
-  void downAndRemoveLeaveNothingButData() throws Exception {
-    rig.stacks.create("shop", shared(SHOP), "ana", Progress.NONE);
+  private void downLeavesNothingButData() throws Exception {
+
     rig.stacks.down("shop", Progress.NONE);
     assertThat(swarm.first().docker("service", "ls", "-q")).isEmpty();
     assertThat(swarm.first().docker("volume", "ls", "-q")).contains("shop_data");
@@ -279,22 +272,18 @@ final class SwarmIT {
     assertThat(service("web").containers())
         .hasSize(3)
         .allMatch(container -> container.state() == ContainerState.RUNNING);
-
-    rig.stacks.remove("shop", false, Progress.NONE);
-    assertThat(swarm.first().docker("volume", "ls", "-q")).doesNotContain("shop_data");
-    assertThat(rig.stacks.list()).isEmpty();
   }
 
-  @Test
-  void isRemovedOnceNobodyUsesItsNetworkAnyMore() throws Exception {
-    String open = SHOP + "networks: {default: {attachable: true}}\n";
-    rig.stacks.create("shop", shared(open), "ana", Progress.NONE);
+  private void isRemovedOnceNobodyUsesItsNetworkAnyMore() throws Exception {
+
     String guest = "run -d --rm --init --network shop_default " + Dockerd.BUSYBOX + " sleep 8";
     swarm.first().docker(guest.split(" "));
 
     rig.stacks.remove("shop", false, Progress.NONE);
 
     assertThat(swarm.first().docker("network", "ls")).doesNotContain("shop_default");
+    assertThat(swarm.first().docker("volume", "ls", "-q")).doesNotContain("shop_data");
+    assertThat(rig.stacks.list()).isEmpty();
   }
 
   @Test

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What is said of a stack is what is true of it, and what should run does. */
 final class TruthIT {
   private static final String SERVER =
-      "entrypoint: [sh, -c, \"trap 'exit 0' TERM; while :; do sleep 0.1; done\"]";
+      "entrypoint: [sh, -c, \"trap 'exit 0' TERM; sleep 10000 & wait\"]";
 
   @TempDir static Path engineFolder;
   private static Dockerd dockerd;
@@ -109,7 +109,7 @@ final class TruthIT {
         "s",
         service(
             "slow",
-            "entrypoint: [sh, -c, \"trap 'sleep 4; exit 3' TERM; while :; do sleep 0.1; done\"]"
+            "entrypoint: [sh, -c, \"trap 'sleep 4; exit 3' TERM; sleep 10000 & wait\"]"
                 + "\n    stop_grace_period: 1s"));
 
     stacks.halt("s", Progress.NONE);
@@ -254,8 +254,7 @@ final class TruthIT {
                     + service(
                         "web",
                         SERVER.replace(
-                                "while",
-                                "test -e /there/word || { echo no word;" + " exit 3; }; while")
+                                "sleep", "test -e /there/word || { echo no word; exit 3; }; sleep")
                             + "\n    volumes: [\"./there:/there\"]"
                             + "\n    healthcheck: {test: [CMD, test, -e, /there/word], interval: 1s}"))
             .with("there/other", "x");
@@ -284,7 +283,7 @@ final class TruthIT {
         "s",
         service(
             "web",
-            "entrypoint: [sh, -c, \"sleep 5; touch /well; while :; do sleep 0.1; done\"]\n"
+            "entrypoint: [sh, -c, \"sleep 5; touch /well; sleep 10000 & wait\"]\n"
                 + "    healthcheck: {test: [CMD, test, -e, /well], interval: 1s, retries: 1,"
                 + " start_period: 60s}"));
 
@@ -298,7 +297,7 @@ final class TruthIT {
         service(
             "web",
             "entrypoint: [sh, -c, \"test ! -e /again || exit 5; touch /again;"
-                + " trap 'exit 0' TERM; while :; do sleep 0.1; done\"]"));
+                + " trap 'exit 0' TERM; sleep 10000 & wait\"]"));
 
     assertThatThrownBy(() -> stacks.restart("s", Progress.NONE)).hasMessageContaining("exited (5)");
   }
@@ -383,7 +382,6 @@ final class TruthIT {
 
   @Test
   void aVolumeThatOthersLeftWithoutANameIsUsedOn() throws Exception {
-    create("s", service("web", SERVER));
     Path theirs = engineFolder.resolve("old");
     java.nio.file.Files.createDirectories(theirs);
     java.nio.file.Files.writeString(

@@ -4,9 +4,9 @@ import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException.Code;
 import community.cloudy.containers.Links;
 import community.cloudy.containers.Mounted;
+import community.cloudy.containers.compose.ProjectFile;
 import community.cloudy.containers.data.Moved;
 import community.cloudy.containers.data.StackData;
-import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.containers.engine.Container;
 import community.cloudy.containers.engine.ContainerState;
 import community.cloudy.containers.engine.Engine;
@@ -147,7 +147,8 @@ public final class AppliedStacks {
   /** Returns the same with those files of the folder, too, that are named and no version has. */
   public StackFiles current(String name, Journal journal, Set<String> more) {
     StackFolder folder = store.folder(name, journal);
-    Set<String> names = new LinkedHashSet<>(List.of(journal.file(), StackFiles.ENV));
+    Set<String> names =
+        new LinkedHashSet<>(List.of(journal.file(), ProjectFile.NAME, StackFiles.ENV));
     store
         .versions(name)
         .names(newest(name, journal))
@@ -212,10 +213,7 @@ public final class AppliedStacks {
               it ->
                   !it.image().matches("(sha256:)?[0-9a-f]{12,64}")
                       && engine.images().isHere(it.image()))
-          .map(
-              it ->
-                  new NeededImage(
-                      it.labels().getOrDefault(ComposeLabels.SERVICE, ""), it.image(), false))
+          .map(it -> new NeededImage(it.service(), it.image(), false))
           .toList();
     }
     Deployment deployment = deployment();

@@ -170,6 +170,7 @@ final class EngineActions implements StackActions {
 
   private void writeFiles(int version) {
     store.folder(name, store.journal(name)).write(new WritableFiles(name, store).toWrite(version));
+    new StackStorage(store, applied, holds, engine).dropProjectFile(name, version);
   }
 
   private boolean putBack(Context context) {
@@ -197,7 +198,9 @@ final class EngineActions implements StackActions {
     if (record.intended() != 0 && record.previous() != 0) {
       keepWritten(record);
       StackFiles files = new WritableFiles(name, store).toWrite(record.previous());
-      new StackStorage(store, applied, holds, engine).writeBack(name, files);
+      StackStorage storage = new StackStorage(store, applied, holds, engine);
+      storage.writeBack(name, files);
+      storage.dropProjectFile(name, record.previous());
     }
   }
 

@@ -1,5 +1,6 @@
 package community.cloudy.containers.stacks.controller;
 
+import community.cloudy.containers.compose.EnvHistory;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.policy.Exceptions;
 import community.cloudy.containers.policy.Policy;
@@ -9,11 +10,12 @@ import community.cloudy.containers.stacks.ImagePin;
 import community.cloudy.containers.stacks.Plan;
 import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.StackFolder;
+import community.cloudy.containers.stacks.deploy.Projects;
 import community.cloudy.containers.stacks.deploy.StackImages;
-import community.cloudy.containers.stacks.model.Adoption;
 import community.cloudy.containers.stacks.model.CopiedStack;
 import community.cloudy.containers.stacks.model.IssuerRoute;
 import community.cloudy.containers.stacks.model.Neighbours;
+import community.cloudy.containers.stacks.model.ProjectLayout;
 import community.cloudy.containers.stacks.model.Resolver;
 import community.cloudy.containers.stacks.store.Journal;
 import community.cloudy.containers.stacks.store.StackStore;
@@ -36,12 +38,12 @@ record NewVersions(
   /** Says what {@code files} come to if {@code allowed} holds; nothing is changed. */
   Plan plan(String name, StackFiles files, Exceptions allowed, boolean swarm) {
     boolean isNew = !store.exists(name);
-    Journal journal = isNew ? Journal.NEW.inSwarm(swarm) : store.journal(name);
+    Journal journal = isNew ? Journal.ofNew(files).inSwarm(swarm) : store.journal(name);
     Scope scope =
         stacks
             .scope(name, journal)
             .withExceptions(stacks.sandbox(name).isPresent() ? Exceptions.NONE : allowed);
-    Resolver.Resolved resolved = resolve(name, journal, underOwnName(name, journal, files), scope);
+    Resolver.Resolved resolved = resolve(name, journal, files, scope, history(name, journal));
     List<String> notes = new ArrayList<>(resolved.notes());
     if (isNew && !swarm) {
       resolved
@@ -54,13 +56,32 @@ record NewVersions(
 
   /** Resolves the folder with {@code files} laid over it. */
   Resolver.Resolved resolve(String name, Journal journal, StackFiles files) {
-    return resolve(name, journal, files, stacks.scope(name, journal));
+    return resolve(name, journal, files, stacks.scope(name, journal), history(name, journal));
   }
 
-  private Resolver.Resolved resolve(String name, Journal journal, StackFiles files, Scope scope) {
+  /** Resolves the same for files of a backup or a replica, which keep the values that they had. */
+  Resolver.Resolved resolveSaved(String name, Journal journal, StackFiles files) {
+    return resolve(
+        name, journal, files, stacks.scope(name, journal), EnvHistory.of(files.content()));
+  }
+
+  private EnvHistory history(String name, Journal journal) {
+    int version = store.exists(name) ? stacks.newest(name, journal) : 0;
+    if (store.versions(name).numbers().contains(version)) {
+      return EnvHistory.of(store.versions(name).files(version).content());
+    }
+    return journal.adopted().isPresent()
+            && stacks.containers(name).stream().anyMatch(Projects::isOfCompose1)
+        ? EnvHistory.ofCompose1()
+        : EnvHistory.none();
+  }
+
+  private Resolver.Resolved resolve(
+      String name, Journal journal, StackFiles files, Scope scope, EnvHistory history) {
     StackFolder folder = store.folder(name, journal);
     Function<String, Optional<byte[]>> written =
-        file -> Optional.ofNullable(files.content().get(file)).or(() -> folder.read(file));
+        file -> files.read(file).or(() -> folder.read(file));
+    String variables = ProjectLayout.project(journal, written).variablesFile();
     Map<String, byte[]> supplied = store.hooks().supplied(name, journal, written);
     Function<String, Optional<byte[]>> reader =
         file -> Optional.ofNullable(supplied.get(file)).or(() -> written.apply(file));
@@ -70,9 +91,12 @@ record NewVersions(
           new Resolver(stacks.compose(), policy)
               .resolve(
                   scope,
-                  new Resolver.Written(journal.file(), reader, folder.read(StackFiles.ENV)),
+                  new Resolver.Written(
+                      ProjectLayout.main(journal, written),
+                      reader,
+                      folder.read(variables),
+                      history),
                   staging,
-                  store.noVariables(),
                   model ->
                       new IssuerRoute(engine, name, journal, reader)
                           .addTo(CopiedStack.adapted(model, journal, staging.path(), reader)));
@@ -104,10 +128,6 @@ record NewVersions(
         resolved.run().filter(any -> refusals.isEmpty()),
         resolved.variables(),
         resolved.notes());
-  }
-
-  StackFiles underOwnName(String name, Journal journal, StackFiles given) {
-    return Adoption.underOwnName(given, journal, store.folder(name, journal)::read);
   }
 
   StackFiles whole(String name, Journal journal, StackFiles given, Resolver.Resolved resolved) {

@@ -1,6 +1,5 @@
 package community.cloudy.containers.stacks.controller;
 
-import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.containers.engine.Container;
 import community.cloudy.containers.engine.ContainerState;
 import community.cloudy.containers.engine.Engine;
@@ -98,7 +97,7 @@ record RestartPolicies(String name, StackStore store, AppliedStacks applied, Eng
     for (Container container : journal.swarm() ? List.<Container>of() : applied.containers(name)) {
       if (container.state() != ContainerState.DEAD
           && container.state() != ContainerState.REMOVING) {
-        declared(run, container.labels().getOrDefault(ComposeLabels.SERVICE, ""))
+        declared(run, container.service())
             .ifPresent(policy -> policies.put(container.id(), policy));
       }
     }

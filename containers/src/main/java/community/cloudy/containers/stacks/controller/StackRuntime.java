@@ -3,6 +3,7 @@ package community.cloudy.containers.stacks.controller;
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException.Code;
 import community.cloudy.containers.Progress;
+import community.cloudy.containers.compose.CommonForm;
 import community.cloudy.containers.data.Moved;
 import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.containers.engine.Container;
@@ -27,6 +28,7 @@ import community.cloudy.containers.stacks.store.StackStore;
 import community.cloudy.containers.stacks.store.Versions;
 import community.cloudy.containers.tenants.TenantSandbox;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -139,8 +141,9 @@ public record StackRuntime(String name, StackStore store, AppliedStacks applied,
     Yaml.Fields named = applied.deployment().named(name, run, before);
     applied.sandbox(name).ifPresent(it -> it.beforeCreate(named, StackImages.of(named)));
     Yaml.Fields placed = Moved.placed(engine, name, named);
-    store.writeRun(name, placed);
-    return placed;
+    Yaml.Fields given = applied.compose().isClassic() ? CommonForm.forClassic(placed) : placed;
+    store.writeRun(name, given);
+    return given;
   }
 
   private void beforeStart() {
@@ -214,7 +217,7 @@ public record StackRuntime(String name, StackStore store, AppliedStacks applied,
     starting.run();
     beforeStart();
     if (journal.applied() == 0) {
-      applied.deployment().start(name);
+      applied.deployment().start(name, journal.ended());
       return;
     }
     Yaml.Fields run = applied.run(name, journal);
@@ -224,6 +227,7 @@ public record StackRuntime(String name, StackStore store, AppliedStacks applied,
             .goOn(
                 applied.running(name, journal),
                 run,
+                journal.ended(),
                 applied.patience(name, journal.applied()),
                 progress)) {
       bringUp(journal.applied(), false, starting, progress);
@@ -260,6 +264,11 @@ public record StackRuntime(String name, StackStore store, AppliedStacks applied,
       return;
     }
     progress.report(Message.of("step-stop"), 0, Progress.UNKNOWN);
+    // One that somebody has started again is to be resumed, too.
+    Set<String> ended = new HashSet<>(journal.ended());
+    if (!ended.isEmpty() && ended.removeAll(Projects.running(applied.containers(name)))) {
+      noteEnded(ended);
+    }
     if (journal.swarm()) {
       applied.swarm().remove(name);
     } else if (applied.isMade(name, journal)) {

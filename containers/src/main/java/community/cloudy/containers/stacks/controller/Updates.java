@@ -14,6 +14,7 @@ import community.cloudy.containers.policy.PolicyException;
 import community.cloudy.containers.policy.Yaml;
 import community.cloudy.containers.stacks.ImagePin;
 import community.cloudy.containers.stacks.Obstacle;
+import community.cloudy.containers.stacks.ProjectFolder;
 import community.cloudy.containers.stacks.Saving;
 import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.deploy.Deployment;
@@ -77,7 +78,7 @@ public final class Updates {
   /** Makes a new stack; where the Swarm runs it that has its own way with ports and names. */
   public void create(String name, StackFiles files, boolean swarm, String by, Progress progress) {
     progress.report(Message.of("step-judge"), 0, Progress.UNKNOWN);
-    Journal journal = Journal.NEW.up(true).inSwarm(swarm);
+    Journal journal = Journal.ofNew(files).up(true).inSwarm(swarm);
     Resolver.Resolved resolved = newVersions.resolve(name, journal, files);
     Optional<Journal> beside =
         resolved
@@ -124,12 +125,12 @@ public final class Updates {
       Journal copy = journal.copied(Map.of());
       Yaml.Fields run =
           newVersions
-              .resolve(name, copy, files)
+              .resolveSaved(name, copy, files)
               .run()
               .orElseThrow(() -> refused(name, copy, files));
       journal = journal.copied(CopiedStack.ports(run, (address, port) -> free.get().test(port)));
     }
-    change(name, journal, files, by, saving, progress);
+    change(name, journal, files, true, by, saving, progress);
   }
 
   /** Makes a stack of another's files that is cut off from all else. */
@@ -141,33 +142,54 @@ public final class Updates {
       String by,
       Saving saving,
       Progress progress) {
-    change(name, Journal.of(true, "", file).tried(shown), files, by, saving, progress);
+    change(name, Journal.of(true, "", file).tried(shown), files, true, by, saving, progress);
   }
 
   /** Throws what the policy has against a copy of another's files; nothing is changed. */
   public void judge(String name, String file, StackFiles files) {
     String unused =
-        newVersions.resolve(name, Journal.of(true, "", file).copied(Map.of()), files).text();
+        newVersions.resolveSaved(name, Journal.of(true, "", file).copied(Map.of()), files).text();
   }
 
   private RuntimeException refused(String name, Journal journal, StackFiles files) {
-    return new PolicyException(newVersions.resolve(name, journal, files).refusals());
+    return new PolicyException(newVersions.resolveSaved(name, journal, files).refusals());
   }
 
-  public void update(String name, StackFiles given, String by, Saving saving, Progress progress) {
-    StackFiles files = newVersions.underOwnName(name, store.journal(name), given);
+  public void update(String name, StackFiles files, String by, Saving saving, Progress progress) {
+    store
+        .journal(name)
+        .adopted()
+        .ifPresent(it -> new ProjectFolder(name, it).requireAccepts(files));
     if (!files.content().isEmpty()) {
       keepWhatTheAppWrote(name, files.content().keySet(), by);
     }
     Journal journal = store.journal(name);
     // One that never came up is to come up; one that was taken down stays so.
-    change(name, journal.applied() == 0 ? journal.up(true) : journal, files, by, saving, progress);
+    change(
+        name,
+        journal.applied() == 0 ? journal.up(true) : journal,
+        files,
+        false,
+        by,
+        saving,
+        progress);
   }
 
+  /** Changes it to files that are {@code saved} ones, of a backup or a replica, or new ones. */
   private void change(
-      String name, Journal journal, StackFiles files, String by, Saving saving, Progress progress) {
+      String name,
+      Journal journal,
+      StackFiles files,
+      boolean saved,
+      String by,
+      Saving saving,
+      Progress progress) {
     progress.report(Message.of("step-judge"), 0, Progress.UNKNOWN);
-    change(name, journal, files, newVersions.resolve(name, journal, files), by, saving, progress);
+    Resolver.Resolved resolved =
+        saved
+            ? newVersions.resolveSaved(name, journal, files)
+            : newVersions.resolve(name, journal, files);
+    change(name, journal, files, resolved, by, saving, progress);
   }
 
   private void change(
@@ -241,7 +263,7 @@ public final class Updates {
     if (operation.has(Flag.CREATES)) {
       store.write(name, journal.with(StackRecord.NEW.with(operation)));
     }
-    Set<String> mounted = stacks.volumes().mounted(name);
+    Set<String> mounted = stacks.volumes().inUse(name);
     boolean updates = operation.kind() == Operation.Kind.UPDATE && journal.applied() != 0;
     Runnable keep = () -> keepLateWrites(name, journal.applied(), version, given, progress);
     controllers.of(name).run(operation, updates ? new AfterBackup(saving, keep) : saving, progress);
@@ -332,7 +354,7 @@ public final class Updates {
   }
 
   public void replace(String name, StackFiles files, String by, Saving saving, Progress progress) {
-    change(name, store.journal(name).up(true), files, by, saving, progress);
+    change(name, store.journal(name).up(true), files, true, by, saving, progress);
   }
 
   public void apply(String name, String by, Saving saving, Progress progress) {

@@ -1,20 +1,26 @@
 package community.cloudy.containers.stacks.controller;
 
+import community.cloudy.base.Message;
+import community.cloudy.base.RefusedException.Code;
 import community.cloudy.containers.policy.Exceptions;
 import community.cloudy.containers.policy.Grant;
 import community.cloudy.containers.policy.PolicyException;
 import community.cloudy.containers.stacks.Plan;
+import community.cloudy.containers.stacks.StackException;
 import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.StackFolder;
 import community.cloudy.containers.stacks.StackNames;
 import community.cloudy.containers.stacks.Uploads;
 import community.cloudy.containers.stacks.Wanted;
+import community.cloudy.containers.stacks.model.ProjectLayout;
 import community.cloudy.containers.stacks.model.Resolver;
+import community.cloudy.containers.stacks.store.Journal;
 import community.cloudy.containers.stacks.store.StackStore;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** What is wanted of a stack beside its files, done in the same step as they are. */
 public final class Wishes {
@@ -76,17 +82,28 @@ public final class Wishes {
   }
 
   private StackFiles files(String name, Wanted wanted) {
-    if (wanted.variables().isEmpty()) {
-      return wanted.files();
+    if (!store.exists(name)) {
+      // COMPOSE_FILE may be among the variables.
+      StackFiles given = withVariables(wanted.files(), StackFiles.ENV, Optional::empty, wanted);
+      return ProjectLayout.ofNew(given, wanted.composeFiles());
     }
-    Optional<byte[]> env =
-        Optional.ofNullable(wanted.files().content().get(StackFiles.ENV)).or(() -> present(name));
-    return wanted.files().with(StackFiles.ENV, Resolver.completed(env, wanted.variables()));
+    Journal journal = store.journal(name);
+    StackFolder folder = store.folder(name, journal);
+    StackFiles given =
+        ProjectLayout.ofUpdate(wanted.files(), wanted.composeFiles(), journal, folder::read);
+    String env =
+        ProjectLayout.project(journal, file -> given.read(file).or(() -> folder.read(file)))
+            .variablesFile();
+    if (given.read(env).isEmpty() && given.read(StackFiles.ENV).isPresent()) {
+      throw new StackException(Code.INVALID, Message.of("stack-reads-other-env", name, env, env));
+    }
+    return withVariables(given, env, () -> folder.read(env), wanted);
   }
 
-  private Optional<byte[]> present(String name) {
-    return store.exists(name)
-        ? store.folder(name, store.journal(name)).read(StackFiles.ENV)
-        : Optional.empty();
+  private static StackFiles withVariables(
+      StackFiles files, String env, Supplier<Optional<byte[]>> present, Wanted wanted) {
+    return wanted.variables().isEmpty()
+        ? files
+        : files.with(env, Resolver.completed(files.read(env).or(present), wanted.variables()));
   }
 }

@@ -3,6 +3,7 @@ package community.cloudy.containers.stacks.deploy;
 import community.cloudy.containers.process.Command;
 import community.cloudy.containers.process.Installed;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,8 +25,8 @@ import org.slf4j.LoggerFactory;
 public final class ComposeProgram {
   private static final Logger log = LoggerFactory.getLogger(ComposeProgram.class);
   private static final String PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
-  private static final List<List<String>> CANDIDATES =
-      List.of(List.of("docker", "compose"), List.of("docker-compose"));
+  private static final List<String> PLUGIN = List.of("docker", "compose");
+  private static final List<List<String>> CANDIDATES = List.of(PLUGIN, List.of("docker-compose"));
 
   /**
    * Compose 1 asks distutils for one function; the one of setuptools takes as long as all the rest.
@@ -37,7 +38,11 @@ public final class ComposeProgram {
   private static final int MAX_ANSWER = 16 * 1024;
 
   private final Map<String, String> environment;
-  private final List<Path> folders;
+  private final List<Path> programs;
+
+  /** In the order in which Docker's client looks. */
+  private final List<Path> plugins;
+
   private Found found = new Found(List.of(), 0, new Installed(List.of()));
 
   /**
@@ -62,18 +67,18 @@ public final class ComposeProgram {
   public ComposeProgram(Path home, Map<String, String> environment) {
     this.environment = new ConcurrentHashMap<>(environment);
     String path = this.environment.computeIfAbsent("PATH", name -> PATH);
-    folders =
+    programs = Stream.of(path.split(":", -1)).map(Path::of).toList();
+    plugins =
         Stream.concat(
-                Stream.of(path.split(":", -1)).map(Path::of),
-                Stream.concat(
-                    Stream.of(home.resolve(".docker/cli-plugins")),
-                    Stream.of("/usr/local/lib", "/usr/local/libexec", "/usr/lib", "/usr/libexec")
-                        .map(folder -> Path.of(folder, "docker/cli-plugins"))))
+                Stream.of(home.resolve(".docker/cli-plugins")),
+                Stream.of("/usr/local/lib", "/usr/local/libexec", "/usr/lib", "/usr/libexec")
+                    .map(folder -> Path.of(folder, "docker/cli-plugins")))
             .toList();
   }
 
   /** Returns what is Compose now. */
   public synchronized Found get() {
+    List<Path> folders = Stream.concat(programs.stream(), plugins.stream()).toList();
     Installed now = Installed.look(folders, List.of("docker", "docker-compose"));
     if (!found.isThere() || !now.equals(found.among)) {
       choose(now);
@@ -138,12 +143,34 @@ public final class ComposeProgram {
     }
   }
 
-  /** Runs the {@code command} of what {@link #get} returned. */
+  /**
+   * Runs the {@code command} of what {@link #get} returned.
+   *
+   * @param silence how long it may print nothing; a build over a slow link may take any time
+   */
   public Command.Result run(
-      List<String> command, List<String> arguments, Path folder, Duration atMost, int limit)
+      List<String> command, List<String> arguments, Path folder, Duration silence, int limit)
       throws IOException {
-    List<String> argv = new ArrayList<>(command);
+    List<String> argv = new ArrayList<>(command.equals(PLUGIN) ? plugin() : command);
     argv.addAll(arguments);
-    return Command.run(argv, environment, folder, atMost, limit);
+    return Command.runWhilePrinting(argv, environment, folder, silence, limit);
+  }
+
+  /**
+   * Returns the plugin's own file, where Docker's client would find it in a usual place. The client
+   * starts it twice for each call, first to ask what it is.
+   */
+  private List<String> plugin() {
+    return first(programs, "docker")
+        .flatMap(client -> first(plugins, "docker-compose"))
+        .map(file -> List.of(file.toString()))
+        .orElse(PLUGIN);
+  }
+
+  private static Optional<Path> first(List<Path> folders, String program) {
+    return folders.stream()
+        .map(folder -> folder.resolve(program).toAbsolutePath())
+        .filter(Files::isExecutable)
+        .findFirst();
   }
 }

@@ -139,7 +139,7 @@ public final class Deployment {
     judgeMade(project.name(), scope);
     progress.report(Message.of("step-start"), 0, Progress.UNKNOWN);
     starting.run();
-    start(project, run, progress);
+    start(project, run, Set.of(), progress);
     judgeMade(project.name(), scope);
     return settle(project.name(), run, patience, progress);
   }
@@ -178,13 +178,18 @@ public final class Deployment {
     }
   }
 
-  private void start(Compose.Project project, Yaml.Fields run, Progress progress) {
+  private void start(
+      Compose.Project project, Yaml.Fields run, Set<String> skipped, Progress progress) {
     if (Starter.suits(run)) {
-      startOurselves(project.name(), run, progress);
+      startOurselves(project.name(), run, skipped, progress);
       return;
     }
     try {
-      compose.start(project);
+      compose.start(
+          project,
+          skipped.isEmpty()
+              ? List.of()
+              : expected(run).stream().filter(it -> !skipped.contains(it)).toList());
     } catch (StackException e) {
       // What did not start, or ended too soon for those that wait for it, says more than Compose.
       Optional<Container> ended =
@@ -197,9 +202,14 @@ public final class Deployment {
     }
   }
 
-  private void startOurselves(String project, Yaml.Fields run, Progress progress) {
+  private void startOurselves(
+      String project, Yaml.Fields run, Set<String> skipped, Progress progress) {
     try {
-      Supplier<List<ServiceState>> look = () -> Projects.services(probed(project), List.of());
+      Supplier<List<ServiceState>> look =
+          () ->
+              Projects.services(probed(project), List.of()).stream()
+                  .filter(it -> !skipped.contains(it.name()))
+                  .toList();
       new Starter(engine, project, run, look, settling.pause()).start(progress);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -368,15 +378,22 @@ public final class Deployment {
   /**
    * Starts its containers as they are, and waits until they are well.
    *
+   * @param ended services whose work was done: only those that others wait for run again
    * @return false if some are not there, and nothing was done
    */
   public boolean goOn(
-      Compose.Project project, Yaml.Fields run, Duration patience, Progress progress) {
+      Compose.Project project,
+      Yaml.Fields run,
+      Set<String> ended,
+      Duration patience,
+      Progress progress) {
     boolean whole =
         Projects.services(projects.containers(project.name()), expected(run)).stream()
             .noneMatch(service -> service.state() == ServiceState.State.ABSENT);
     if (whole) {
-      start(project, run, progress);
+      Set<String> skipped = new HashSet<>(ended);
+      services(run).forEach(it -> skipped.removeAll(Starter.needs(run, it).keySet()));
+      start(project, run, skipped, progress);
       Set<String> unused = settle(project.name(), run, patience, progress);
     }
     return whole;
@@ -405,9 +422,11 @@ public final class Deployment {
     }
   }
 
-  /** Starts the containers of such a project. */
-  public void start(String project) {
-    projects.containers(project).forEach(container -> engine.containers().start(container.id()));
+  /** Starts the containers of such a project, but not those of the services that had ended. */
+  public void start(String project, Set<String> ended) {
+    projects.containers(project).stream()
+        .filter(container -> !ended.contains(container.service()))
+        .forEach(container -> engine.containers().start(container.id()));
   }
 
   /** Stops and removes the containers of such a project. */

@@ -103,7 +103,7 @@ public final class DerivedAddresses {
 
   private static Stream<String> portTexts(String file) {
     try {
-      return portTexts(YamlReader.read("", file), false);
+      return portTexts(YamlReader.readTagged("", file), false);
     } catch (PolicyException e) {
       // It is no Compose file.
       return Stream.empty();

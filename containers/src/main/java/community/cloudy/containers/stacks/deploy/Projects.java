@@ -4,14 +4,19 @@ import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.containers.engine.Container;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.stacks.ServiceState;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What the engine has of Compose projects, told by the labels Compose sets. */
@@ -19,6 +24,8 @@ public final class Projects {
   private static final String FOLDER = "com.docker.compose.project.working_dir";
   private static final String FILES = "com.docker.compose.project.config_files";
   private static final String VARIABLES = "com.docker.compose.project.environment_file";
+  private static final String VERSION = "com.docker.compose.version";
+  private static final int MAX_CHILDREN = 1000;
 
   private final Engine engine;
 
@@ -37,7 +44,9 @@ public final class Projects {
     Map<String, List<Container>> projects = new TreeMap<>();
     for (Container container : engine.containers().list(Map.of(ComposeLabels.PROJECT, ""))) {
       String project = container.labels().getOrDefault(ComposeLabels.PROJECT, "");
-      projects.computeIfAbsent(project, name -> new ArrayList<>()).add(container);
+      if (!ComposeLabels.isOneOff(container)) {
+        projects.computeIfAbsent(project, name -> new ArrayList<>()).add(container);
+      }
     }
     return projects;
   }
@@ -61,6 +70,19 @@ public final class Projects {
         .toList();
   }
 
+  /** Returns the services of which a container runs. */
+  public static Set<String> running(List<Container> containers) {
+    return containers.stream()
+        .filter(it -> it.state().isUp())
+        .map(Container::service)
+        .collect(Collectors.toSet());
+  }
+
+  /** Tells whether Compose 1 has made a container. */
+  public static boolean isOfCompose1(Container container) {
+    return container.labels().getOrDefault(VERSION, "").startsWith("1.");
+  }
+
   /** Returns the folder that a project's labels name. */
   public static Optional<Path> folder(List<Container> containers) {
     return label(containers, FOLDER).filter(path -> path.startsWith("/")).map(Path::of);
@@ -70,12 +92,21 @@ public final class Projects {
   public static List<Path> files(Container container) {
     List<Path> files = paths(container, FILES);
     Path folder = folder(List.of(container)).orElse(Path.of("/"));
-    // Compose 1 records them as they were typed, perhaps in another folder than the first one's.
-    boolean typedElsewhere =
-        !files.isEmpty() && !files.get(0).isAbsolute() && !isWithin(folder, files.get(0));
-    Path typedFrom = typedElsewhere ? files.get(0).resolveSibling("") : Path.of("");
+    Optional<Path> typedIn = typedIn(container, folder);
+    // Without such a folder, as when it was reached by a link, the first file lies in the
+    // project's.
+    Path prefix =
+        files.stream()
+            .findFirst()
+            .filter(it -> !it.isAbsolute())
+            .map(it -> it.resolveSibling(""))
+            .orElse(Path.of(""));
     return files.stream()
-        .map(it -> it.startsWith(typedFrom) ? typedFrom.relativize(it) : it)
+        .map(
+            it ->
+                typedIn
+                    .map(from -> from.resolve(it))
+                    .orElseGet(() -> it.startsWith(prefix) ? prefix.relativize(it) : it))
         .map(it -> within(folder, it))
         .toList();
   }
@@ -83,11 +114,38 @@ public final class Projects {
   /** Returns the files of variables that a container was made with, if its labels name any. */
   public static List<Path> variableFiles(Container container) {
     Path folder = folder(List.of(container)).orElse(Path.of("/"));
-    return paths(container, VARIABLES).stream().map(it -> within(folder, it)).toList();
+    Path from = typedIn(container, folder).orElse(folder);
+    return paths(container, VARIABLES).stream()
+        .map(it -> within(folder, from.resolve(it)))
+        .toList();
   }
 
-  private static boolean isWithin(Path folder, Path file) {
-    return !within(folder, file).isAbsolute() && Files.exists(folder.resolve(file));
+  /**
+   * Compose 1 records paths as they were typed, and not where: in the project's folder, above it,
+   * or in one of its folders with {@code --project-directory ..}.
+   */
+  private static Optional<Path> typedIn(Container container, Path folder) {
+    Path first = paths(container, FILES).stream().findFirst().orElse(folder);
+    if (first.isAbsolute()) {
+      return Optional.empty();
+    }
+    Predicate<Path> leads =
+        from ->
+            !within(folder, from.resolve(first)).isAbsolute() && Files.exists(from.resolve(first));
+    return Stream.iterate(folder, Objects::nonNull, Path::getParent)
+        .filter(leads)
+        .findFirst()
+        .or(() -> onlyChild(folder, leads));
+  }
+
+  private static Optional<Path> onlyChild(Path folder, Predicate<Path> wanted) {
+    try (Stream<Path> children = Files.list(folder)) {
+      List<Path> found = children.limit(MAX_CHILDREN).filter(wanted).limit(2).toList();
+      return found.stream().findFirst().filter(any -> found.size() == 1);
+    } catch (IOException | UncheckedIOException e) {
+      // Reading its files says what is wrong.
+      return Optional.empty();
+    }
   }
 
   /** Returns a path relative to the folder; an absolute one if it is outside. */

@@ -3,7 +3,6 @@ package community.cloudy.containers.stacks.deploy;
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException.Code;
 import community.cloudy.containers.FileTrouble;
-import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.containers.engine.Container;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.policy.Yaml;
@@ -61,7 +60,7 @@ final class SharedSpaces {
   boolean areShared(List<Container> made, Yaml.Fields run) {
     Yaml.Fields services = run.object("services");
     return made.stream()
-        .allMatch(container -> isSharing(container, of(services.object(service(container)))));
+        .allMatch(container -> isSharing(container, of(services.object(container.service()))));
   }
 
   private boolean isSharing(Container container, Map<String, String> spaces) {
@@ -71,10 +70,6 @@ final class SharedSpaces {
     Map<String, Object> made = engine.containers().inspect(container.id()).hostConfig();
     return spaces.keySet().stream()
         .allMatch(kind -> String.valueOf(made.get(KEYS.get(kind))).startsWith(CONTAINER));
-  }
-
-  private static String service(Container container) {
-    return container.labels().getOrDefault(ComposeLabels.SERVICE, "");
   }
 
   /**
@@ -119,8 +114,8 @@ final class SharedSpaces {
   private Map<String, String> containers(String project, Set<String> services) {
     Map<String, String> ids = new LinkedHashMap<>();
     for (Container container : projects.containers(project)) {
-      if (services.contains(service(container))) {
-        ids.putIfAbsent(service(container), container.id());
+      if (services.contains(container.service())) {
+        ids.putIfAbsent(container.service(), container.id());
       }
     }
     return ids;

@@ -10,9 +10,9 @@ import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.engine.EngineException;
 import community.cloudy.containers.engine.Network;
 import community.cloudy.containers.policy.Declared;
+import community.cloudy.containers.policy.Quantity;
 import community.cloudy.containers.policy.Yaml;
 import community.cloudy.containers.stacks.StackException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +21,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,9 +34,6 @@ import org.slf4j.LoggerFactory;
 record Stopper(Engine engine, String project, Yaml.Fields run) {
   private static final Logger log = LoggerFactory.getLogger(Stopper.class);
   private static final int AT_ONCE = 16;
-  private static final Pattern PART = Pattern.compile("(\\d+\\.?\\d*|\\.\\d+)(\\p{L}+)");
-  private static final Map<String, Integer> MILLIS =
-      Map.of("h", 3_600_000, "m", 60_000, "s", 1000, "ms", 1);
 
   /** Stops its services, and removes nothing. */
   void stop() {
@@ -85,38 +81,23 @@ record Stopper(Engine engine, String project, Yaml.Fields run) {
   /** Compose 1 does not tell the engine how long a container may take. */
   private void stop(Container container) {
     run.object("services")
-        .object(service(container))
+        .object(container.service())
         .text("stop_grace_period")
-        .map(Stopper::period)
+        .map(Quantity::period)
         .ifPresentOrElse(
             grace -> engine.containers().stop(container.id(), grace),
             () -> engine.containers().stop(container.id()));
-  }
-
-  /** Reads a time as Compose has checked it, such as {@code 1m30s}, down to milliseconds. */
-  static Duration period(String text) {
-    double millis =
-        PART.matcher(text)
-            .results()
-            .mapToDouble(
-                part -> Double.parseDouble(part.group(1)) * MILLIS.getOrDefault(part.group(2), 0))
-            .sum();
-    return Duration.ofMillis(Math.round(millis));
   }
 
   /** Returns those that none of them needs; all, if they need each other in a circle. */
   private List<Container> unneeded(List<Container> containers) {
     Set<String> needed =
         containers.stream()
-            .flatMap(container -> Starter.needs(run, service(container)).keySet().stream())
+            .flatMap(container -> Starter.needs(run, container.service()).keySet().stream())
             .collect(toSet());
     List<Container> free =
-        containers.stream().filter(container -> !needed.contains(service(container))).toList();
+        containers.stream().filter(container -> !needed.contains(container.service())).toList();
     return free.isEmpty() ? List.copyOf(containers) : free;
-  }
-
-  private static String service(Container container) {
-    return container.labels().getOrDefault(ComposeLabels.SERVICE, "");
   }
 
   /** One that it made, and has since been told to take as it finds it, is no longer its own. */

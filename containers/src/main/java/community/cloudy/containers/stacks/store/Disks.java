@@ -4,20 +4,19 @@ import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException.Code;
 import community.cloudy.base.state.StateFile;
 import community.cloudy.containers.FileTrouble;
+import community.cloudy.containers.HostFiles;
 import community.cloudy.containers.Links;
 import community.cloudy.containers.Mounted;
 import community.cloudy.containers.data.HostData;
 import community.cloudy.containers.policy.Yaml;
 import community.cloudy.containers.stacks.StackException;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -101,12 +100,7 @@ public final class Disks {
 
   /** Returns where a folder lies when its links are followed; it need not exist. */
   public static Path real(Path folder) {
-    try {
-      return Links.follow(folder);
-    } catch (UncheckedIOException e) {
-      // It may not be ours to see.
-      return folder.normalize();
-    }
+    return Links.followIfSeen(folder);
   }
 
   /** Tells whether a stack had a disk when it last ran: most have none, and need no look. */
@@ -120,11 +114,19 @@ public final class Disks {
     if (noted.isEmpty()) {
       return Optional.empty();
     }
-    Set<Path> now = mounted.get().stream().map(Mounted::place).collect(Collectors.toSet());
+    List<Mounted> now = mounted.get();
     return HostData.folders(run).stream()
+        .filter(folder -> !HostFiles.isInHiddenHome(folder))
         .flatMap(folder -> Optional.ofNullable(noted.get(folder)).stream())
-        .filter(disk -> !now.contains(disk))
+        .filter(disk -> !isMounted(disk, now))
         .findFirst();
+  }
+
+  /**
+   * systemd mounts an empty mount point on itself if the agent may write there: that is no disk.
+   */
+  public static boolean isMounted(Path disk, List<Mounted> mounted) {
+    return disk(disk, mounted).filter(disk::equals).isPresent();
   }
 
   /** Takes it that what a stack mounts is right as it is now. */

@@ -1,6 +1,7 @@
 package community.cloudy.containers.stacks.store;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import community.cloudy.containers.compose.ProjectFile;
 import community.cloudy.containers.lifecycle.StackRecord;
 import community.cloudy.containers.stacks.StackFiles;
 import java.nio.file.Path;
@@ -13,7 +14,7 @@ import java.util.Set;
  * A stack's {@code stack.json}: where it comes from, and the record of its life cycle.
  *
  * @param folder an adopted stack's folder; empty for one of ours
- * @param file the Compose file's name in it
+ * @param file the main Compose file's name in it, unless it has a {@link ProjectFile}
  * @param ended services whose work came to an end by itself: those need not run
  * @param copy whether it is a copy of another stack: then it does not have the names that its files
  *     give to containers and volumes
@@ -45,6 +46,11 @@ public record Journal(
       throw new IllegalArgumentException("a stack's journal has a file");
     }
     StackFiles.checkPath(file);
+  }
+
+  /** Returns that of a new stack of these files, which is down. */
+  public static Journal ofNew(StackFiles files) {
+    return of(false, "", ProjectFile.main(StackFiles.COMPOSE, it -> files.read(it).isPresent()));
   }
 
   public static Journal of(boolean up, String folder, String file) {

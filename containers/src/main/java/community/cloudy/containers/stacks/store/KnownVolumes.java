@@ -1,7 +1,10 @@
 package community.cloudy.containers.stacks.store;
 
 import community.cloudy.base.Message;
+import community.cloudy.containers.HostFiles;
+import community.cloudy.containers.data.StackData;
 import community.cloudy.containers.data.UnnamedVolumes;
+import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.engine.Volume;
 import community.cloudy.containers.lifecycle.Operation;
@@ -13,6 +16,7 @@ import community.cloudy.containers.stacks.deploy.Deployment;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -40,7 +44,7 @@ public record KnownVolumes(StackStore store, Engine engine) implements StackList
     Set<String> missing = new TreeSet<>(file(stack, KNOWN).read());
     if (!missing.isEmpty()) {
       engine.volumes().list().forEach(it -> missing.remove(it.name()));
-      missing.removeIf(it -> it.startsWith("/") && !Files.notExists(Path.of(it)));
+      missing.removeIf(it -> it.startsWith("/") && HostFiles.mayExist(Path.of(it)));
     }
     missing.addAll(file(stack, LOST).read());
     return missing;
@@ -114,12 +118,25 @@ public record KnownVolumes(StackStore store, Engine engine) implements StackList
     return all;
   }
 
+  /** Returns the same, or what its containers mount if it was adopted and not run since. */
+  public Set<String> inUse(String stack) {
+    Set<String> all = new TreeSet<>(mounted(stack));
+    if (Deployment.services(store.lastRun(stack)).isEmpty()) {
+      engine.containers().list(Map.of(ComposeLabels.PROJECT, stack)).stream()
+          .flatMap(container -> StackData.mounts(engine, container).stream())
+          .filter(mount -> mount.kind() == community.cloudy.containers.engine.Mount.Kind.VOLUME)
+          .forEach(mount -> all.add(mount.source()));
+    }
+    return all;
+  }
+
   /** Tells whether it writes into a folder outside the node's own whose loss would be noticed. */
   public boolean hasHostFolder(String stack) {
     return folders(store.lastRun(stack)).stream()
         .map(Path::of)
         .anyMatch(
-            it -> !it.startsWith(store.root()) && (Files.isDirectory(it) || Files.notExists(it)));
+            it ->
+                !it.startsWith(store.root()) && (Files.isDirectory(it) || HostFiles.isAbsent(it)));
   }
 
   private Set<String> folders(String stack, int version) {

@@ -3,6 +3,7 @@ package community.cloudy.containers.stacks.store;
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException.Code;
 import community.cloudy.containers.FileTrouble;
+import community.cloudy.containers.HostFiles;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.data.Moved;
 import community.cloudy.containers.data.Place;
@@ -82,7 +83,7 @@ public final class Moves {
                     .map(Moved::folder)
                     .orElse(Optional.of(moved.getValue()))
                     .stream())
-        .filter(Files::notExists)
+        .filter(HostFiles::isAbsent)
         .findFirst();
   }
 
@@ -127,7 +128,7 @@ public final class Moves {
     if (before.equals(Optional.of(folder))) {
       return;
     }
-    if (Files.notExists(folder)) {
+    if (HostFiles.isAbsent(folder)) {
       throw refusal(name, Message.of("move-disk-missing", folder));
     }
     old.ifPresent(volume -> Sizes.removeVolume(engine, volume.name()));

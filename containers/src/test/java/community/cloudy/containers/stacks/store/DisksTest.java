@@ -35,6 +35,15 @@ final class DisksTest {
   }
 
   @Test
+  void anEmptyMountPointThatTheServiceMayWriteIsNoDisk() {
+    List<Mounted> unplugged =
+        List.of(MOUNTED.get(0), Mounted.of("50 29 8:1 /mnt/disk /mnt/disk rw - ext4 /dev/sda1 rw"));
+
+    assertThat(Disks.isMounted(Path.of("/mnt/disk"), unplugged)).isFalse();
+    assertThat(Disks.isMounted(Path.of("/mnt/usb disk"), MOUNTED)).isTrue();
+  }
+
+  @Test
   void takesTheSystemForNoDisk() {
     assertThat(disk("/srv/photos")).isEmpty();
     assertThat(disk("/etc/cloudy/extra")).isEmpty();
