@@ -49,6 +49,11 @@ public final class ShareModule implements ServiceModule<ShareModule.Settings, Sh
   }
 
   @Override
+  public String name() {
+    return "folder";
+  }
+
+  @Override
   public Class<Settings> settings() {
     return Settings.class;
   }
@@ -57,6 +62,8 @@ public final class ShareModule implements ServiceModule<ShareModule.Settings, Sh
   public Share start(Settings settings, ModuleContext context) {
     return Share.start(settings, context);
   }
+
+  record Visit(String node) {}
 
   @Override
   public List<Resource<Share>> resources() {
@@ -71,18 +78,20 @@ public final class ShareModule implements ServiceModule<ShareModule.Settings, Sh
                 "count",
                 "Counts the files in all folders.",
                 (share, call) -> Resource.Answer.begin("the shared folder", share::count))
-            .answering(Resource.Begun.class),
+            .beginning(Share.Counted.class),
         Resource.<Share>change(
                 "POST",
                 Access.OPERATOR,
                 "/visits",
                 "visit",
                 "Lists what another node shares, once its owner has agreed.",
-                (share, call) -> Resource.Answer.json(share.neighbours().of(call.text("node"))))
-            .taking("node")
+                (share, call) ->
+                    Resource.Answer.json(share.neighbours().of(call.as(Visit.class).node())))
+            .taking(Visit.class)
             .answering(Share.SharedFiles.class),
-        Resource.get(
-            Access.VIEWER, "/page.js", "Is its page in the dashboard.", (share, call) -> page()));
+        Resource.<Share>get(
+                Access.VIEWER, "/page.js", "Is its page in the dashboard.", (share, call) -> page())
+            .sending("text/javascript"));
   }
 
   private static Resource.Answer page() {

@@ -30,12 +30,9 @@ public final class ImagesModule implements ServiceModule<ImagesSettings, Images>
   public Descriptor descriptor() {
     return new Descriptor(
         "images",
+        Map.of("en", "Registry mirror", "ca", "Mirall d’imatges", "es", "Espejo de imágenes"),
         Map.of(
-            "en", "Images from neighbours",
-            "ca", "Imatges dels veïns",
-            "es", "Imágenes de los vecinos"),
-        Map.of(
-            "en", "Registry mirror: pulls images from the nearest node, or once from the Internet.",
+            "en", "Pulls images from the nearest node, or once from the Internet.",
             "ca",
                 "Obté les aplicacions del node més proper que les té; el que ningú no té es baixa"
                     + " un cop.",
@@ -44,6 +41,11 @@ public final class ImagesModule implements ServiceModule<ImagesSettings, Images>
                     + " baja una vez."),
         Set.of(RunMode.PROCESS),
         Set.of(Neighbours.TYPE, Packages.TYPE));
+  }
+
+  @Override
+  public String name() {
+    return "mirror";
   }
 
   @Override
@@ -79,6 +81,7 @@ public final class ImagesModule implements ServiceModule<ImagesSettings, Images>
   @Override
   public List<Object> commands(Terminal cloudy) {
     return List.of(
+        new CommandLine(new SharedCommand(cloudy)).setCommandName(name()),
         new CommandLine(CommandSpec.create().name("images"))
             .addSubcommand(new SharedCommand(cloudy)));
   }

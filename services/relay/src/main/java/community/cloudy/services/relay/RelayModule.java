@@ -15,6 +15,7 @@ import community.cloudy.services.spi.Resource;
 import community.cloudy.services.spi.RunMode;
 import community.cloudy.services.spi.ServiceModule;
 import community.cloudy.services.spi.cli.Terminal;
+import community.cloudy.services.spi.json.Doc;
 import community.cloudy.settings.Network;
 import java.util.List;
 import java.util.Map;
@@ -55,6 +56,8 @@ public final class RelayModule implements ServiceModule<RelaySettings, Relay> {
     return Relay.start(settings, context);
   }
 
+  record AllowedName(String name, @Doc("Which of those that ask for it.") Optional<String> node) {}
+
   @Override
   public List<Resource<Relay>> resources() {
     return List.of(
@@ -70,10 +73,11 @@ public final class RelayModule implements ServiceModule<RelaySettings, Relay> {
                 "/names",
                 "allow",
                 "Agrees to lead a name to the node that asks for it.",
-                (relay, call) ->
-                    Resource.Answer.json(
-                        relay.allow(call.text("name"), call.body().path("node").asText())))
-            .taking("name", "node")
+                (relay, call) -> {
+                  AllowedName asked = call.as(AllowedName.class);
+                  return Resource.Answer.json(relay.allow(asked.name(), asked.node().orElse("")));
+                })
+            .taking(AllowedName.class)
             .answering(Guests.RelayedNames.class),
         Resource.<Relay>change(
                 "DELETE",
@@ -97,8 +101,7 @@ public final class RelayModule implements ServiceModule<RelaySettings, Relay> {
 
   @Override
   public Optional<ClientNetworks> clientNetworks() {
-    return Optional.of(
-        new ClientNetworks("/networks", Haproxy.PRIVATE.stream().map(Network::parse).toList()));
+    return Optional.of(new ClientNetworks("/networks", Network.PRIVATE));
   }
 
   @Override

@@ -25,7 +25,7 @@ public record Descriptor(
 
   /** Checks the id and the texts. */
   public Descriptor {
-    if (!ID.matcher(id).matches()) {
+    if (!isId(id)) {
       throw new IllegalArgumentException("a module's id must be like squid, not " + id);
     }
     titles = checked("titles", titles);
@@ -35,6 +35,11 @@ public record Descriptor(
     if (modes.isEmpty()) {
       throw new IllegalArgumentException("a module must run in some way");
     }
+  }
+
+  /** Tells whether a text has the form of a module's id. */
+  public static boolean isId(String text) {
+    return ID.matcher(text).matches();
   }
 
   private static Map<String, String> checked(String what, Map<String, String> texts) {

@@ -264,6 +264,9 @@ public interface People {
     return Optional.empty();
   }
 
+  /** Notes that somebody has opened an app; quick, except for their first time. */
+  default void openedApp(Visitor who) {}
+
   /** Ends a session, if it has not ended. */
   default void leave(String session) {}
 

@@ -6,6 +6,8 @@ import community.cloudy.containers.Progress;
 import community.cloudy.services.spi.json.Field;
 import community.cloudy.services.spi.json.RecordJson;
 import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -27,6 +29,9 @@ import java.util.stream.Collectors;
  * @param fields what the body may hold; empty if nobody but the endpoint knows
  * @param body the record that tells of those fields in the API's document, if there is one
  * @param answer the record that is answered, if it is one
+ * @param mediaTypes those of an answer that is no JSON
+ * @param result the record that its job ends with, if it begins one
+ * @param isPaged whether it answers with a {@link Page} where one is asked for
  */
 public record Resource<I>(
     String method,
@@ -38,7 +43,10 @@ public record Resource<I>(
     Endpoint<I> endpoint,
     Optional<Set<String>> fields,
     Optional<Class<? extends Record>> body,
-    Optional<Class<? extends Record>> answer) {
+    Optional<Class<? extends Record>> answer,
+    List<String> mediaTypes,
+    Optional<Class<? extends Record>> result,
+    boolean isPaged) {
   private static final Pattern PATH = Pattern.compile("(/[a-z0-9_.-]+|/\\{[a-z]+})+");
   private static final Set<String> METHODS = Set.of("GET", "POST", "PUT", "DELETE");
 
@@ -46,6 +54,7 @@ public record Resource<I>(
   public Resource {
     parameters = Set.copyOf(parameters);
     fields = fields.map(Set::copyOf);
+    mediaTypes = List.copyOf(mediaTypes);
     if (!METHODS.contains(method) || !PATH.matcher(path).matches()) {
       throw new IllegalArgumentException("no route can be made of " + method + " " + path);
     }
@@ -53,6 +62,34 @@ public record Resource<I>(
       throw new IllegalArgumentException(
           method + " " + path + " must have an action for the audit log if and only if it changes");
     }
+  }
+
+  /** Makes a resource that answers with JSON. */
+  public Resource(
+      String method,
+      String path,
+      Set<String> parameters,
+      Access access,
+      String summary,
+      String action,
+      Endpoint<I> endpoint,
+      Optional<Set<String>> fields,
+      Optional<Class<? extends Record>> body,
+      Optional<Class<? extends Record>> answer) {
+    this(
+        method,
+        path,
+        parameters,
+        access,
+        summary,
+        action,
+        endpoint,
+        fields,
+        body,
+        answer,
+        List.of(),
+        Optional.empty(),
+        false);
   }
 
   /** Makes a resource of which the API's document tells only these fields. */
@@ -117,12 +154,80 @@ public record Resource<I>(
     return with(fields, body, Optional.of(type));
   }
 
+  /** Returns this, which answers with one of these media types, such as {@code image/png}. */
+  public Resource<I> sending(String... types) {
+    return new Resource<>(
+        method,
+        path,
+        parameters,
+        access,
+        summary,
+        action,
+        endpoint,
+        fields,
+        body,
+        answer,
+        List.of(types),
+        result,
+        isPaged);
+  }
+
+  /** Returns this, which {@link Answer#begin begins} a job that ends with a record of that type. */
+  public Resource<I> beginning(Class<? extends Record> type) {
+    return new Resource<>(
+        method,
+        path,
+        parameters,
+        access,
+        summary,
+        action,
+        endpoint,
+        fields,
+        body,
+        Optional.of(Begun.class),
+        mediaTypes,
+        Optional.of(type),
+        isPaged);
+  }
+
+  /** Returns this, a long list that takes a cursor; its endpoint uses {@link Page#slice}. */
+  public Resource<I> paged() {
+    Set<String> all = new HashSet<>(parameters);
+    all.addAll(Page.PARAMETERS);
+    return new Resource<>(
+        method,
+        path,
+        all,
+        access,
+        summary,
+        action,
+        endpoint,
+        fields,
+        body,
+        answer,
+        mediaTypes,
+        result,
+        true);
+  }
+
   private Resource<I> with(
       Optional<Set<String>> taken,
       Optional<Class<? extends Record>> asked,
       Optional<Class<? extends Record>> answered) {
     return new Resource<>(
-        method, path, parameters, access, summary, action, endpoint, taken, asked, answered);
+        method,
+        path,
+        parameters,
+        access,
+        summary,
+        action,
+        endpoint,
+        taken,
+        asked,
+        answered,
+        mediaTypes,
+        result,
+        isPaged);
   }
 
   /** Answers; may block for some seconds. */
@@ -158,6 +263,18 @@ public record Resource<I>(
     }
 
     /**
+     * Returns the body as the record that the resource is {@link Resource#taking(Class) taking}.
+     * Its components are texts, {@code int}s, {@code boolean}s, and lists or optionals of those. A
+     * text must be given unless it is optional or has a fallback; null and the empty text count as
+     * left out.
+     *
+     * @throws ServiceException if a field is missing or of another type
+     */
+    public <T extends Record> T as(Class<T> type) {
+      return RequestRecord.of(type, this);
+    }
+
+    /**
      * Returns a text of the body.
      *
      * @throws ServiceException if it is not there
@@ -185,7 +302,7 @@ public record Resource<I>(
 
   /**
    * What a call begins. The node does it as a job, which callers follow and may call off, after all
-   * that was begun of the same module before. A resource that does so is {@link #answering} this.
+   * that was begun of the same module before. A resource that does so is {@link #beginning} it.
    *
    * @param object what it is done to, for people
    */

@@ -31,6 +31,15 @@ public interface ServiceModule<C extends Record, I extends ServiceInstance<C>> {
   /** Returns what it is. */
   Descriptor descriptor();
 
+  /**
+   * Returns what people type for it, where that is not its id: a word of its English title, in the
+   * form of an id. Every command that takes a module takes both. Unless a command has this name, it
+   * is an alias of the first of {@link #commands}.
+   */
+  default String name() {
+    return descriptor().id();
+  }
+
   /** Returns the record of what a person can set. */
   Class<C> settings();
 
@@ -115,6 +124,11 @@ public interface ServiceModule<C extends Record, I extends ServiceInstance<C>> {
   /** Returns the setting that limits its clients by their address, if it has one. */
   default Optional<ClientNetworks> clientNetworks() {
     return Optional.empty();
+  }
+
+  /** Returns the folders and devices outside its own folder that these settings name. */
+  default List<PathUse> paths(C settings) {
+    return List.of();
   }
 
   /** Returns the ports on which it may listen for others with these settings. */

@@ -4,8 +4,17 @@ import java.util.List;
 
 /** A running module that serves web sites, and can list them for a person. */
 public interface SiteDirectory {
-  /** A site, and the address at which a browser opens it. */
-  record SiteLink(String title, String url) {}
+  /**
+   * A site, and the address at which a browser opens it.
+   *
+   * @param id under which it is announced, or would be; empty if unknown
+   */
+  record SiteLink(String title, String url, String id) {
+    /** Makes one without an id. */
+    public SiteLink(String title, String url) {
+      this(title, url, "");
+    }
+  }
 
   /** Returns the sites that {@code who} may open; quick, and never blocks. */
   List<SiteLink> sitesOf(People.Visitor who);

@@ -29,6 +29,7 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.random.RandomGenerator;
+import org.slf4j.LoggerFactory;
 
 /** A context with real workloads, looked at often; what the community is, the test says. */
 public final class TestContext implements ModuleContext, AutoCloseable {
@@ -280,8 +281,17 @@ public final class TestContext implements ModuleContext, AutoCloseable {
   @Override
   public Cancellable every(Duration period, Runnable task) {
     long millis = Math.min(period.toMillis(), 200);
+    // As on a node, a task that throws runs again; the executor alone would drop it silently.
+    Runnable logged =
+        () -> {
+          try {
+            task.run();
+          } catch (RuntimeException e) {
+            LoggerFactory.getLogger(TestContext.class).warn("A repeated task failed", e);
+          }
+        };
     ScheduledFuture<?> future =
-        timer.scheduleWithFixedDelay(task, 0, millis, TimeUnit.MILLISECONDS);
+        timer.scheduleWithFixedDelay(logged, 0, millis, TimeUnit.MILLISECONDS);
     return () -> future.cancel(false);
   }
 

@@ -226,7 +226,7 @@ final class Books implements ServiceInstance<TallySettings> {
                 ServiceSpec.of(
                     TallyModule.ID,
                     TallyModule.ID,
-                    "What each gives",
+                    "Usage accounting",
                     "",
                     List.of(endpoint),
                     new TreeMap<>(Map.of("pages", "no", Members.MONTH, clockMonth())))),

@@ -30,16 +30,21 @@ public final class TallyModule implements ServiceModule<TallySettings, Books> {
   public Descriptor descriptor() {
     return new Descriptor(
         ID,
-        Map.of("en", "What each gives", "ca", "Què aporta cadascú", "es", "Qué aporta cada cual"),
+        Map.of("en", "Usage accounting", "ca", "Recompte d’ús", "es", "Recuento de uso"),
         Map.of(
             "en",
-            "Usage accounting: signed monthly totals of disk space, traffic, hosted apps and uptime.",
+            "Signed monthly totals of disk space, traffic, hosted apps and uptime.",
             "ca",
             "Espai cedit, dades servides, aplicacions acollides i temps en marxa: totals mensuals que signen totes dues parts.",
             "es",
             "Espacio cedido, datos servidos, aplicaciones acogidas y tiempo en marcha: totales mensuales que firman ambas partes."),
         Set.of(RunMode.PROCESS),
         Set.of(ID));
+  }
+
+  @Override
+  public String name() {
+    return "usage";
   }
 
   @Override

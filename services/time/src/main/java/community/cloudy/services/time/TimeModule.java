@@ -26,7 +26,7 @@ public final class TimeModule implements ServiceModule<TimeSettings, Chrony> {
   public Descriptor descriptor() {
     return new Descriptor(
         "time",
-        Map.of("en", "Time", "ca", "Hora", "es", "Hora"),
+        Map.of("en", "Time server", "ca", "Servidor d’hora", "es", "Servidor de hora"),
         Map.of(
             "en",
             "NTP server for machines without a battery-backed clock or Internet access.",

@@ -76,7 +76,7 @@ final class Announced {
     return spec(
         WATCH,
         WATCH,
-        "Neighbourhood watch",
+        "Outage monitoring",
         Map.of("key", key, "wards", marks(wards), "told", marks(told), "tests", tests));
   }
 

@@ -29,20 +29,25 @@ public final class WatchModule implements ServiceModule<WatchSettings, Watch> {
         "watch",
         Map.of(
             "en",
-            "Neighbourhood watch",
+            "Outage monitoring",
             "ca",
-            "Vigilància entre veïns",
+            "Vigilància de caigudes",
             "es",
-            "Vigilancia entre vecinos"),
+            "Vigilancia de caídas"),
         Map.of(
             "en",
-            "Outage monitoring: neighbours alert you if this node goes down, and vice versa.",
+            "Neighbours alert you if this node goes down, and vice versa.",
             "ca",
             "Els veïns us avisen quan aquest equip deixa de respondre, i ell fa el mateix per ells.",
             "es",
             "Los vecinos le avisan cuando este equipo deja de responder, y él hace lo mismo por ellos."),
         Set.of(RunMode.PROCESS),
         Set.of(Announced.WATCH, Announced.REQUEST));
+  }
+
+  @Override
+  public String name() {
+    return "outage-monitoring";
   }
 
   @Override
@@ -54,6 +59,8 @@ public final class WatchModule implements ServiceModule<WatchSettings, Watch> {
   public Watch start(WatchSettings settings, ModuleContext context) {
     return new Watch(settings, context, new Traceroute()).begin();
   }
+
+  record AllowedNode(String node) {}
 
   @Override
   public List<Resource<Watch>> resources() {
@@ -70,8 +77,9 @@ public final class WatchModule implements ServiceModule<WatchSettings, Watch> {
                 "/nodes",
                 "allow",
                 "Agrees to watch a node that asks for it.",
-                (watch, call) -> Resource.Answer.json(watch.answer(call.text("node"), true)))
-            .taking("node")
+                (watch, call) ->
+                    Resource.Answer.json(watch.answer(call.as(AllowedNode.class).node(), true)))
+            .taking(AllowedNode.class)
             .answering(Watch.Watching.class),
         Resource.<Watch>change(
                 "DELETE",

@@ -7,7 +7,7 @@ import community.cloudy.services.spi.cli.Terminal;
 import community.cloudy.services.spi.settings.Size;
 import picocli.CommandLine.Command;
 
-/** What this module adds below the agent's command {@code images}. */
+/** This module's command, which is also below the agent's command {@code images}. */
 @Command(name = "shared", description = "Shows image traffic to and from neighbours, by month.")
 public final class SharedCommand implements Runnable {
   private final Terminal cloudy;

@@ -56,7 +56,7 @@ public final class FollowedJob {
     }
     if (isOver(job) && !job.path("state").asText().equals("done")) {
       String why = job.path("problem").path("detail").asText("it was cancelled");
-      throw new CliException(Terminal.FAILED, why, job.path("problem").path("type").asText());
+      throw new CliException(Terminal.FAILED, why, job.path("problem"));
     }
     return job;
   }
@@ -72,7 +72,7 @@ public final class FollowedJob {
       warned = warning;
       cloudy.err().println((looked ? "\r\u001b[K" : "") + warning);
     }
-    String step = Printable.of(job.path("step").asText());
+    String step = Printable.of(cloudy.step(job));
     if (step.isEmpty() || isOver(job)) {
       return;
     }

@@ -31,7 +31,7 @@ public final class Questions {
   public Questions(Terminal cloudy, boolean silent) {
     this(
         cloudy.in(),
-        cloudy.out(),
+        cloudy.wantsJson() ? cloudy.err() : cloudy.out(),
         silent,
         cloudy.in() == System.in && Optional.ofNullable(System.console()).isPresent());
   }

@@ -18,6 +18,8 @@ public abstract class Terminal {
   /** The exit code when the agent cannot be reached. */
   public static final int UNREACHABLE = 3;
 
+  private boolean hasPrintedJson;
+
   /** Returns the agent's API. */
   public abstract Api client();
 
@@ -32,6 +34,11 @@ public abstract class Terminal {
 
   /** Tells whether what the API said is wanted, instead of words. */
   public abstract boolean wantsJson();
+
+  /** Returns what a job is doing, for people; empty if it tells nothing. */
+  public String step(JsonNode job) {
+    return job.path("step").asText();
+  }
 
   /** Prints {@code sentence} for people, or {@code answer} where JSON is wanted. */
   public final void print(JsonNode answer, String sentence) {
@@ -48,7 +55,23 @@ public abstract class Terminal {
 
   /** Prints JSON, whoever reads. */
   public final void printJson(JsonNode answer) {
+    hasPrintedJson = true;
     out().println(new String(Json.pretty(answer), StandardCharsets.UTF_8));
+  }
+
+  /** Tells whether a whole JSON document has been printed, after which no other fits. */
+  protected final boolean hasPrintedJson() {
+    return hasPrintedJson;
+  }
+
+  /** Prints the text of a file as it is, or as the field {@code text} where JSON is wanted. */
+  public final void printText(String text) {
+    if (wantsJson()) {
+      printJson(Json.object().put("text", text));
+    } else {
+      out().print(text);
+      out().flush();
+    }
   }
 
   /**

@@ -66,6 +66,11 @@ public record Field(String name, RecordComponent component) {
     return component.isAnnotationPresent(Flat.class);
   }
 
+  /** Tells whether null stands there if there is nothing. */
+  public boolean isNullable() {
+    return component.isAnnotationPresent(OrNull.class);
+  }
+
   /** Returns under which name stands what it says, if it is a {@link Sentence}. */
   public Optional<String> said() {
     return component.isAnnotationPresent(Sentence.class)

@@ -14,8 +14,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Writes records as JSON, in the order of their components. An empty {@link Optional} is left out;
- * constants are written as words, times as {@code 60000ms}, and what JSON has no kind for as text.
+ * Writes records as JSON, in the order of their components. An empty {@link Optional} is left out,
+ * but is null in a list, in another and {@link OrNull where marked}; constants are written as
+ * words, times as {@code 60000ms}, and what JSON has no kind for as text.
  */
 public final class RecordJson {
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
@@ -31,11 +32,12 @@ public final class RecordJson {
 
   private RecordJson() {}
 
-  private record Part(String name, boolean isFlat, Optional<String> said, Method accessor) {
+  private record Part(
+      String name, boolean isFlat, boolean isNullable, Optional<String> said, Method accessor) {
     static Part of(Field field) {
       Method accessor = field.component().getAccessor();
       accessor.setAccessible(true);
-      return new Part(field.name(), field.isFlat(), field.said(), accessor);
+      return new Part(field.name(), field.isFlat(), field.isNullable(), field.said(), accessor);
     }
 
     Object in(Record record) {
@@ -57,7 +59,7 @@ public final class RecordJson {
   private static void put(ObjectNode json, Record record) {
     for (Part part : PARTS.get(record.getClass())) {
       Object value = part.in(record);
-      if (value instanceof Optional<?> maybe) {
+      if (value instanceof Optional<?> maybe && !part.isNullable) {
         if (maybe.isEmpty()) {
           continue;
         }
@@ -98,6 +100,8 @@ public final class RecordJson {
   private static JsonNode value(Object value) {
     if (value instanceof JsonNode json) {
       return json;
+    } else if (value instanceof Optional<?> maybe) {
+      return maybe.map(RecordJson::value).orElseGet(NODES::nullNode);
     } else if (value instanceof Record record) {
       return of(record);
     } else if (value instanceof Collection<?> items) {

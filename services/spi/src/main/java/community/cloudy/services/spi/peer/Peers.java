@@ -2,7 +2,9 @@ package community.cloudy.services.spi.peer;
 
 import community.cloudy.services.spi.ModuleContext;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -25,6 +27,11 @@ public interface Peers {
    * @return empty if it announces no peer port, as older releases do
    */
   Optional<PeerConnection> connect(String node, Duration timeout) throws IOException;
+
+  /** Returns where else than at its announced address a node's peer port may be reached. */
+  default List<InetSocketAddress> otherPlaces(String node) {
+    return List.of();
+  }
 
   /**
    * Returns the port at a node's announced address that leads to one of its own; empty if its
