@@ -32,6 +32,7 @@ public final class AccountService implements AutoCloseable {
   private final Optional<LdapAccounts> ldap;
   private final AccountNames names;
   private final Profiles profiles;
+  private final AppVisitors visitors;
   private final PasswordRecovery recovery;
   private final ScheduledExecutorService timer =
       Executors.newSingleThreadScheduledExecutor(
@@ -48,6 +49,7 @@ public final class AccountService implements AutoCloseable {
     ldap = directory.map(found -> new LdapAccounts(found, registry, credentials));
     names = new AccountNames(registry, ldap);
     profiles = new Profiles(path.resolveSibling("profiles"));
+    visitors = new AppVisitors(path.resolveSibling("visitors"));
     recovery = new PasswordRecovery(this, credentials.invites(), credentials.signIn());
   }
 
@@ -111,6 +113,11 @@ public final class AccountService implements AutoCloseable {
   /** Returns people's display names and mail addresses. */
   public Profiles profiles() {
     return profiles;
+  }
+
+  /** Returns who has opened an app. */
+  public AppVisitors visitors() {
+    return visitors;
   }
 
   /** Returns the admins' recovery codes. */
@@ -384,6 +391,7 @@ public final class AccountService implements AutoCloseable {
     credentials.revoke(account);
     credentials.signIn().rules().forget(account.login());
     profiles.forget(account.login());
+    visitors.forget(account.login());
     registry.save();
     return account;
   }

@@ -8,6 +8,7 @@ import com.unboundid.ldap.sdk.ResultCode;
 import com.unboundid.ldap.sdk.SearchResultEntry;
 import community.cloudy.auth.LdapStep.Kind;
 import community.cloudy.base.Message;
+import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -35,8 +36,10 @@ final class Accounts {
   private final LdapConfig config;
   private final Roles roles;
   private final GroupSearch groups;
+  private final InstantSource clock;
 
-  Accounts(LdapConfig config, Roles roles) {
+  Accounts(LdapConfig config, Roles roles, InstantSource clock) {
+    this.clock = clock;
     this.config = config;
     this.roles = roles;
     this.groups = new GroupSearch(config.groupBase().orElse(config.base()));
@@ -100,13 +103,23 @@ final class Accounts {
     steps.ok(entry.getDN());
     DN dn = entry.getParsedDN();
     Optional<Verdict> no = check(lease, dn, password, steps);
-    return no.isPresent()
-        ? no.get()
-        : identified(lease, rank(lease, found(dn, entry, name), password, steps), entry, name);
+    return no.isPresent() ? no.get() : admitted(lease, entry, name, password, steps);
   }
 
-  private Verdict identified(Lease lease, Verdict verdict, SearchResultEntry entry, LoginName name)
+  boolean isDisabled(SearchResultEntry entry) {
+    return DisabledEntry.is(entry, clock.instant());
+  }
+
+  private Verdict admitted(
+      Lease lease, SearchResultEntry entry, LoginName name, Optional<Secret> password, Steps steps)
       throws LDAPException {
+    if (isDisabled(entry)) {
+      Refusal why = Refusal.DISABLED;
+      steps.begin(Kind.ROLE);
+      steps.failed(new Diagnosis(Message.uncoded(why.reason()), Message.uncoded(why.remedy())));
+      return new Verdict.Refused(why.reason(), Optional.of(why));
+    }
+    Verdict verdict = rank(lease, found(entry.getParsedDN(), entry, name), password, steps);
     if (!(verdict instanceof Verdict.Accepted accepted)) {
       return verdict;
     }
@@ -135,8 +148,7 @@ final class Accounts {
     }
     steps.ok(dn.toString());
     if (entry.isPresent()) {
-      return identified(
-          lease, rank(lease, found(dn, entry.get(), name), password, steps), entry.get(), name);
+      return admitted(lease, entry.get(), name, password, steps);
     }
     return rank(
         lease,
@@ -289,7 +301,7 @@ final class Accounts {
                 "memberOf",
                 "gidNumber",
                 "mail"),
-            LdapEntry.UUID_ATTRIBUTES.stream())
+            Stream.concat(LdapEntry.UUID_ATTRIBUTES.stream(), DisabledEntry.ATTRIBUTES.stream()))
         .toArray(String[]::new);
   }
 

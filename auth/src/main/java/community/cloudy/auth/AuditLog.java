@@ -31,6 +31,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -85,6 +86,33 @@ public final class AuditLog {
   }
 
   /**
+   * Where an entry is. Times would not do: they repeat, and the clock may be set back.
+   *
+   * @param file a hash of its file's first line, which stays when the file is renamed
+   * @param line from 0
+   */
+  public record Place(String file, int line) {
+    /**
+     * Reads what {@link #toString} wrote.
+     *
+     * @throws IllegalArgumentException if it is something else
+     */
+    public static Place parse(String text) {
+      int colon = text.indexOf(':');
+      return new Place(
+          text.substring(0, Math.max(0, colon)), Integer.parseInt(text.substring(colon + 1)));
+    }
+
+    @Override
+    public String toString() {
+      return file + ":" + line;
+    }
+  }
+
+  /** An entry, and where it is. */
+  public record Placed(Place place, AuditEntry entry) {}
+
+  /**
    * Appends what {@code person} did.
    *
    * @param from where they are: an address, or {@code socket}
@@ -129,12 +157,29 @@ public final class AuditLog {
    * @param limit at most this many
    * @throws AuthException {@link Code#STORAGE}
    */
-  public synchronized List<AuditEntry> read(int limit, Filter filter) {
-    List<AuditEntry> found = new ArrayList<>();
+  public List<AuditEntry> read(int limit, Filter filter) {
+    return read(limit, filter, Optional.empty()).stream().map(Placed::entry).toList();
+  }
+
+  /**
+   * The same, with their places.
+   *
+   * @param before only older ones than this; none if its file has been dropped since
+   */
+  public synchronized List<Placed> read(int limit, Filter filter, Optional<Place> before) {
+    List<Placed> found = new ArrayList<>();
+    boolean hasBegun = before.isEmpty();
     for (int i = 0; i < files && found.size() < limit; i++) {
       String[] lines = content(file(i)).split("\n", -1);
-      for (int j = lines.length - 1; j >= 0 && found.size() < limit; j--) {
-        parse(lines[j]).filter(filter::takes).ifPresent(found::add);
+      String name = UUID.nameUUIDFromBytes(lines[0].getBytes(StandardCharsets.UTF_8)).toString();
+      int end = hasBegun ? lines.length : 0;
+      if (!hasBegun && before.get().file().equals(name)) {
+        hasBegun = true;
+        end = Math.min(lines.length, before.get().line());
+      }
+      for (int j = end - 1; j >= 0 && found.size() < limit; j--) {
+        Place place = new Place(name, j);
+        parse(lines[j]).filter(filter::takes).ifPresent(it -> found.add(new Placed(place, it)));
       }
     }
     return found;

@@ -52,7 +52,7 @@ public final class Directory implements AutoCloseable {
     List<LdapServer> servers =
         config.servers().stream().map(url -> new LdapServer(url, config, clock)).toList();
     return new Directory(
-        new Accounts(config, roles), config.base(), config.digest(roles), clock, servers);
+        new Accounts(config, roles, clock), config.base(), config.digest(roles), clock, servers);
   }
 
   /**

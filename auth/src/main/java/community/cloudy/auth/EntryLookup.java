@@ -29,7 +29,7 @@ final class EntryLookup {
 
   /** Why there is no entry to return. */
   enum Missing implements Presence {
-    /** There is no such entry, or {@code user_filter} no longer matches it. */
+    /** There is no such entry, it is disabled, or {@code user_filter} no longer matches it. */
     GONE,
     /** The answer proves nothing. */
     UNKNOWN
@@ -84,7 +84,9 @@ final class EntryLookup {
       return found.isEmpty() ? Missing.GONE : Missing.UNKNOWN;
     }
     Present present = present(lease, found.get(0), name);
-    return present.entry().belongsTo(account) ? present : Missing.GONE;
+    return present.entry().belongsTo(account) && !accounts.isDisabled(found.get(0))
+        ? present
+        : Missing.GONE;
   }
 
   private Filter identifying(Account account) throws LDAPException {

@@ -37,6 +37,7 @@ public final class PasswordHash {
   private final Semaphore one = new Semaphore(1, true);
   private final SecureRandom random;
   private final Duration patience;
+  private final int memoryKib;
 
   /**
    * Makes the one hasher of a process.
@@ -44,6 +45,12 @@ public final class PasswordHash {
    * @param patience how long a call waits for its turn before it fails with {@link Code#BUSY}
    */
   public PasswordHash(SecureRandom random, Duration patience) {
+    this(random, patience, MEMORY_KIB);
+  }
+
+  /** For tests that log in hundreds of times: the work grows with the memory. */
+  PasswordHash(SecureRandom random, Duration patience, int memoryKib) {
+    this.memoryKib = memoryKib;
     this.random = random;
     this.patience = patience;
   }
@@ -56,11 +63,11 @@ public final class PasswordHash {
   String hash(Secret password) {
     byte[] salt = new byte[SALT_BYTES];
     random.nextBytes(salt);
-    byte[] hash = argon2(password, new Cost(MEMORY_KIB, PASSES, LANES), salt, HASH_BYTES);
+    byte[] hash = argon2(password, new Cost(memoryKib, PASSES, LANES), salt, HASH_BYTES);
     Base64.Encoder base64 = Base64.getEncoder().withoutPadding();
     return "$argon2id$v=19$m=%d,t=%d,p=%d$%s$%s"
         .formatted(
-            MEMORY_KIB, PASSES, LANES, base64.encodeToString(salt), base64.encodeToString(hash));
+            memoryKib, PASSES, LANES, base64.encodeToString(salt), base64.encodeToString(hash));
   }
 
   /**
@@ -98,7 +105,7 @@ public final class PasswordHash {
    * @throws AuthException {@link Code#BUSY}
    */
   void burn(Secret password) {
-    argon2(password, new Cost(MEMORY_KIB, PASSES, LANES), new byte[SALT_BYTES], HASH_BYTES);
+    argon2(password, new Cost(memoryKib, PASSES, LANES), new byte[SALT_BYTES], HASH_BYTES);
   }
 
   private static int number(Matcher phc, int group) {

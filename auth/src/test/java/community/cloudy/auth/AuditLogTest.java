@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -63,6 +64,22 @@ final class AuditLogTest {
                 Outcome.DONE,
                 ""));
     assertThat(open().read(1, Filter.ALL)).containsExactly(entries.get(0));
+  }
+
+  @Test
+  void goesOnFromAPlaceWhileFilesAreRotated() {
+    AuditLog log = open();
+    IntStream.range(0, 20).forEach(number -> note(log, "old", "n" + number));
+    AuditLog.Place place = log.read(2, Filter.ALL, Optional.empty()).get(1).place();
+    Optional<AuditLog.Place> before = Optional.of(AuditLog.Place.parse(place.toString()));
+    IntStream.range(0, 10).forEach(number -> note(log, "new", "n" + number));
+
+    assertThat(folder.resolve("audit.log.2")).exists();
+    assertThat(log.read(100, Filter.ALL, before).stream().map(it -> it.entry().object()))
+        .containsExactlyElementsOf(IntStream.range(0, 18).mapToObj(it -> "n" + (17 - it)).toList());
+
+    IntStream.range(0, 50).forEach(number -> note(log, "newer", "n" + number));
+    assertThat(log.read(100, Filter.ALL, before)).isEmpty();
   }
 
   @Test

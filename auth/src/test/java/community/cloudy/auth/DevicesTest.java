@@ -33,7 +33,7 @@ final class DevicesTest {
     users =
         LocalUsers.open(
             folder.resolve("users"),
-            new PasswordHash(random, Duration.ofSeconds(60)),
+            new PasswordHash(random, Duration.ofSeconds(60), 8),
             clock,
             random);
     users.add("maria", Role.VIEWER, Secret.of("planted-canary"));

@@ -235,6 +235,24 @@ final class DirectoryIT {
   }
 
   @Test
+  void anExpiredShadowAccountIsRefusedThoughItsPasswordBinds() throws Exception {
+    try (LDAPConnection root = slapd.root()) {
+      for (int number : new int[] {171, 172}) {
+        root.modify(
+            People.dn(number),
+            new Modification(ModificationType.ADD, "objectClass", "shadowAccount"),
+            new Modification(ModificationType.ADD, "shadowExpire", number == 171 ? "1" : "99999"));
+      }
+    }
+    for (LdapConfig config : List.of(config(UserMatch.ByFilter.UID, true), config(BY_DN, false))) {
+      assertThat(ask(config, People.login(171), People.password(171)))
+          .isInstanceOfSatisfying(
+              Verdict.Refused.class, no -> assertThat(no.refusal()).contains(Refusal.DISABLED));
+      accepted(ask(config, People.login(172), People.password(172)));
+    }
+  }
+
+  @Test
   void passesOnWhyThePolicyRefuses() throws Exception {
     try (LDAPConnection root = slapd.root()) {
       root.add(

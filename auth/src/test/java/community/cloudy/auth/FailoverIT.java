@@ -41,7 +41,7 @@ final class FailoverIT {
     Certificates authority = Certificates.authority(folder.resolve("ca"));
     ca = authority.ca();
     certificate = authority.sign("server", "IP:127.0.0.1", 30);
-    String ldif = People.ldif();
+    String ldif = People.ldif(LOGINS);
     first = Slapd.start(folder.resolve("first"), certificate, ldif);
     second = Slapd.start(folder.resolve("second"), certificate, ldif);
   }

@@ -28,7 +28,7 @@ final class InvitesTest {
 
   @BeforeEach
   void open() {
-    PasswordHash hash = new PasswordHash(random, Duration.ofSeconds(10));
+    PasswordHash hash = new PasswordHash(random, Duration.ofSeconds(10), 8);
     users = LocalUsers.open(folder.resolve("users"), hash, clock, random);
     invites = reopened();
   }

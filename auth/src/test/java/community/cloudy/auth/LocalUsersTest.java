@@ -22,7 +22,7 @@ final class LocalUsersTest {
   private static final SecureRandom RANDOM = new SecureRandom();
 
   @TempDir private Path folder;
-  private final PasswordHash hash = new PasswordHash(RANDOM, Duration.ofSeconds(60));
+  private final PasswordHash hash = new PasswordHash(RANDOM, Duration.ofSeconds(60), 8);
 
   private LocalUsers open() {
     return LocalUsers.open(folder.resolve("users"), hash, new ManualClock(), RANDOM);

@@ -28,7 +28,7 @@ final class LoginTest {
   @TempDir private Path folder;
   private final ManualClock clock = new ManualClock();
   private final SecureRandom random = new SecureRandom();
-  private final PasswordHash hash = new PasswordHash(random, Duration.ofSeconds(60));
+  private final PasswordHash hash = new PasswordHash(random, Duration.ofSeconds(60), 8);
   private final List<String> asked = new ArrayList<>();
   private Verdict verdict = new Verdict.Refused("nobody is found");
   private LocalUsers locals;

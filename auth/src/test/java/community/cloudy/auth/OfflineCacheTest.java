@@ -26,7 +26,7 @@ final class OfflineCacheTest {
 
   @TempDir private Path folder;
   private final ManualClock clock = new ManualClock();
-  private final PasswordHash hash = new PasswordHash(new SecureRandom(), Duration.ofSeconds(60));
+  private final PasswordHash hash = new PasswordHash(new SecureRandom(), Duration.ofSeconds(60), 8);
 
   private static LdapConfig config(String base, int days) {
     return new LdapConfig(
@@ -223,7 +223,7 @@ final class OfflineCacheTest {
             file(),
             Optional.of(config("dc=x", 7)),
             ROLES,
-            new PasswordHash(salts, Duration.ofSeconds(60)),
+            new PasswordHash(salts, Duration.ofSeconds(60), 8),
             clock,
             new SecureRandom());
     opened.add(cache);

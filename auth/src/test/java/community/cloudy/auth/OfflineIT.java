@@ -31,7 +31,7 @@ final class OfflineIT {
     Slapd.needed();
     Path certificate =
         Certificates.authority(folder.resolve("ca")).sign("server", "IP:127.0.0.1", 30);
-    String ldif = People.ldif();
+    String ldif = People.ldif(100);
     first = Slapd.start(folder.resolve("first"), certificate, ldif);
     second = Slapd.start(folder.resolve("second"), certificate, ldif);
     open();

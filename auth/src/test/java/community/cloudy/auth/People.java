@@ -76,6 +76,11 @@ final class People {
    * </ul>
    */
   static String ldif() {
+    return ldif(COUNT);
+  }
+
+  /** Returns the same with only the first people, which loads sooner. */
+  static String ldif(int count) {
     StringBuilder ldif = new StringBuilder(2 << 20);
     entry(ldif, BASE, "objectClass: dcObject", "objectClass: organization", "dc: example", "o: x");
     for (String unit : List.of("people", "groups", "services")) {
@@ -96,7 +101,7 @@ final class People {
         "objectClass: simpleSecurityObject",
         "cn: node",
         "userPassword: " + ACCOUNT.password().revealText());
-    for (int i = 0; i < COUNT; i++) {
+    for (int i = 0; i < count; i++) {
       person(ldif, i);
     }
     entry(

@@ -30,7 +30,7 @@ final class SignInTest {
   @TempDir private Path folder;
   private final ManualClock clock = new ManualClock();
   private final SecureRandom random = new SecureRandom();
-  private final PasswordHash hash = new PasswordHash(random, Duration.ofSeconds(60));
+  private final PasswordHash hash = new PasswordHash(random, Duration.ofSeconds(60), 8);
   private LocalUsers users;
   private FactorRules rules;
   private SignIn signIn;
