@@ -1,8 +1,10 @@
 package community.cloudy.services.bind;
 
 import community.cloudy.services.bind.settings.BindSettings;
+import community.cloudy.services.spi.Issue;
 import community.cloudy.services.spi.ProcessSpec;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,8 +18,14 @@ record Account(Optional<String> user) {
   static Account of(BindSettings settings) {
     String agent = System.getProperty("user.name", "");
     String fallback = agent.equals("root") ? "bind" : agent;
-    String user = settings.user().orElse(fallback);
+    String user =
+        community.cloudy.services.spi.workload.Account.ifPossible(settings.user()).orElse(fallback);
     return new Account(Optional.of(user).filter(name -> !name.equals(agent)));
+  }
+
+  /** Returns a warning if the settings name a user to whom the agent cannot switch. */
+  static Optional<Issue> issue(BindSettings settings, Instant now) {
+    return community.cloudy.services.spi.workload.Account.issue("bind", settings.user(), now);
   }
 
   /**

@@ -381,6 +381,7 @@ final class Bind implements ServiceInstance<BindSettings> {
     List<Issue> all = new ArrayList<>(configuration.issues());
     importing.outcome(inUse.settings().guifi()).flatMap(LastGood::issue).ifPresent(all::add);
     all.addAll(secondaries.issues());
+    Account.issue(inUse.settings(), context.clock().instant()).ifPresent(all::add);
     inUse.leftOut().stream()
         .filter(it -> it.key().startsWith("include"))
         .findFirst()

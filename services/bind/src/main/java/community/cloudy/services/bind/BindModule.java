@@ -58,6 +58,11 @@ public final class BindModule implements ServiceModule<BindSettings, Bind> {
   }
 
   @Override
+  public String name() {
+    return "dns";
+  }
+
+  @Override
   public Class<BindSettings> settings() {
     return BindSettings.class;
   }

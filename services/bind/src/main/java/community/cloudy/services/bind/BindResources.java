@@ -1,11 +1,10 @@
 package community.cloudy.services.bind;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.base.Message;
 import community.cloudy.services.bind.named.Statistics;
 import community.cloudy.services.bind.settings.DomainName;
 import community.cloudy.services.spi.Access;
+import community.cloudy.services.spi.Page;
 import community.cloudy.services.spi.Resource;
 import community.cloudy.services.spi.Resource.Answer;
 import community.cloudy.services.spi.Resource.Call;
@@ -13,9 +12,14 @@ import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
 import community.cloudy.services.spi.json.Doc;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.xbill.DNS.Flags;
 import org.xbill.DNS.Name;
@@ -27,7 +31,7 @@ import org.xbill.DNS.Type;
 
 /** What the module answers by REST. */
 final class BindResources {
-  private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
+
   private static final int MAX_RECORDS = 5_000;
 
   private BindResources() {}
@@ -44,6 +48,14 @@ final class BindResources {
           record.getTTL(),
           record.rdataToString());
     }
+
+    /** A value may be too long for a cursor, and that of the one SOA changes with each serial. */
+    String key() {
+      return Page.key(
+          name,
+          type,
+          type.equals("SOA") ? "" : UUID.nameUUIDFromBytes(value.getBytes(StandardCharsets.UTF_8)));
+    }
   }
 
   record Lookup(
@@ -52,6 +64,31 @@ final class BindResources {
       @Doc("As DNS calls it, such as NOERROR or NXDOMAIN.") String outcome,
       boolean authoritative,
       List<RecordLine> records) {}
+
+  @Doc(name = "Statistics", value = "A group in which nothing was counted is left out.")
+  record Counted(
+      Optional<Map<String, Long>> nsstats,
+      Optional<Map<String, Long>> opcodes,
+      Optional<Map<String, Long>> qtypes,
+      Optional<Map<String, Long>> rcodes,
+      Optional<String> bootTime,
+      Optional<String> configTime,
+      Optional<String> version) {
+    static Counted of(Statistics statistics) {
+      Function<String, Optional<Map<String, Long>>> group =
+          name -> Optional.ofNullable(statistics.counters().get(name));
+      Function<String, Optional<String>> fact =
+          name -> Optional.ofNullable(statistics.facts().get(name));
+      return new Counted(
+          group.apply("nsstats"),
+          group.apply("opcodes"),
+          group.apply("qtypes"),
+          group.apply("rcodes"),
+          fact.apply("boot-time"),
+          fact.apply("config-time"),
+          fact.apply("version"));
+    }
+  }
 
   record Imported(
       @Doc("How many there are.") int zones,
@@ -68,6 +105,7 @@ final class BindResources {
                 "/zones",
                 "Lists the zones, and the serials served.",
                 BindResources::zones)
+            .paged()
             .answering(Zones.class),
         Resource.<Bind>get(
                 Access.VIEWER,
@@ -75,12 +113,14 @@ final class BindResources {
                 Set.of("contains"),
                 "Lists the records of a zone, as served.",
                 BindResources::records)
+            .paged()
             .answering(Records.class),
         Resource.get(
-            Access.VIEWER,
-            "/statistics",
-            "Returns what BIND has counted.",
-            BindResources::statistics),
+                Access.VIEWER,
+                "/statistics",
+                "Returns what BIND has counted.",
+                BindResources::statistics)
+            .answering(Counted.class),
         Resource.<Bind>get(
                 Access.VIEWER,
                 "/lookup",
@@ -100,7 +140,14 @@ final class BindResources {
   }
 
   private static Answer zones(Bind bind, Call call) {
-    return Answer.json(new Zones(ZoneList.of(bind)));
+    Page.Slice<ZoneList.ZoneJson> page =
+        Page.slice(
+            "bind/zones",
+            call.query(),
+            ZoneList.of(bind).stream(),
+            it -> Page.key(it.name(), it.view()),
+            Integer.MAX_VALUE);
+    return Answer.json(page.more().in(new Zones(page.entries())));
   }
 
   private static Answer records(Bind bind, Call call) {
@@ -112,9 +159,15 @@ final class BindResources {
           all.stream()
               .filter(r -> r.getName().toString().toLowerCase(Locale.ROOT).contains(contains))
               .toList();
-      return Answer.json(
-          new Records(
-              found.stream().limit(MAX_RECORDS).map(RecordLine::of).toList(), found.size()));
+      Page.Slice<RecordLine> page =
+          Page.slice(
+              "bind/" + zone,
+              call.query(),
+              found.stream().map(RecordLine::of),
+              RecordLine::key,
+              MAX_RECORDS);
+      return Answer.json(page.more().in(new Records(page.entries(), found.size())));
+
     } catch (IOException e) {
       throw unavailable(Message.of("action-read-zone", call.at("zone")), e);
     }
@@ -131,12 +184,8 @@ final class BindResources {
   private static Answer statistics(Bind bind, Call call) {
     try {
       Statistics statistics = Statistics.read(bind.inUse().settings().statisticsPort());
-      ObjectNode answer = JSON.objectNode();
-      statistics
-          .counters()
-          .forEach((group, counts) -> counts.forEach(answer.putObject(group)::put));
-      statistics.facts().forEach((fact, text) -> answer.put(fact.replace('-', '_'), text));
-      return Answer.json(answer);
+      return Answer.json(Counted.of(statistics));
+
     } catch (IOException e) {
       throw unavailable(Message.of("action-read-statistics"), e);
     }

@@ -64,11 +64,12 @@ final class ImportResources {
             .taking(ImportZone.class)
             .answering(ComparedZone.class),
         Resource.get(
-            Access.VIEWER,
-            "/zones/{zone}/file",
-            Set.of("view"),
-            "Writes a zone as a zone file (RFC 1035).",
-            ImportResources::file),
+                Access.VIEWER,
+                "/zones/{zone}/file",
+                Set.of("view"),
+                "Writes a zone as a zone file (RFC 1035).",
+                ImportResources::file)
+            .sending("text/plain"),
         Resource.<Bind>change(
                 "DELETE",
                 Access.OPERATOR,
@@ -81,7 +82,8 @@ final class ImportResources {
   }
 
   private static Answer text(Bind bind, Call call) {
-    bind.imports().drafts().add(call.text("draft"), call.text("file"), call.text("text"));
+    ImportText piece = call.as(ImportText.class);
+    bind.imports().drafts().add(piece.draft(), piece.file(), piece.text());
     return Answer.json(new Doc.Nothing());
   }
 

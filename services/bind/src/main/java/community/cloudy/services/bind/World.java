@@ -26,10 +26,13 @@ import org.xbill.DNS.Type;
  * @param health what was seen last; not failing for a community that never had the internet
  */
 record World(List<Server> forwarders, boolean worked, Health health) {
-  /** A line of named's log such as {@code timed out resolving './NS/IN': 10.1.1.1#53}. */
+  /**
+   * A line of named's log such as {@code timed out resolving './NS/IN': 10.1.1.1#53}. It is tried
+   * only after a colon: from each character, it would take the square of a line's length.
+   */
   private static final Pattern REASON =
       Pattern.compile(
-          "(?:\\d\\d\\.\\d{3} )?([^:]+) resolving '[^']*': ([0-9a-f.:]+)#(\\d{1,5})\\s*$");
+          "(?<![^:])(?:\\d\\d\\.\\d{3} )?([^:]+) resolving '[^']*': ([0-9a-f.:]+)#(\\d{1,5})\\s*$");
 
   /** Returns what is known before anybody looked. */
   static World unknown(BindSettings settings) {

@@ -1,7 +1,5 @@
 package community.cloudy.services.bind;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import community.cloudy.services.bind.named.ServedZone;
 import community.cloudy.services.bind.settings.View;
 import community.cloudy.services.bind.zone.Zone;
@@ -15,7 +13,6 @@ import java.util.Optional;
 
 /** Lists all zones: those that we told named of, and those it has from the site's own files. */
 final class ZoneList {
-  private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
   private final Bind bind;
   private final List<ZoneJson> list = new ArrayList<>();
@@ -26,7 +23,8 @@ final class ZoneList {
       @Doc("primary, secondary, forward or dynamic.") String type,
       String view,
       @Doc("Where it comes from, such as follow or include.") String origin,
-      @Doc("Null where it is not known; none for a forward zone.") Optional<JsonNode> serial) {}
+      @Doc("Null where it is not known; none for a forward zone.")
+          Optional<Optional<Long>> serial) {}
 
   private ZoneList(Bind bind) {
     this.bind = bind;
@@ -53,20 +51,15 @@ final class ZoneList {
               zone.origin(),
               zone instanceof Zone.Forward
                   ? Optional.empty()
-                  : Optional.of(number(known.or(() -> zones.asked(zone))))));
+                  : Optional.of(known.or(() -> zones.asked(zone)))));
     }
     boolean isFollowing = !bind.inUse().settings().follow().isEmpty();
     for (ServedZone zone : served.values()) {
       String origin = isFollowing && zone.type().equals("secondary") ? "follow" : "include";
       zones.list.add(
-          new ZoneJson(
-              zone.name(), zone.type(), zone.view(), origin, Optional.of(number(zone.serial()))));
+          new ZoneJson(zone.name(), zone.type(), zone.view(), origin, Optional.of(zone.serial())));
     }
     return zones.list;
-  }
-
-  private static JsonNode number(Optional<Long> serial) {
-    return serial.<JsonNode>map(JSON::numberNode).orElseGet(JSON::nullNode);
   }
 
   /** Returns what named says that it has; nothing where it is somebody else's. */

@@ -75,6 +75,20 @@ final class ResourcesIT {
     assertThat(zones.path("zones").path(0).path("serial").asLong()).isPositive();
     JsonNode records = get(bind, "/zones/{zone}/records", Map.of("zone", "garden.test"), Map.of());
     assertThat(records.path("records").findValuesAsText("value")).contains("10.1.2.3");
+    List<JsonNode> paged = new ArrayList<>();
+    for (String cursor = "start"; !cursor.isEmpty(); ) {
+      JsonNode page =
+          get(
+              bind,
+              "/zones/{zone}/records",
+              Map.of("zone", "garden.test"),
+              Map.of("cursor", cursor, "limit", "2"));
+      page.path("records").forEach(paged::add);
+      cursor = page.path("next_cursor").asText();
+    }
+    assertThat(paged)
+        .hasSizeGreaterThan(2)
+        .containsExactlyInAnyOrderElementsOf(records.path("records"));
     JsonNode found = get(bind, "/lookup", Map.of(), Map.of("name", "garden.test", "type", "a"));
     assertThat(found.path("outcome").asText()).isEqualTo("NOERROR");
     assertThat(found.path("authoritative").asBoolean()).isTrue();

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.base.Printable;
 import community.cloudy.services.spi.cli.CliException;
+import community.cloudy.services.spi.cli.Pages;
 import community.cloudy.services.spi.cli.RequestPath;
 import community.cloudy.services.spi.cli.Table;
 import community.cloudy.services.spi.cli.Terminal;
@@ -26,6 +27,7 @@ import picocli.CommandLine.Spec;
     synopsisSubcommandLabel = "COMMAND")
 public final class DnsCommand implements Runnable {
   private static final String PATH = "/v1/modules/bind";
+  private static final int UNPAGED = 5000;
 
   private final Terminal cloudy;
   @Spec private CommandSpec spec = CommandSpec.create();
@@ -68,7 +70,7 @@ public final class DnsCommand implements Runnable {
           String contains) {
     RequestPath path = new RequestPath(PATH + "/zones").at(zone);
     RequestPath records = new RequestPath(path + "/records").with("contains", List.of(contains));
-    JsonNode answer = cloudy.client().get(records.toString());
+    JsonNode answer = Pages.all(cloudy.client(), records.toString(), "records", UNPAGED);
     print(answer, answer.path("records"));
     int shown = answer.path("records").size();
     if (!cloudy.wantsJson() && answer.path("total").asInt() > shown) {
@@ -177,8 +179,7 @@ public final class DnsCommand implements Runnable {
           String view) {
     RequestPath path = new RequestPath(PATH + "/zones").at(zone);
     RequestPath file = new RequestPath(path + "/file").with("view", List.of(view));
-    cloudy.out().print(cloudy.client().text(file.toString()));
-    cloudy.out().flush();
+    cloudy.printText(cloudy.client().text(file.toString()));
   }
 
   @Command(name = "forget", aliases = "rm", description = "Stops serving an imported zone.")

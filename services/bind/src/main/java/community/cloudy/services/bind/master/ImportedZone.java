@@ -68,7 +68,8 @@ public final class ImportedZone {
     if (!record.getName().subdomain(zone)) {
       return Optional.of("must be in the zone " + zone.toString(true));
     } else if (SIGNATURES.contains(record.getType())) {
-      return Optional.of("must be made by who signs the zone, which is nobody here: see to its DS");
+      return Optional.of(
+          "must not be DNSSEC: the zone is served unsigned, so remove its DS record at the parent");
     }
     return record.getType() == Type.SOA && !record.getName().equals(zone)
         ? Optional.of("must be the zone's own")

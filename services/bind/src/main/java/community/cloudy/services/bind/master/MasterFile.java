@@ -23,6 +23,9 @@ public final class MasterFile {
   private static final int MAX_RECORDS = 500_000;
   private static final long USUAL_TTL = 3600;
 
+  /** Marks a record that neither has a TTL nor follows one that has. */
+  private static final long NO_TTL = TTL.MAX_VALUE;
+
   /** Types whose text is not a name, where it need not stand between quotes. */
   private static final Pattern TEXT = Pattern.compile("(?i)\\s(txt|spf|hinfo|caa)\\s");
 
@@ -33,7 +36,7 @@ public final class MasterFile {
   private final Set<String> open = new HashSet<>();
   private Optional<Name> owner = Optional.empty();
   private long usualTtl = -1;
-  private long lastTtl = USUAL_TTL;
+  private long lastTtl = NO_TTL;
 
   private MasterFile(Function<String, Optional<String>> files) {
     this.files = files;
@@ -124,15 +127,24 @@ public final class MasterFile {
       owner = Optional.empty();
       owner = Optional.of(name(whole.split("\\s", 2)[0], origin));
     }
-    long ttl = usualTtl >= 0 ? usualTtl : lastTtl;
-    byte[] bytes = (whole + "\n").getBytes(StandardCharsets.US_ASCII);
+    Record record = record(whole, origin, usualTtl >= 0 ? usualTtl : lastTtl);
+    if (usualTtl < 0 && record.getTTL() == NO_TTL) {
+      // As in BIND, the minimum of such a SOA stands for $TTL.
+      usualTtl = record instanceof SOARecord soa ? soa.getMinimum() : usualTtl;
+      record = record(whole, origin, usualTtl >= 0 ? usualTtl : USUAL_TTL);
+    }
+    lastTtl = record.getTTL();
+    content.add(record, place);
+  }
+
+  private static Record record(String entry, Name origin, long ttl) throws IOException {
+    byte[] bytes = (entry + "\n").getBytes(StandardCharsets.US_ASCII);
     try (Master master = new Master(new ByteArrayInputStream(bytes), origin, ttl)) {
       Record record = master.nextRecord();
       if (record.getDClass() != DClass.IN) {
         throw new IllegalArgumentException("must be of the class IN");
       }
-      lastTtl = record instanceof SOARecord soa ? soa.getMinimum() : record.getTTL();
-      content.add(record, place);
+      return record;
     }
   }
 

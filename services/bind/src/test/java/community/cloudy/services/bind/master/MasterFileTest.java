@@ -31,6 +31,18 @@ final class MasterFileTest {
         .toList();
   }
 
+  /** The expected values are those of named-checkzone. */
+  @Test
+  void givesRecordsWithoutATtlThatOfBindWhereNoDefaultIsSet() {
+    String zone = "@ %s SOA a. b. 1 2 3 4 60\n@ NS a.\nw 900 A 10.0.0.1\nx A 10.0.0.2\n";
+    assertThat(read(zone.formatted("7200")).records())
+        .extracting(it -> it.getTTL())
+        .containsExactly(7200L, 7200L, 900L, 900L);
+    assertThat(read(zone.formatted("")).records())
+        .extracting(it -> it.getTTL())
+        .containsExactly(60L, 60L, 900L, 60L);
+  }
+
   @Test
   void readsWhatBindTakes() {
     Content content =
