@@ -90,9 +90,10 @@ final class AddingResources {
   }
 
   private static DeviceEntry entry(Graphs graphs, Call call) {
-    String name = call.text("name").strip();
-    String community = call.body().path("community").asText("").strip();
-    if (Address.parsed(call.text("address").strip()).isEmpty()) {
+    WantedDevice wanted = call.as(WantedDevice.class);
+    String name = wanted.name().strip();
+    String community = wanted.community().orElse("").strip();
+    if (Address.parsed(wanted.address().strip()).isEmpty()) {
       throw new ServiceException(Code.INVALID, Message.of("device-address-wrong"));
     }
     if (!isLine(name) || !isLine(community)) {

@@ -1,16 +1,17 @@
 package community.cloudy.services.graphs;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.base.Message;
 import community.cloudy.services.graphs.model.Device;
 import community.cloudy.services.spi.Access;
+import community.cloudy.services.spi.Page;
 import community.cloudy.services.spi.Resource;
 import community.cloudy.services.spi.Resource.Answer;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
+import community.cloudy.services.spi.json.Doc;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -18,13 +19,25 @@ import java.util.Optional;
 final class FileResources {
   private FileResources() {}
 
+  record KeptDevices(List<KeptDevice> devices) {}
+
+  record KeptDevice(
+      String id,
+      String title,
+      long bytes,
+      @Doc("Whether no source names it any more.") boolean gone) {}
+
+  record Removed(@Doc("How many files.") int removed) {}
+
   static List<Resource<Graphs>> all() {
     return List.of(
-        Resource.get(
-            Access.VIEWER,
-            "/files",
-            "Lists how much is kept of each device, also of those that are gone.",
-            (graphs, call) -> Answer.json(sizes(graphs))),
+        Resource.<Graphs>get(
+                Access.VIEWER,
+                "/files",
+                "Lists how much is kept of each device, also of those that are gone.",
+                (graphs, call) -> Answer.json(sizes(graphs, call)))
+            .paged()
+            .answering(KeptDevices.class),
         Resource.<Graphs>change(
                 "DELETE",
                 Access.ADMIN,
@@ -32,6 +45,7 @@ final class FileResources {
                 "files.remove",
                 "Removes what is kept of a device that is gone.",
                 (graphs, call) -> Answer.json(remove(graphs, call.at("device"))))
+            .answering(Removed.class)
             .taking(),
         Resource.<Graphs>change(
                 "DELETE",
@@ -40,12 +54,13 @@ final class FileResources {
                 "files.remove",
                 "Removes what is kept of a port, by its number; one that is still there begins anew.",
                 (graphs, call) -> Answer.json(remove(graphs, call.at("device"), call.at("port"))))
+            .answering(Removed.class)
             .taking());
   }
 
-  private static ObjectNode sizes(Graphs graphs) {
-    ObjectNode json = JsonNodeFactory.instance.objectNode();
-    ArrayNode devices = json.putArray("devices");
+  private static ObjectNode sizes(Graphs graphs, Resource.Call call) {
+    List<KeptDevice> devices = new ArrayList<>();
+
     try {
       graphs
           .store()
@@ -53,20 +68,20 @@ final class FileResources {
           .forEach(
               (id, bytes) -> {
                 Optional<Device> device = graphs.watch().inventory().device(id);
-                devices
-                    .addObject()
-                    .put("id", id)
-                    .put("title", device.map(Device::title).orElse(""))
-                    .put("bytes", bytes)
-                    .put("gone", device.isEmpty());
+                devices.add(
+                    new KeptDevice(
+                        id, device.map(Device::title).orElse(""), bytes, device.isEmpty()));
               });
     } catch (IOException e) {
       throw failed(e);
     }
-    return json;
+    Page.Slice<KeptDevice> page =
+        Page.slice(
+            "graphs/files", call.query(), devices.stream(), KeptDevice::id, Integer.MAX_VALUE);
+    return page.more().in(new KeptDevices(page.entries()));
   }
 
-  private static ObjectNode remove(Graphs graphs, String device) {
+  private static Removed remove(Graphs graphs, String device) {
     if (graphs.watch().inventory().device(device).isPresent()) {
       throw new ServiceException(Code.CONFLICT, Message.of("device-still-in-its-source", device));
     }
@@ -75,7 +90,7 @@ final class FileResources {
       if (removed == 0) {
         throw new ServiceException(Code.NOT_FOUND, Message.of("no-measurements-of-device"));
       }
-      return JsonNodeFactory.instance.objectNode().put("removed", removed);
+      return new Removed(removed);
     } catch (IllegalArgumentException e) {
       throw new ServiceException(Code.INVALID, Message.of("graphs-device-id-invalid"), e);
     } catch (IOException e) {
@@ -83,13 +98,13 @@ final class FileResources {
     }
   }
 
-  private static ObjectNode remove(Graphs graphs, String device, String port) {
+  private static Removed remove(Graphs graphs, String device, String port) {
     try {
       int removed = graphs.store().remove(device, Integer.parseInt(port));
       if (removed == 0) {
         throw new ServiceException(Code.NOT_FOUND, Message.of("no-measurements-of-port"));
       }
-      return JsonNodeFactory.instance.objectNode().put("removed", removed);
+      return new Removed(removed);
     } catch (IllegalArgumentException e) {
       throw new ServiceException(Code.INVALID, Message.of("name-device-and-port"), e);
     } catch (IOException e) {

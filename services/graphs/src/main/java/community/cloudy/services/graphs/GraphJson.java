@@ -1,8 +1,5 @@
 package community.cloudy.services.graphs;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.services.graphs.model.Device;
 import community.cloudy.services.graphs.model.Port;
 import community.cloudy.services.graphs.ping.Pinger;
@@ -12,154 +9,180 @@ import community.cloudy.services.graphs.snmp.Step;
 import community.cloudy.services.graphs.store.FileName;
 import community.cloudy.services.graphs.store.FileName.Kind;
 import community.cloudy.services.graphs.watch.SourceState;
-import community.cloudy.services.spi.json.RecordJson;
+import community.cloudy.services.spi.json.Doc;
+import community.cloudy.services.spi.json.Flat;
+import community.cloudy.services.spi.json.Sentence;
+import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /** Devices as the API tells of them. */
 final class GraphJson {
-  private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
-
   private GraphJson() {}
 
-  static ObjectNode devices(Graphs graphs) {
-    ObjectNode json = JSON.objectNode();
-    ArrayNode list = json.putArray("devices");
-    graphs.watch().inventory().all().forEach(device -> list.add(device(graphs, device)));
-    ArrayNode sources = json.putArray("sources");
-    graphs.watch().sources().forEach(source -> sources.add(source(source)));
-    return json;
+  record DeviceList(List<DeviceJson> devices, List<SourceJson> sources) {}
+
+  record SourceJson(
+      String name,
+      int devices,
+      int skipped,
+      @Doc("Why entries were skipped.") List<String> reasons,
+      Optional<Instant> read,
+      @Sentence Optional<String> problem) {
+    static SourceJson of(SourceState it) {
+      return new SourceJson(
+          it.name(), it.devices(), it.skipped(), it.reasons(), it.read(), it.problem());
+    }
   }
 
-  private static ObjectNode source(SourceState source) {
-    ObjectNode json =
-        JSON.objectNode()
-            .put("name", source.name())
-            .put("devices", source.devices())
-            .put("skipped", source.skipped());
-    ArrayNode reasons = json.putArray("reasons");
-    source.reasons().forEach(reasons::add);
-    source.read().ifPresent(read -> json.put("read", read.toString()));
-    source.problem().ifPresent(problem -> json.put("problem", problem));
-    RecordJson.say(json, "problem");
-    return json;
+  record DeviceJson(
+      String id,
+      String title,
+      String node,
+      Optional<String> address,
+      Optional<String> credential,
+      Optional<Snmp> snmp,
+      Optional<Ping> ping,
+      List<PortJson> ports) {}
+
+  record Snmp(
+      DeviceState.Condition condition,
+      Instant since,
+      String why,
+      String name,
+      @Doc("How many ports it has.") int found,
+      @Doc("How many ports are not measured.") int unmeasured,
+      int failures,
+      Optional<Instant> answered,
+      Instant next) {
+    static Snmp of(DeviceState it) {
+      return new Snmp(
+          it.condition(),
+          it.since(),
+          it.why(),
+          it.name(),
+          it.found(),
+          it.unmeasured().size(),
+          it.failures(),
+          it.answered(),
+          it.next());
+    }
   }
 
-  static ObjectNode device(Graphs graphs, Device device) {
-    ObjectNode json =
-        JSON.objectNode()
-            .put("id", device.id())
-            .put("title", device.title())
-            .put("node", device.node());
-    device.address().ifPresent(address -> json.put("address", address.getHostAddress()));
-    device.credential().ifPresent(credential -> json.put("credential", credential));
+  record Ping(
+      boolean up,
+      Instant since,
+      @Doc("In percent.") double loss,
+      @Doc("In milliseconds.") Optional<Double> latency) {
+    static Ping of(Pinger.Reachability it) {
+      return new Ping(it.up(), it.since(), it.last().loss(), known(it.last().latency()));
+    }
+  }
+
+  record PortJson(
+      int port,
+      String title,
+      Optional<String> name,
+      @Flat Measured measured,
+      Optional<Radio> radio,
+      @Doc("True if its errors are recorded.") Optional<Boolean> faults) {}
+
+  /** What was measured last of a port. */
+  record Measured(
+      @Doc("In bits a second.") Optional<Double> speed,
+      @Doc("Why it is not measured.") Optional<String> missing,
+      Optional<Instant> at,
+      @Doc("Bytes a second.") Optional<Double> in,
+      @Doc("Bytes a second.") Optional<Double> out,
+      Optional<Double> errors,
+      Optional<Double> discards) {
+    static Measured of(PortState port) {
+      return new Measured(
+          Optional.of(port.speed()).filter(speed -> speed > 0),
+          Optional.of(port.missing()).filter(why -> !why.isEmpty()),
+          port.traffic().map(it -> it.at()),
+          port.traffic().flatMap(it -> known(it.in())),
+          port.traffic().flatMap(it -> known(it.out())),
+          port.faults().flatMap(it -> known(it.errors())),
+          port.faults().flatMap(it -> known(it.discards())));
+    }
+  }
+
+  record Radio(
+      @Doc("In dBm.") Optional<Double> signal,
+      Optional<Double> clients,
+      @Doc("The signal at the other end, in dBm.") Optional<Double> far,
+      @Doc("In dBm.") Optional<Double> noise,
+      Optional<Double> quality,
+      @Doc("The rate of sending, in bits a second.") Optional<Double> sent,
+      @Doc("The rate of receiving, in bits a second.") Optional<Double> received,
+      Optional<Double> distance) {
+    static Optional<Radio> measured(PortState port) {
+      return Optional.of(port)
+          .filter(it -> it.wireless().isPresent() || it.link().isPresent())
+          .map(Radio::of);
+    }
+
+    static Radio of(PortState port) {
+      return new Radio(
+          port.wireless().flatMap(it -> known(it.signal())),
+          port.wireless().flatMap(it -> known(it.clients())),
+          port.link().flatMap(it -> known(it.far())),
+          port.link().flatMap(it -> known(it.noise())),
+          port.link().flatMap(it -> known(it.quality())),
+          port.link().flatMap(it -> known(it.sent())),
+          port.link().flatMap(it -> known(it.received())),
+          port.link().flatMap(it -> known(it.distance())));
+    }
+  }
+
+  record Steps(List<Step> steps) {}
+
+  static DeviceList devices(Graphs graphs, List<Device> devices) {
+    return new DeviceList(
+        devices.stream().map(device -> device(graphs, device)).toList(),
+        graphs.watch().sources().stream().map(SourceJson::of).toList());
+  }
+
+  static DeviceJson device(Graphs graphs, Device device) {
     Optional<DeviceState> snmp = graphs.poller().state(device.id());
-    snmp.ifPresent(state -> json.set("snmp", snmp(state)));
-    graphs.pinger().state(device.id()).ifPresent(state -> json.set("ping", ping(state)));
-    ArrayNode ports = json.putArray("ports");
-    for (Port port : device.ports()) {
-      ObjectNode one = ports.addObject().put("port", port.number()).put("title", port.title());
-      port.name().ifPresent(name -> one.put("name", name));
-      snmp.ifPresent(state -> measured(one, state.port(port.number())));
-      if (graphs.store().has(new FileName(device.id(), Kind.ERRS, port.number()))) {
-        one.put("faults", true);
-      }
-      // Of a device that is silent since we began, its files tell that there was a radio.
-      if (!one.has("at")
-          && !one.has("radio")
-          && graphs.store().has(new FileName(device.id(), Kind.WIFI, port.number()))) {
-        one.putObject("radio");
-      }
-    }
-    return json;
+    return new DeviceJson(
+        device.id(),
+        device.title(),
+        device.node(),
+        device.address().map(address -> address.getHostAddress()),
+        device.credential(),
+        snmp.map(Snmp::of),
+        graphs.pinger().state(device.id()).map(Ping::of),
+        device.ports().stream().map(port -> port(graphs, device, port, snmp)).toList());
   }
 
-  /** Writes how a port is. */
-  static void measured(ObjectNode json, PortState port) {
-    if (!port.said().isEmpty()) {
-      json.put("name", port.said());
+  private static PortJson port(
+      Graphs graphs, Device device, Port port, Optional<DeviceState> snmp) {
+    PortState now = snmp.map(state -> state.port(port.number())).orElse(PortState.NEW);
+    Optional<Radio> radio = Radio.measured(now);
+    // Of a device that is silent since we began, its files tell that there was a radio.
+    if (radio.isEmpty()
+        && now.traffic().isEmpty()
+        && graphs.store().has(new FileName(device.id(), Kind.WIFI, port.number()))) {
+      radio = Optional.of(Radio.of(now));
     }
-    if (port.speed() > 0) {
-      json.put("speed", port.speed());
-    }
-    if (!port.missing().isEmpty()) {
-      json.put("missing", port.missing());
-    }
-    port.traffic()
-        .ifPresent(
-            last -> {
-              json.put("at", last.at().toString());
-              known(json, "in", last.in());
-              known(json, "out", last.out());
-            });
-    port.faults()
-        .ifPresent(last -> json.put("errors", last.errors()).put("discards", last.discards()));
-    if (port.wireless().isPresent() || port.link().isPresent()) {
-      radio(json.putObject("radio"), port);
-    }
+    boolean hasFaults = graphs.store().has(new FileName(device.id(), Kind.ERRS, port.number()));
+    return new PortJson(
+        port.number(),
+        port.title(),
+        name(now).or(port::name),
+        Measured.of(now),
+        radio,
+        hasFaults ? Optional.of(true) : Optional.empty());
   }
 
-  private static void radio(ObjectNode json, PortState port) {
-    port.wireless()
-        .ifPresent(
-            last -> {
-              known(json, "signal", last.signal());
-              known(json, "clients", last.clients());
-            });
-    port.link()
-        .ifPresent(
-            last -> {
-              known(json, "far", last.far());
-              known(json, "noise", last.noise());
-              known(json, "quality", last.quality());
-              known(json, "sent", last.sent());
-              known(json, "received", last.received());
-              known(json, "distance", last.distance());
-            });
+  /** Returns what the device itself calls a port. */
+  static Optional<String> name(PortState port) {
+    return Optional.of(port.said()).filter(name -> !name.isEmpty());
   }
 
-  static void known(ObjectNode json, String name, double value) {
-    if (Double.isFinite(value)) {
-      json.put(name, value);
-    }
-  }
-
-  private static ObjectNode snmp(DeviceState state) {
-    ObjectNode json =
-        JSON.objectNode()
-            .put("condition", state.condition().name().toLowerCase(Locale.ROOT))
-            .put("since", state.since().toString())
-            .put("why", state.why())
-            .put("name", state.name())
-            .put("found", state.found())
-            .put("unmeasured", state.unmeasured().size())
-            .put("failures", state.failures());
-    state.answered().ifPresent(answered -> json.put("answered", answered.toString()));
-    return json.put("next", state.next().toString());
-  }
-
-  private static ObjectNode ping(Pinger.Reachability state) {
-    ObjectNode json =
-        JSON.objectNode()
-            .put("up", state.up())
-            .put("since", state.since().toString())
-            .put("loss", state.last().loss());
-    if (Double.isFinite(state.last().latency())) {
-      json.put("latency", state.last().latency());
-    }
-    return json;
-  }
-
-  static ObjectNode steps(List<Step> steps) {
-    ObjectNode json = JSON.objectNode();
-    ArrayNode list = json.putArray("steps");
-    steps.forEach(
-        step ->
-            list.addObject()
-                .put("what", step.what())
-                .put("ok", step.ok())
-                .put("found", step.found()));
-    return json;
+  static Optional<Double> known(double value) {
+    return Optional.of(value).filter(Double::isFinite);
   }
 }

@@ -1,8 +1,5 @@
 package community.cloudy.services.graphs;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.base.Message;
 import community.cloudy.services.graphs.model.Device;
 import community.cloudy.services.graphs.picture.Language;
@@ -13,12 +10,15 @@ import community.cloudy.services.graphs.store.Imported;
 import community.cloudy.services.graphs.view.Measure;
 import community.cloudy.services.graphs.view.Prometheus;
 import community.cloudy.services.graphs.view.Range;
+import community.cloudy.services.graphs.view.Views;
 import community.cloudy.services.spi.Access;
+import community.cloudy.services.spi.Page;
 import community.cloudy.services.spi.Resource;
 import community.cloudy.services.spi.Resource.Answer;
 import community.cloudy.services.spi.Resource.Call;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
+import community.cloudy.services.spi.json.Doc;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -53,6 +53,11 @@ final class GraphResources {
 
   private GraphResources() {}
 
+  record ImportAsked(@Doc("An absolute path on this machine.") String folder) {}
+
+  record ImportedFiles(
+      @Doc("How many files.") int taken, @Doc("What was left, and why.") List<String> left) {}
+
   static List<Resource<Graphs>> all() {
     return Stream.of(
             devices(),
@@ -65,76 +70,89 @@ final class GraphResources {
 
   private static List<Resource<Graphs>> devices() {
     return List.of(
-        Resource.get(
-            Access.VIEWER,
-            "/devices",
-            "Lists the devices that are watched, and where their list is from.",
-            (graphs, call) -> Answer.json(GraphJson.devices(graphs))),
-        Resource.get(
-            Access.VIEWER,
-            DEVICE,
-            "Tells how a device is, and what was measured last.",
-            (graphs, call) -> Answer.json(GraphJson.device(graphs, device(graphs, call)))),
-        Resource.get(
-            Access.VIEWER,
-            DEVICE + "/series",
-            RANGE,
-            "Returns what was measured over a time; null is unknown.",
-            (graphs, call) -> series(graphs, call)),
-        Resource.get(
-            Access.VIEWER,
-            DEVICE + "/csv",
-            RANGE,
-            "Returns the same as a table.",
-            (graphs, call) -> csv(graphs, call)),
-        Resource.get(
-            Access.VIEWER,
-            DEVICE + "/figures",
-            Set.of("from", "to"),
-            "Returns availability, latency, and means, peaks and totals of traffic.",
-            (graphs, call) ->
-                kept(
-                    () ->
-                        Answer.json(
-                            graphs
-                                .views()
-                                .figures(device(graphs, call).id(), range(graphs, call))))),
-        Resource.get(
-            Access.VIEWER,
-            "/links",
-            Set.of("node", "device", "most"),
-            "Lists all links, those in trouble first, then those with the most traffic.",
-            (graphs, call) ->
-                Answer.json(
-                    LinkJson.links(
-                        graphs,
-                        call.query().getOrDefault("node", ""),
-                        call.query().getOrDefault("device", ""),
-                        (int)
-                            Math.max(1, Math.min(MOST_LINKS, number(call, "most", USUAL_LINKS)))))),
-        Resource.get(
-            Access.VIEWER,
-            "/pictures/{id}",
-            PICTURE,
-            "Draws what was measured of a device, its clients or a node, as PNG or SVG.",
-            GraphResources::picture),
-        Resource.get(
-            Access.VIEWER,
-            "/prometheus",
-            "Returns the last values of all devices in Prometheus' text format.",
-            (graphs, call) ->
-                kept(
-                    () ->
-                        Answer.text(
-                            "text/plain; version=0.0.4; charset=utf-8",
-                            Prometheus.text(
-                                graphs.store(), graphs.watch().inventory().all(), now(graphs))))),
-        Resource.get(
-            Access.VIEWER,
-            "/files/{file}",
-            Set.of("format"),
-            "Returns a file of measurements: as rrdtool dumps it (xml), or as it is (rrd).",
-            GraphResources::file),
+        Resource.<Graphs>get(
+                Access.VIEWER,
+                "/devices",
+                "Lists the devices that are watched, and where their list is from.",
+                (graphs, call) -> list(graphs, call))
+            .paged()
+            .answering(GraphJson.DeviceList.class),
+        Resource.<Graphs>get(
+                Access.VIEWER,
+                DEVICE,
+                "Tells how a device is, and what was measured last.",
+                (graphs, call) -> Answer.json(GraphJson.device(graphs, device(graphs, call))))
+            .answering(GraphJson.DeviceJson.class),
+        Resource.<Graphs>get(
+                Access.VIEWER,
+                DEVICE + "/series",
+                RANGE,
+                "Returns what was measured over a time; null is unknown.",
+                (graphs, call) -> series(graphs, call))
+            .answering(Views.Measurements.class),
+        Resource.<Graphs>get(
+                Access.VIEWER,
+                DEVICE + "/csv",
+                RANGE,
+                "Returns the same as a table.",
+                (graphs, call) -> csv(graphs, call))
+            .sending("text/csv"),
+        Resource.<Graphs>get(
+                Access.VIEWER,
+                DEVICE + "/figures",
+                Set.of("from", "to"),
+                "Returns availability, latency, and means, peaks and totals of traffic.",
+                (graphs, call) ->
+                    kept(
+                        () ->
+                            Answer.json(
+                                graphs
+                                    .views()
+                                    .figures(device(graphs, call).id(), range(graphs, call)))))
+            .answering(Views.Figures.class),
+        Resource.<Graphs>get(
+                Access.VIEWER,
+                "/links",
+                Set.of("node", "device", "most"),
+                "Lists all links, those in trouble first, then those with the most traffic.",
+                (graphs, call) ->
+                    Answer.json(
+                        LinkJson.links(
+                            graphs,
+                            call.query(),
+                            (int)
+                                Math.max(
+                                    1, Math.min(MOST_LINKS, number(call, "most", USUAL_LINKS))))))
+            .paged()
+            .answering(LinkJson.LinkList.class),
+        Resource.<Graphs>get(
+                Access.VIEWER,
+                "/pictures/{id}",
+                PICTURE,
+                "Draws what was measured of a device, its clients or a node, as PNG or SVG.",
+                GraphResources::picture)
+            .sending("image/png", "image/svg+xml"),
+        Resource.<Graphs>get(
+                Access.VIEWER,
+                "/prometheus",
+                "Returns the last values of all devices in Prometheus' text format.",
+                (graphs, call) ->
+                    kept(
+                        () ->
+                            Answer.text(
+                                "text/plain; version=0.0.4; charset=utf-8",
+                                Prometheus.text(
+                                    graphs.store(),
+                                    graphs.watch().inventory().all(),
+                                    now(graphs)))))
+            .sending("text/plain"),
+        Resource.<Graphs>get(
+                Access.VIEWER,
+                "/files/{file}",
+                Set.of("format"),
+                "Returns a file of measurements: as rrdtool dumps it (xml), or as it is (rrd).",
+                GraphResources::file)
+            .sending("application/xml", "application/x-rrd"),
         Resource.<Graphs>change(
                 "POST",
                 Access.OPERATOR,
@@ -142,7 +160,9 @@ final class GraphResources {
                 "device.test",
                 "Looks at a device now, step by step.",
                 (graphs, call) ->
-                    Answer.json(GraphJson.steps(graphs.poller().test(device(graphs, call).id()))))
+                    Answer.json(
+                        new GraphJson.Steps(graphs.poller().test(device(graphs, call).id()))))
+            .answering(GraphJson.Steps.class)
             .taking(),
         Resource.<Graphs>change(
                 "POST",
@@ -152,8 +172,9 @@ final class GraphResources {
                 "Looks for devices in all sources now.",
                 (graphs, call) -> {
                   graphs.refresh();
-                  return Answer.json(GraphJson.devices(graphs));
+                  return list(graphs, call);
                 })
+            .answering(GraphJson.DeviceList.class)
             .taking(),
         Resource.<Graphs>change(
                 "POST",
@@ -162,7 +183,19 @@ final class GraphResources {
                 "files.import",
                 "Takes over the measurements of an snpservices in a folder of this machine.",
                 GraphResources::importFrom)
-            .taking("folder"));
+            .answering(ImportedFiles.class)
+            .taking(ImportAsked.class));
+  }
+
+  private static Answer list(Graphs graphs, Call call) {
+    Page.Slice<Device> page =
+        Page.slice(
+            "graphs/devices",
+            call.query(),
+            graphs.watch().inventory().all().stream(),
+            Device::id,
+            Integer.MAX_VALUE);
+    return Answer.json(page.more().in(GraphJson.devices(graphs, page.entries())));
   }
 
   static Device device(Graphs graphs, Call call) {
@@ -319,18 +352,14 @@ final class GraphResources {
   }
 
   private static Answer importFrom(Graphs graphs, Call call) {
-    String folder = call.text("folder");
+    String folder = call.as(ImportAsked.class).folder();
     if (!folder.startsWith("/")) {
       throw new ServiceException(Code.INVALID, Message.of("rrd-folder-form"));
     }
     return kept(
         () -> {
           Imported imported = graphs.store().importFrom(Path.of(folder));
-          ObjectNode json =
-              JsonNodeFactory.instance.objectNode().put("taken", imported.taken().size());
-          ArrayNode left = json.putArray("left");
-          imported.left().forEach(left::add);
-          return Answer.json(json);
+          return Answer.json(new ImportedFiles(imported.taken().size(), imported.left()));
         });
   }
 }

@@ -357,6 +357,7 @@ final class Graphs implements ServiceInstance<GraphsSettings> {
     reading.shutdownNow();
     pinger.close();
     poller.close();
+    watch.keepPorts();
     closeDoors();
   }
 

@@ -26,7 +26,7 @@ public final class GraphsModule implements ServiceModule<GraphsSettings, Graphs>
   public Descriptor descriptor() {
     return new Descriptor(
         "graphs",
-        Map.of("en", "Graph server", "ca", "Servidor de gràfics", "es", "Servidor de gráficas"),
+        Map.of("en", "Network graphs", "ca", "Gràfics de xarxa", "es", "Gráficas de red"),
         Map.of(
             "en", "Traffic, latency and availability of devices and links.",
             "ca", "Trànsit, latència i disponibilitat de dispositius i enllaços.",

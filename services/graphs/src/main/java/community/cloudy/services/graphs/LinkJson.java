@@ -1,7 +1,5 @@
 package community.cloudy.services.graphs;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.services.graphs.incident.Incident;
 import community.cloudy.services.graphs.link.Link;
@@ -9,11 +7,17 @@ import community.cloudy.services.graphs.link.Spell;
 import community.cloudy.services.graphs.link.Spells;
 import community.cloudy.services.graphs.link.Trouble;
 import community.cloudy.services.graphs.model.Device;
+import community.cloudy.services.graphs.model.Port;
 import community.cloudy.services.graphs.settings.LimitsSettings;
+import community.cloudy.services.spi.Page;
+import community.cloudy.services.spi.json.Doc;
+import community.cloudy.services.spi.json.Flat;
 import community.cloudy.services.spi.json.RecordJson;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
 /** Links as the API tells of them. */
@@ -23,38 +27,74 @@ final class LinkJson {
 
   private LinkJson() {}
 
+  record LinkList(
+      @Doc("How many there are, listed or not.") int count,
+      @Doc("How many of those have troubles.") long troubled,
+      List<LinkState> links) {}
+
+  @Doc(name = "Link")
+  record LinkState(
+      String device,
+      String title,
+      String node,
+      @Doc("None if it is the device as a whole.") Optional<Integer> port,
+      Optional<String> name,
+      Optional<String> alias,
+      @Flat GraphJson.Measured measured,
+      Optional<GraphJson.Radio> radio,
+      Optional<Double> load,
+      @Doc("Bytes a second.") Optional<Double> usualIn,
+      @Doc("Bytes a second.") Optional<Double> usualOut,
+      @Flat Optional<Fading> fading,
+      List<Trouble> troubles,
+      @Doc("The id of the device whose outage explains this one's.") Optional<String> behind,
+      @Doc("When its troubles began, by trouble.") Optional<Map<String, Spell>> spells) {}
+
+  record Fading(
+      @Doc("How much signal was lost, in dB.") double fade,
+      double fadeDays,
+      @Doc("Until the signal is too weak.") Optional<Double> daysLeft) {}
+
   /**
    * Returns the links of all devices, or of those at a node.
    *
-   * @param node its id; empty for all
-   * @param id that of one device; empty for all
-   * @param most how many are told
+   * @param query may name a node, a device and a page
+   * @param most how many are told without a cursor
    */
-  static ObjectNode links(Graphs graphs, String node, String id, int most) {
+  static ObjectNode links(Graphs graphs, Map<String, String> query, int most) {
+    String node = query.getOrDefault("node", "");
+    String id = query.getOrDefault("device", "");
+
     List<Device> devices =
         graphs.watch().inventory().all().stream()
             .filter(device -> node.isEmpty() || device.node().equals(node))
             .filter(device -> id.isEmpty() || device.id().equals(id))
             .toList();
-    LimitsSettings limits = graphs.settings().limits();
+
     List<Link> links = graphs.links().of(devices);
-    ObjectNode json = JsonNodeFactory.instance.objectNode();
-    json.put("count", links.size());
-    json.put("troubled", links.stream().filter(link -> !link.troubles().isEmpty()).count());
-    ArrayNode list = json.putArray("links");
+    List<LinkState> told = new ArrayList<>();
     Spells spells = graphs.spells();
-    for (Link link : links.subList(0, Math.min(most, links.size()))) {
-      ObjectNode one = link(link, limits);
-      if (list.size() < MOST_SPELLS) {
-        spells(one, link, spells, graphs.judging().incidents().outage(link));
-      }
-      list.add(one);
+    Page.Slice<Link> page =
+        Page.slice(
+            "graphs/links",
+            query,
+            links.stream(),
+            it -> Page.key(it.device().id(), it.port().map(Port::number).orElse(-1)),
+            most);
+    for (Link link : page.entries()) {
+      told.add(
+          link(graphs, link, told.size() < MOST_SPELLS ? Optional.of(spells) : Optional.empty()));
     }
-    return json;
+    return page.more()
+        .in(
+            new LinkList(
+                links.size(),
+                links.stream().filter(link -> !link.troubles().isEmpty()).count(),
+                told));
   }
 
-  private static void spells(ObjectNode json, Link link, Spells spells, Optional<Incident> outage) {
-    outage.flatMap(Incident::behind).ifPresent(cause -> json.put("behind", cause));
+  private static Map<String, Spell> spells(Link link, Spells spells, Optional<Incident> outage) {
+    Map<String, Spell> found = new LinkedHashMap<>();
     for (Trouble trouble : link.troubles()) {
       Optional<Instant> logged =
           outage.filter(it -> it.trouble() == trouble).map(it -> Instant.ofEpochSecond(it.from()));
@@ -62,38 +102,44 @@ final class LinkJson {
           .of(link, trouble)
           .map(spell -> logged.map(spell::near).orElse(spell))
           .or(() -> logged.map(since -> new Spell(since, 1)))
-          .map(RecordJson::of)
-          .ifPresent(
-              spell -> json.withObjectProperty("spells").set(RecordJson.word(trouble), spell));
+          .ifPresent(spell -> found.put(RecordJson.word(trouble), spell));
     }
+    return found;
   }
 
-  private static ObjectNode link(Link link, LimitsSettings limits) {
-    ObjectNode json =
-        JsonNodeFactory.instance
-            .objectNode()
-            .put("device", link.device().id())
-            .put("title", link.device().title())
-            .put("node", link.device().node());
-    link.port()
-        .ifPresent(
-            port ->
-                json.put("port", port.number())
-                    .put("name", link.name())
-                    .put("alias", port.title()));
-    GraphJson.measured(json, link.now());
-    GraphJson.known(json, "load", link.load());
-    GraphJson.known(json, "usual_in", link.habit().in());
-    GraphJson.known(json, "usual_out", link.habit().out());
-    if (link.habit().fade() >= limits.fade()) {
-      json.put("fade", link.habit().fade()).put("fade_days", link.habit().days());
-      link.now()
-          .wireless()
-          .map(radio -> link.habit().daysLeft(radio.signal(), limits.signal()))
-          .ifPresent(days -> GraphJson.known(json, "days_left", days));
-    }
-    ArrayNode troubles = json.putArray("troubles");
-    link.troubles().forEach(trouble -> troubles.add(trouble.name().toLowerCase(Locale.ROOT)));
-    return json;
+  private static LinkState link(Graphs graphs, Link link, Optional<Spells> history) {
+    Optional<Incident> outage = history.flatMap(any -> graphs.judging().incidents().outage(link));
+
+    return new LinkState(
+        link.device().id(),
+        link.device().title(),
+        link.device().node(),
+        link.port().map(Port::number),
+        GraphJson.name(link.now()).or(() -> link.port().map(any -> link.name())),
+        link.port().map(Port::title),
+        GraphJson.Measured.of(link.now()),
+        GraphJson.Radio.measured(link.now()),
+        GraphJson.known(link.load()),
+        GraphJson.known(link.habit().in()),
+        GraphJson.known(link.habit().out()),
+        fading(link, graphs.settings().limits()),
+        List.copyOf(link.troubles()),
+        outage.flatMap(Incident::behind),
+        history.map(it -> spells(link, it, outage)).filter(it -> !it.isEmpty()));
+  }
+
+  private static Optional<Fading> fading(Link link, LimitsSettings limits) {
+    return Optional.of(link.habit())
+        .filter(habit -> habit.fade() >= limits.fade())
+        .map(
+            habit ->
+                new Fading(
+                    habit.fade(),
+                    habit.days(),
+                    link.now()
+                        .wireless()
+                        .flatMap(
+                            radio ->
+                                GraphJson.known(habit.daysLeft(radio.signal(), limits.signal())))));
   }
 }

@@ -1,13 +1,16 @@
 package community.cloudy.services.graphs;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.services.graphs.incident.Incident;
 import community.cloudy.services.graphs.model.Device;
 import community.cloudy.services.spi.Access;
+import community.cloudy.services.spi.Page;
 import community.cloudy.services.spi.Resource;
 import community.cloudy.services.spi.Resource.Answer;
 import community.cloudy.services.spi.json.Doc;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -37,18 +40,24 @@ final class OutageResources {
             "/outages",
             Set.of("device"),
             "Lists when devices and links were down: of one device, or all causes.",
-            (graphs, call) -> Answer.json(outages(graphs, call.query().getOrDefault("device", ""))))
+            (graphs, call) -> Answer.json(outages(graphs, call.query())))
+        .paged()
         .answering(Outages.class);
   }
 
-  private static Outages outages(Graphs graphs, String device) {
+  private static ObjectNode outages(Graphs graphs, Map<String, String> query) {
+    String device = query.getOrDefault("device", "");
     List<Incident> all = graphs.judging().incidents().outages();
-    return new Outages(
-        all.stream()
-            .filter(it -> device.isEmpty() ? it.cause().isEmpty() : it.device().equals(device))
-            .limit(MOST)
-            .map(it -> outage(graphs, it, all))
-            .toList());
+    Page.Slice<Incident> page =
+        Page.slice(
+            "graphs/outages",
+            query,
+            all.stream()
+                .filter(it -> device.isEmpty() ? it.cause().isEmpty() : it.device().equals(device)),
+            it -> Page.key(Instant.ofEpochSecond(it.from()), it.device(), it.port(), it.trouble()),
+            MOST);
+    return page.more()
+        .in(new Outages(page.entries().stream().map(it -> outage(graphs, it, all)).toList()));
   }
 
   private static Outage outage(Graphs graphs, Incident incident, List<Incident> all) {

@@ -1,5 +1,7 @@
 package community.cloudy.services.graphs;
 
+import static community.cloudy.services.graphs.GraphJson.known;
+
 import community.cloudy.base.Message;
 import community.cloudy.services.graphs.model.Device;
 import community.cloudy.services.graphs.model.Port;
@@ -136,10 +138,6 @@ final class UserResources {
         known(station.received()),
         known(station.in()),
         known(station.out()));
-  }
-
-  private static Optional<Double> known(double value) {
-    return Optional.of(value).filter(Double::isFinite);
   }
 
   private static Optional<PortUse> use(Graphs graphs, End end) {

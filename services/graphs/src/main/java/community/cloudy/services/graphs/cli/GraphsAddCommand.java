@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 /** Has the module graphs watch one more device. */
 @Command(name = "add", description = "Adds a device to the configuration and starts measuring it.")
 final class GraphsAddCommand implements Runnable {
-  private static final String CONFIG = GraphsCommand.PATH + "/config";
+  static final String CONFIG = GraphsCommand.PATH + "/config";
 
   private final Terminal cloudy;
 

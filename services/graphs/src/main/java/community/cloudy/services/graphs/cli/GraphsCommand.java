@@ -46,6 +46,7 @@ public final class GraphsCommand implements Runnable {
       Terminal cloudy = ((GraphsCommand) spec.userObject()).cloudy;
       spec.commandLine()
           .addSubcommand(new GraphsAddCommand(cloudy))
+          .addSubcommand(new GraphsUnwatchCommand(cloudy))
           .addSubcommand(new GraphsNeighboursCommand(cloudy))
           .addSubcommand(new GraphsUsersCommand(cloudy))
           .addSubcommand(new GraphsOutagesCommand(cloudy));
@@ -345,7 +346,6 @@ public final class GraphsCommand implements Runnable {
             .with("points", List.of("4000"))
             .with("from", List.of(String.valueOf(-86_400L * days)));
     String path = xml ? new RequestPath(PATH + "/files").at(file).toString() : csv.toString();
-    cloudy.out().print(cloudy.client().text(path));
-    cloudy.out().flush();
+    cloudy.printText(cloudy.client().text(path));
   }
 }

@@ -1,6 +1,7 @@
 package community.cloudy.services.graphs.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import community.cloudy.services.spi.cli.Pages;
 import community.cloudy.services.spi.cli.RequestPath;
 import community.cloudy.services.spi.cli.Table;
 import community.cloudy.services.spi.cli.Terminal;
@@ -11,6 +12,8 @@ import picocli.CommandLine.Parameters;
 /** Shows the log of outages. */
 @Command(name = "outages", description = "Lists device and link outages, newest first.")
 final class GraphsOutagesCommand implements Runnable {
+  private static final int UNPAGED = 200;
+
   private final Terminal cloudy;
 
   @Parameters(
@@ -27,7 +30,7 @@ final class GraphsOutagesCommand implements Runnable {
   public void run() {
     RequestPath path =
         new RequestPath(GraphsCommand.PATH + "/outages").with("device", id.stream().toList());
-    JsonNode answer = cloudy.client().get(path.toString());
+    JsonNode answer = Pages.all(cloudy.client(), path.toString(), "outages", UNPAGED);
     Table table = cloudy.table(answer, "DEVICE", "PORT", "FROM", "TO", "");
     for (JsonNode outage : answer.path("outages")) {
       int behind = outage.path("behind").asInt();

@@ -66,6 +66,7 @@ public final class Incidents {
   private final Deque<String> dropped = new ConcurrentLinkedDeque<>();
 
   private volatile List<Incident> all;
+  private volatile Optional<Issue> notPolled = Optional.empty();
 
   private record Patience(double there, double gone) {}
 
@@ -86,12 +87,16 @@ public final class Incidents {
   /** Returns what is worth an alert now, by subject, each with its sentences. */
   public SortedMap<String, String> alerts() {
     SortedMap<String, String> alerts = new TreeMap<>();
-    issues().forEach(it -> alerts.put(it.subject(), it.evidence().toString()));
+    failures().forEach(it -> alerts.put(it.subject(), it.evidence().toString()));
     return alerts;
   }
 
-  /** Returns the same as issues, each with the time at which it began. */
+  /** Returns the same as issues, each with the time at which it began, and what is no alert. */
   public List<Issue> issues() {
+    return Stream.concat(failures().stream(), notPolled.stream()).toList();
+  }
+
+  private List<Issue> failures() {
     return all.stream()
         .filter(Incident::wasTold)
         .map(
@@ -132,6 +137,7 @@ public final class Incidents {
   public boolean judge(Round round) {
     Map<Incident.Key, Link> troubled = new HashMap<>();
     Set<String> followed = new HashSet<>();
+    List<String> silent = new ArrayList<>();
     open.keySet().forEach(key -> followed.add(key.device()));
     seen.retainAll(round.inventory().devices().keySet());
     for (Device device : round.inventory().all()) {
@@ -141,6 +147,9 @@ public final class Incidents {
       for (Link link : round.links().briefly(device)) {
         if (!link.troubles().isEmpty() || followed.contains(device.id())) {
           follow(link, round, troubled);
+        }
+        if (link.troubles().contains(Trouble.SILENT) && round.alerted().test(device.id())) {
+          silent.add(device.id());
         }
       }
     }
@@ -156,9 +165,11 @@ public final class Incidents {
     explain(round);
     tell(troubled, round);
     open.values().stream().filter(Incident::wasTold).forEach(it -> dropped.remove(it.subject()));
+    Optional<Message> before = notPolled.map(Issue::evidence);
+    notPolled = Messages.notPolled(silent, round);
     List<Incident> now = Stream.concat(outages.stream(), open.values().stream()).toList();
     if (now.equals(all)) {
-      return false;
+      return !before.equals(notPolled.map(Issue::evidence));
     }
     all = now;
     file.write(now);

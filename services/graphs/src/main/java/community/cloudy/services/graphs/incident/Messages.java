@@ -3,8 +3,11 @@ package community.cloudy.services.graphs.incident;
 import community.cloudy.base.Message;
 import community.cloudy.services.graphs.link.Link;
 import community.cloudy.services.graphs.model.Device;
+import community.cloudy.services.spi.Issue;
 import java.net.InetAddress;
 import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** What alerts say of incidents. A subject reads well before "works again", too. */
@@ -12,6 +15,15 @@ final class Messages {
   private static final int MAX_NAMED = 3;
 
   private Messages() {}
+
+  /** Returns the warning of devices that answer pings alone, if there are any. */
+  static Optional<Issue> notPolled(List<String> devices, Round round) {
+    String named = devices.stream().limit(MAX_NAMED).collect(Collectors.joining(", "));
+    return devices.stream()
+        .findFirst()
+        .map(first -> Message.of("devices-not-polled", devices.size(), named, first))
+        .map(text -> Issue.warning("service graphs", text, round.now()));
+  }
 
   /** Returns the outage of a device, or of all, with what is said of it. */
   static Incident down(Incident incident, Collection<String> behind, Round round) {

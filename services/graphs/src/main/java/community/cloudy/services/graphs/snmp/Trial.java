@@ -85,7 +85,11 @@ final class Trial {
             .limit(MAX_SHOWN)
             .map(one -> one.said() + (one.up() ? "" : " (down)"))
             .collect(Collectors.joining(", "));
-    steps.add(new Step("interfaces", !found.isEmpty(), found.size() + ": " + names));
+    String shown =
+        found.isEmpty()
+            ? "It shows none. In its SNMP view, allow 1.3.6.1.2.1.2 and 1.3.6.1.2.1.31."
+            : found.size() + ": " + names;
+    steps.add(new Step("interfaces", !found.isEmpty(), shown));
     List<Port> ports = numbering.numbered(device, found);
     List<Port> here = ports.stream().filter(port -> port.index().isPresent()).toList();
     String missing =

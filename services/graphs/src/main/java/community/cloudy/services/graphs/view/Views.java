@@ -1,16 +1,16 @@
 package community.cloudy.services.graphs.view;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.services.graphs.store.Answers;
 import community.cloudy.services.graphs.store.FileName;
 import community.cloudy.services.graphs.store.Series;
 import community.cloudy.services.graphs.store.Store;
+import community.cloudy.services.spi.json.Doc;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 
 /** Shows series and figures of them. May be used from any thread. */
@@ -24,6 +24,36 @@ public final class Views {
     this.store = store;
   }
 
+  /** A measure over a time. */
+  public record Measurements(
+      @Doc("In seconds since 1970.") long from,
+      @Doc("In seconds since 1970.") long to,
+      @Doc("The value at place n holds until from + (n + 1) * step.") long step,
+      List<NamedSeries> series) {}
+
+  /** The values of one quantity. */
+  @Doc(name = "Series")
+  public record NamedSeries(
+      String name, String unit, @Doc("An unknown one is null.") List<Optional<Double>> values) {}
+
+  /** Figures of a device; what is unknown is left out. */
+  public record Figures(
+      long samples,
+      @Doc("In percent.") Optional<Double> availability,
+      Optional<Latency> latency,
+      List<PortFigures> ports) {}
+
+  /** Round trips of pings. */
+  @Doc("In milliseconds.")
+  public record Latency(double mean, double max) {}
+
+  /** The traffic of a port. */
+  public record PortFigures(int port, Optional<Rate> in, Optional<Rate> out) {}
+
+  /** The traffic in one direction. */
+  @Doc("In bytes a second; the total in bytes.")
+  public record Rate(double mean, double max, double p95, double total) {}
+
   /** Returns the values of a measure; empty if there is no file of it. */
   private Optional<Series> series(Measure measure, String device, int port, Range range)
       throws IOException {
@@ -35,51 +65,39 @@ public final class Views {
   }
 
   /**
-   * Returns a measure as {@code {from, to, step, series: [{name, unit, values}]}}, with times in
-   * seconds since 1970. The value at place n holds until {@code from + (n + 1) * step}; an unknown
-   * one is null. Where values hold for longer than five minutes, the highest five minutes of each
-   * follow as {@code NAME_peak}.
+   * Returns a measure. Where values hold for longer than five minutes, the highest five minutes of
+   * each follow as {@code NAME_peak}.
    *
    * @param port the port's number, if the measure is of ports
    * @return empty if nothing was ever measured
    */
-  public Optional<ObjectNode> json(Measure measure, String device, int port, Range range)
+  public Optional<Measurements> json(Measure measure, String device, int port, Range range)
       throws IOException {
     Optional<Series> series = series(measure, device, port, range);
     if (series.isEmpty()) {
       return Optional.empty();
     }
-    ObjectNode json = json(measure, series.get(), "");
+    Series means = series.get();
+    List<NamedSeries> all = new ArrayList<>(named(measure, means, ""));
     if (measure.hasPeaks()) {
       store
-          .peaks(measure.file(device, port), series.get())
-          .map(peaks -> json(measure, peaks, "_peak").withArray("/series"))
-          .ifPresent(peaks -> json.withArray("/series").addAll(peaks));
+          .peaks(measure.file(device, port), means)
+          .ifPresent(peaks -> all.addAll(named(measure, peaks, "_peak")));
     }
-    return Optional.of(json);
+    return Optional.of(new Measurements(means.from(), means.to(), means.step(), all));
   }
 
-  private static ObjectNode json(Measure measure, Series series, String suffix) {
-    ObjectNode json = JsonNodeFactory.instance.objectNode();
-    json.put("from", series.from()).put("to", series.to()).put("step", series.step());
-    ArrayNode list = json.putArray("series");
+  private static List<NamedSeries> named(Measure measure, Series series, String suffix) {
+    List<NamedSeries> all = new ArrayList<>();
     for (int name = 0; name < measure.names().size(); name++) {
-      ObjectNode one = list.addObject();
-      one.put("name", measure.names().get(name) + suffix).put("unit", measure.units().get(name));
-      ArrayNode values = one.putArray("values");
-      for (double value : series.values(name)) {
-        add(values, value);
-      }
+      List<Optional<Double>> values =
+          Arrays.stream(series.values(name))
+              .mapToObj(value -> Optional.of(value).filter(Double::isFinite))
+              .toList();
+      all.add(
+          new NamedSeries(measure.names().get(name) + suffix, measure.units().get(name), values));
     }
-    return json;
-  }
-
-  private static void add(ArrayNode values, double value) {
-    if (Double.isFinite(value)) {
-      values.add(value);
-    } else {
-      values.addNull();
-    }
+    return all;
   }
 
   /**
@@ -106,18 +124,11 @@ public final class Views {
     return csv.toString();
   }
 
-  /**
-   * Returns figures of a device: {@code {samples, availability, latency: {mean, max}, ports:
-   * [{port, in: {mean, max, p95, total}, out: …}]}}: percent, ms, bytes a second and bytes. What is
-   * unknown is left out.
-   */
-  public ObjectNode figures(String device, Range range) throws IOException {
-    ObjectNode json = JsonNodeFactory.instance.objectNode();
+  /** Returns figures of a device. */
+  public Figures figures(String device, Range range) throws IOException {
     Answers answers = series(Measure.PING, device, 0, range).map(Answers::of).orElse(Answers.NONE);
-    json.put("samples", answers.samples());
-    if (answers.samples() > 0) {
-      json.put("availability", answers.share());
-    }
+    Optional<Latency> latency = Optional.empty();
+
     if (answers.lastOn().isPresent()) {
       double peak =
           series(Measure.PING, device, 0, range)
@@ -125,23 +136,26 @@ public final class Views {
               .map(peaks -> peaks.max(1))
               .filter(Double::isFinite)
               .orElse(0.0);
-      json.putObject("latency")
-          .put("mean", answers.mean())
-          .put("max", Math.max(peak, answers.max()));
+      latency = Optional.of(new Latency(answers.mean(), Math.max(peak, answers.max())));
     }
-    ArrayNode ports = json.putArray("ports");
+    List<PortFigures> ports = new ArrayList<>();
     for (FileName name : store.list(device)) {
       if (name.kind() == FileName.Kind.TRAF) {
         Optional<Series> series = series(Measure.TRAFFIC, device, name.port(), range);
         if (series.isPresent()) {
-          ObjectNode port = ports.addObject().put("port", name.port());
+
           Series peaks = peaks(name, series.get()).orElse(series.get());
-          rate(port, "in", series.get(), peaks, 0);
-          rate(port, "out", series.get(), peaks, 1);
+          ports.add(
+              new PortFigures(
+                  name.port(), rate(series.get(), peaks, 0), rate(series.get(), peaks, 1)));
         }
       }
     }
-    return json;
+    return new Figures(
+        answers.samples(),
+        answers.samples() > 0 ? Optional.of(answers.share()) : Optional.empty(),
+        latency,
+        ports);
   }
 
   private Optional<Series> peaks(FileName name, Series series) {
@@ -152,15 +166,15 @@ public final class Views {
     }
   }
 
-  private static void rate(
-      ObjectNode port, String direction, Series series, Series peaks, int name) {
-    double[] known = Arrays.stream(series.values(name)).filter(Double::isFinite).toArray();
-    if (known.length > 0) {
-      port.putObject(direction)
-          .put("mean", Arrays.stream(known).average().orElse(0))
-          .put("max", peaks.max(name))
-          .put("p95", series.percentile(name, P95))
-          .put("total", series.total(name));
-    }
+  private static Optional<Rate> rate(Series series, Series peaks, int name) {
+    return Arrays.stream(series.values(name)).filter(Double::isFinite).average().stream()
+        .mapToObj(
+            mean ->
+                new Rate(
+                    mean,
+                    (Double.isNaN(peaks.max(name)) ? series : peaks).max(name),
+                    series.percentile(name, P95),
+                    series.total(name)))
+        .findFirst();
   }
 }

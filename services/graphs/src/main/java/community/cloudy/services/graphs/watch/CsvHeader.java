@@ -19,6 +19,11 @@ record CsvHeader(Map<Column, List<Integer>> places) {
   static final CsvHeader ADDRESSES =
       new CsvHeader(Map.of(Column.ADDRESS, List.of(0), Column.TITLE, List.of(1)));
 
+  /** In other monitors' lists, "port" is where the device listens. */
+  private static final String SNMP_PORT = "161";
+
+  private static final Column[] ADDRESS_COLUMNS = {Column.ADDRESS, Column.HOST, Column.INTERFACE};
+
   /** What a table may tell of a device, with its names in the order of preference. */
   enum Column {
     ID("id|device_id|identifier|identificador|number|num|número"),
@@ -32,7 +37,10 @@ record CsvHeader(Map<Column, List<Integer>> places) {
             + "|primary_ip|primary_ipv4|primary_ip4|ipv4_address|management_ip|ipaddress"),
     /** An address, or else a title. */
     HOST("host|hostname|host_name"),
-    PORTS("ports|port|interfaces|interface|ifname|interfícies|puertos|puerto"),
+    /** An address, as in Zabbix, or else a port. */
+    INTERFACE("interface|interfaces"),
+    PORTS("ports|port|ifname|interfícies|puertos|puerto"),
+    DISABLED("disabled"),
     STATUS("status|state|estat|estado"),
     NODE("node|node_id|site|place|nodo|lloc|lugar");
 
@@ -86,7 +94,7 @@ record CsvHeader(Map<Column, List<Integer>> places) {
     if (known.isEmpty()) {
       return Optional.empty();
     }
-    if (!places.containsKey(Column.ADDRESS) && !places.containsKey(Column.HOST)) {
+    if (Stream.of(ADDRESS_COLUMNS).noneMatch(places::containsKey)) {
       throw new IllegalArgumentException(
           "line %d: it names %s, but no column is called address"
               .formatted(line.number(), String.join(", ", known)));
@@ -97,10 +105,10 @@ record CsvHeader(Map<Column, List<Integer>> places) {
   /** Returns the fields of a line; a device without an id is called by its address. */
   Fields fields(CsvLine line) {
     String address =
-        values(line, Column.ADDRESS, Column.HOST)
+        values(line, ADDRESS_COLUMNS)
             .flatMap(it -> address(it).stream())
             .findFirst()
-            .orElse(field(line, Column.ADDRESS, Column.HOST));
+            .orElse(field(line, ADDRESS_COLUMNS));
     String id =
         Stream.concat(
                 values(line, Column.ID),
@@ -112,16 +120,25 @@ record CsvHeader(Map<Column, List<Integer>> places) {
             .filter(it -> !it.equals(id) && address(it).isEmpty());
     return new Fields(
         id,
-        Stream.concat(values(line, Column.TITLE), otherNames).findFirst().orElse(""),
+        Stream.concat(values(line, Column.TITLE), otherNames)
+            .filter(it -> !it.matches("v?2c"))
+            .findFirst()
+            .orElse(""),
         address,
-        field(line, Column.PORTS),
-        field(line, Column.STATUS),
+        values(line, Column.PORTS, Column.INTERFACE)
+            .filter(it -> !it.equals(SNMP_PORT) && address(it).isEmpty())
+            .findFirst()
+            .orElse(""),
+        field(line, Column.DISABLED).matches("(?i)1|true|yes")
+            ? "disabled"
+            : field(line, Column.STATUS),
         field(line, Column.NODE));
   }
 
-  /** Returns an IP address without its prefix length, if the text is one. */
+  /** Returns an IP address without its prefix length or port, if the text is one. */
   static Optional<String> address(String text) {
-    return Optional.of(text.replaceFirst("/[0-9]{1,3}$", ""))
+    return Optional.of(
+            text.replaceFirst("/[0-9]{1,3}$|^(?:([0-9.]+)|\\[(.+)]):[0-9]{1,5}$", "$1$2"))
         .filter(it -> Address.parsed(it).isPresent());
   }
 

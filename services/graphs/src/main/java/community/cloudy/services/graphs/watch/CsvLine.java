@@ -20,7 +20,8 @@ record CsvLine(int number, List<String> fields) {
 
   /** Returns a field without the space around it. */
   String field(int place) {
-    return fields.get(place).strip();
+    // Cells pasted from a web page end in no-break spaces.
+    return fields.get(place).replace('\u00a0', ' ').strip();
   }
 
   /**

@@ -19,7 +19,7 @@ record Listed(List<Device> devices, Map<String, String> nodes, int skipped, List
   static final int MAX_DEVICES = 200_000;
   private static final int MAX_TITLE = 255;
   private static final Set<String> ABSENT =
-      Set.of("planned", "reserved", "building", "dropped", "inactive");
+      Set.of("planned", "reserved", "building", "dropped", "inactive", "disabled");
 
   Listed {
     devices = List.copyOf(devices);

@@ -28,7 +28,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,6 +43,7 @@ public final class Watch {
   private static final Duration HOUR = Duration.ofMinutes(60);
   private static final Duration AGAIN = Duration.ofMinutes(10);
   private static final int NODES_PER_READ = 50;
+  private static final int MOST_NAMED = 5;
 
   private final Path folder;
   private final InstantSource clock;
@@ -50,7 +53,9 @@ public final class Watch {
   private final Neighbours neighbours;
   private int readsToSkip;
   private final Map<String, Reading> readings = new ConcurrentHashMap<>();
+  private final Set<String> withoutInterfaces = new ConcurrentSkipListSet<>();
   private final Object reading = new Object();
+  private final Object saving = new Object();
   private volatile Sources settings;
   private volatile Inventory listed = Inventory.EMPTY;
   private volatile Inventory complete = Inventory.EMPTY;
@@ -162,14 +167,30 @@ public final class Watch {
    */
   public List<Port> numbered(Device device, List<Found> interfaces) {
     List<Port> all = ports.numbered(device, interfaces);
+    if (interfaces.isEmpty()) {
+      withoutInterfaces.add(device.id());
+    } else {
+      withoutInterfaces.remove(device.id());
+    }
     stale = true;
     return all;
   }
 
-  /** Returns a warning for each document that cannot be used now. */
+  /** Returns a warning for each document that cannot be used now, and one of unmeasured devices. */
   public List<Issue> issues() {
-    return new TreeMap<>(readings)
-        .values().stream().flatMap(it -> it.input.issue().stream()).toList();
+    List<String> ids =
+        withoutInterfaces.stream().filter(it -> listed.device(it).isPresent()).toList();
+    Message none =
+        Message.of(
+            "devices-show-no-interfaces",
+            ids.size(),
+            String.join(", ", ids.subList(0, Math.min(ids.size(), MOST_NAMED))));
+    return Stream.concat(
+            new TreeMap<>(readings).values().stream().flatMap(it -> it.input.issue().stream()),
+            ids.stream()
+                .limit(1)
+                .map(any -> Issue.warning("service graphs", none, clock.instant())))
+        .toList();
   }
 
   /** Returns how each source is. */
@@ -192,8 +213,15 @@ public final class Watch {
       refresh("csv", wanted.csv(), wanted.csv().source(), Csv::read).ifPresent(now::add);
       merge(now);
     }
+    keepPorts();
+  }
+
+  /** Saves which interface each file of measurements belongs to. */
+  public void keepPorts() {
     try {
-      ports.keep();
+      synchronized (saving) {
+        ports.keep();
+      }
     } catch (IOException e) {
       LOG.warn("event=ports_not_kept folder={} reason={}", folder, e.getMessage());
     }

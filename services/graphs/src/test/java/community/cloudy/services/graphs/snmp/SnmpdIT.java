@@ -91,6 +91,9 @@ final class SnmpdIT {
         Map.of("SNMP_PERSISTENT_DIR", folder.resolve("state").toString()),
         List.of(
             "/usr/sbin/snmpd", "-f", "-Lo", "-C", "-c", folder.resolve("snmpd.conf").toString()));
+    await("snmpd listens")
+        .atMost(PATIENCE)
+        .until(() -> Files.readString(folder.resolve("log")).contains("NET-SNMP version"));
   }
 
   private void assertAnswers(String id) {

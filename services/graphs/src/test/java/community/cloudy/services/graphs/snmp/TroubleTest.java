@@ -203,6 +203,29 @@ final class TroubleTest {
   }
 
   @Test
+  void aDeviceThatAnswersPingsButNotSnmpIsAWarningAlsoAfterARestart() throws IOException {
+    TimeLapse.Box mast = lapse.add("mast");
+    mast.wire("up").carries(1e5);
+    lapse.rounds(2);
+    mast.loses = () -> true;
+    lapse.rounds(1);
+    assertThat(lapse.incidents.issues()).isEmpty();
+
+    for (int start = 0; start < 2; start++) {
+      lapse.rounds(2);
+      assertThat(lapse.incidents.issues())
+          .singleElement()
+          .asString()
+          .contains("devices-not-polled", "WARNING", "(1): mast");
+      lapse.restart();
+    }
+
+    mast.loses = () -> false;
+    lapse.rounds(1);
+    assertThat(lapse.incidents.issues()).isEmpty();
+  }
+
+  @Test
   void aDeviceThatNeverAnsweredDoesNotGoDown() throws IOException {
     lapse.add("router");
     lapse.add("planned").off = true;

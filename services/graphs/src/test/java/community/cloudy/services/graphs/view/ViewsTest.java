@@ -9,6 +9,7 @@ import community.cloudy.services.graphs.model.Port;
 import community.cloudy.services.graphs.model.Sample;
 import community.cloudy.services.graphs.store.Store;
 import community.cloudy.services.graphs.store.StoreSettings;
+import community.cloudy.services.spi.json.RecordJson;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -54,7 +55,7 @@ final class ViewsTest {
 
   @Test
   void seriesAreJsonWithNullForWhatIsUnknown() throws IOException {
-    assertThat(views.json(Measure.TRAFFIC, "7", 3, last(900)).orElseThrow())
+    assertThat(RecordJson.of(views.json(Measure.TRAFFIC, "7", 3, last(900)).orElseThrow()))
         .hasToString(
             "{\"from\":1764416700,\"to\":1764417600,\"step\":300,\"series\":["
                 + "{\"name\":\"in\",\"unit\":\"B/s\",\"values\":[1800.0,1900.0,2000.0]},"
@@ -71,13 +72,14 @@ final class ViewsTest {
 
   @Test
   void figuresAreOfWhatIsKnown() throws IOException {
-    assertThat(views.figures("7", last(6000)))
+    assertThat(RecordJson.of(views.figures("7", last(6000))))
         .hasToString(
             "{\"samples\":20,\"availability\":95.0,\"latency\":{\"mean\":20.0,\"max\":20.0},"
                 + "\"ports\":[{\"port\":3,"
                 + "\"in\":{\"mean\":1050.0,\"max\":2000.0,\"p95\":1900.0,\"total\":6300000.0},"
                 + "\"out\":{\"mean\":5.0,\"max\":5.0,\"p95\":5.0,\"total\":28500.0}}]}");
-    assertThat(views.figures("8", last(6000))).hasToString("{\"samples\":0,\"ports\":[]}");
+    assertThat(RecordJson.of(views.figures("8", last(6000))))
+        .hasToString("{\"samples\":0,\"ports\":[]}");
   }
 
   @Test
@@ -114,8 +116,10 @@ final class ViewsTest {
     store.write(samples);
     for (int days : new int[] {30, 59, 365}) {
       Range range = new Range(NOW - days * 86_400L, NOW, 400);
-      assertThat(views.figures("9", range).at("/ports/0/in/max").asDouble()).isEqualTo(50e6);
-      JsonNode series = views.json(Measure.TRAFFIC, "9", 1, range).orElseThrow().path("series");
+      assertThat(RecordJson.of(views.figures("9", range)).at("/ports/0/in/max").asDouble())
+          .isEqualTo(50e6);
+      JsonNode series =
+          RecordJson.of(views.json(Measure.TRAFFIC, "9", 1, range).orElseThrow()).path("series");
       assertThat(series).hasSize(4);
       assertThat(series.get(2).path("name").asText()).isEqualTo("in_peak");
       assertThat(series.get(2).path("values")).anyMatch(value -> value.asDouble() == 50e6);

@@ -44,6 +44,12 @@ final class CsvTest {
   }
 
   @Test
+  void snmpsPortIsNoInterfaceAndItsVersionNoTitle() throws IOException {
+    assertThat(read("ip,port\n10.1.2.3,161\n").devices().get(0).allPorts()).isTrue();
+    assertThat(read("10.1.2.3,2c,public\n").devices().get(0).title()).isNotEqualTo("2c");
+  }
+
+  @Test
   void readsVersion2() throws IOException {
     Listed listed =
         read(
@@ -165,6 +171,10 @@ final class CsvTest {
         "Name,Status,Primary IPv4~Torre,Active,10.1.2.3/24 | 10-1-2-3 | Torre",
         "ipv4,ipv6~,fd00::1 | fd00--1 | ''",
         "10.1.2.3 | 10-1-2-3 | ''",
+        "name,ip~Torre,10.1.2.3\u00a0 | 10-1-2-3 | Torre",
+        "name,ip~Torre,[fd00::1]:161 | fd00--1 | Torre",
+        "Name,Interface,Status~Torre,10.1.2.3:161,Enabled~Old,10.1.2.4:161,Disabled | 10-1-2-3 | Torre",
+        "device_id,hostname,status,disabled~7,10.1.2.3,0,0~8,10.1.2.4,0,1 | 7 | ''",
         "Routers of the valley~~Nom;IP~Torre;10.1.2.3 | 10-1-2-3 | Torre",
         "Routers,,~name,ip~Torre,10.1.2.3 | 10-1-2-3 | Torre"
       })
@@ -174,5 +184,6 @@ final class CsvTest {
         .extracting(Device::id, Device::title)
         .containsExactly(tuple(id, title));
     assertThat(listed.skipped()).isZero();
+    assertThat(listed.devices()).allMatch(Device::allPorts);
   }
 }

@@ -147,6 +147,17 @@ final class WatchTest {
   }
 
   @Test
+  void warnsWhileADeviceShowsNoInterfaces() throws IOException {
+    Watch watch = watch("{'devices': [{'id': 'nas', 'address': '10.1.1.1'}]}");
+
+    watch.numbered(device(watch, "nas"), List.of());
+    assertThat(watch.issues()).singleElement().asString().contains("show no interfaces (1): nas.");
+
+    watch.numbered(device(watch, "nas"), List.of(new Found(4, "eth0", "")));
+    assertThat(watch.issues()).isEmpty();
+  }
+
+  @Test
   void showsThePortsThatWereFound() throws IOException {
     Watch watch = watch("{'devices': [{'id': 'a', 'address': '10.1.1.1', 'all_ports': true}]}");
     watch.numbered(device(watch, "a"), List.of(new Found(4, "eth0", "")));
