@@ -2,7 +2,7 @@ import { texts } from 'cloudy/i18n';
 import type { Room } from 'cloudy/rooms';
 
 export default {
-  page: { title: texts('Video', 'Vídeo', 'Vídeo') },
+  page: { title: texts('Live video', 'Vídeo en directe', 'Vídeo en directo') },
   panel: () => import('./panel').then((it) => it.VideoPanel),
   alone: true,
   announces: ({ id, type }) =>

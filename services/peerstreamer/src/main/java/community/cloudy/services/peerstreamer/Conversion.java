@@ -73,7 +73,9 @@ record Conversion(boolean picture, boolean sound, String why, boolean untimed) {
       throw new ServiceException(
           Code.INVALID,
           sounds.isEmpty()
-              ? Message.of("source-has-no-video", errors.isBlank() ? "." : ": " + last(errors))
+              ? errors.isBlank()
+                  ? Message.of("source-gives-nothing")
+                  : Message.of("source-has-no-video", ": " + last(errors))
               : Message.of("source-is-audio"));
     }
     List<String> why = new ArrayList<>();

@@ -131,7 +131,7 @@ final class Live implements Run {
   }
 
   private void prepare() throws IOException {
-    Rights rights = new Rights(tools.get().settings().user());
+    Rights rights = new Rights(tools.get().settings().runUser());
     SafeFile.createFolder(folder);
     rights.owned(folder);
     Optional<Source> secret = channel.source().filter(Source::isSecret);
@@ -145,7 +145,7 @@ final class Live implements Run {
 
   private void start(String what, List<String> command, Readiness ready) {
     ProcessSpec spec = ProcessSpec.of(what + "-" + channel.id(), command, folder).stopWithin(STOPS);
-    Optional<String> user = tools.get().settings().user();
+    Optional<String> user = tools.get().settings().runUser();
     Workload workload =
         context.process(user.map(name -> spec.as(name, List.of())).orElse(spec), ready);
     workloads.put(what, workload);

@@ -7,6 +7,7 @@ import community.cloudy.services.peerstreamer.Channel.Kind;
 import community.cloudy.services.peerstreamer.Channel.Origin;
 import community.cloudy.services.peerstreamer.Channel.Peer;
 import community.cloudy.services.peerstreamer.Channel.Ports;
+import community.cloudy.services.spi.Issue;
 import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.RunMode;
 import community.cloudy.services.spi.ServiceException;
@@ -14,6 +15,7 @@ import community.cloudy.services.spi.ServiceException.Code;
 import community.cloudy.services.spi.ServiceInstance;
 import community.cloudy.services.spi.Status;
 import community.cloudy.services.spi.Workload;
+import community.cloudy.services.spi.workload.Account;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +31,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Live video at work. What changes channels does it under this object's lock. */
 final class Peerstreamer implements ServiceInstance<PeerstreamerSettings> {
@@ -158,6 +161,15 @@ final class Peerstreamer implements ServiceInstance<PeerstreamerSettings> {
         one.run().wake();
       }
     }
+  }
+
+  @Override
+  public List<Issue> issues() {
+    Instant now = context.clock().instant();
+    return Stream.concat(
+            Account.issue("peerstreamer", settings.user(), now).stream(),
+            report().issues(now).stream())
+        .toList();
   }
 
   Recordings recordings() {

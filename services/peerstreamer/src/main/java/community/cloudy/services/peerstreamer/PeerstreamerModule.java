@@ -10,6 +10,7 @@ import community.cloudy.base.state.StateEntry;
 import community.cloudy.services.peerstreamer.cli.VideoCommand;
 import community.cloudy.services.spi.Descriptor;
 import community.cloudy.services.spi.ModuleContext;
+import community.cloudy.services.spi.PathUse;
 import community.cloudy.services.spi.PortUse;
 import community.cloudy.services.spi.PortUse.Audience;
 import community.cloudy.services.spi.Resource;
@@ -20,6 +21,7 @@ import community.cloudy.services.spi.peer.PeerRoute;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Carries live video from one member to all, in segments or by PeerStreamer. */
 public final class PeerstreamerModule implements ServiceModule<PeerstreamerSettings, Peerstreamer> {
@@ -34,6 +36,11 @@ public final class PeerstreamerModule implements ServiceModule<PeerstreamerSetti
             "es", "Lleva vídeo en directo de un miembro a todos; quien lo ve lo pasa a otros."),
         Set.of(RunMode.PROCESS, RunMode.EXTERNAL),
         Set.of(Listing.TYPE, Listing.SEGMENTS));
+  }
+
+  @Override
+  public String name() {
+    return "video";
   }
 
   @Override
@@ -64,6 +71,14 @@ public final class PeerstreamerModule implements ServiceModule<PeerstreamerSetti
   @Override
   public List<Object> commands(Terminal cloudy) {
     return List.of(new VideoCommand(cloudy));
+  }
+
+  @Override
+  public List<PathUse> paths(PeerstreamerSettings settings) {
+    return Stream.concat(
+            settings.paths().stream().map(it -> new PathUse(it, false, "paths")),
+            settings.devices().stream().map(it -> new PathUse(it, false, "devices")))
+        .toList();
   }
 
   @Override

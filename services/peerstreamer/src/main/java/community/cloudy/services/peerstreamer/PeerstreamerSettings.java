@@ -3,6 +3,7 @@ package community.cloudy.services.peerstreamer;
 import community.cloudy.base.InvalidValueException;
 import community.cloudy.base.Message;
 import community.cloudy.services.spi.settings.Setting;
+import community.cloudy.services.spi.workload.Account;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -194,6 +195,11 @@ public record PeerstreamerSettings(
     if (maxChannelKbit > maxKbit) {
       throw new InvalidValueException(Message.of("channel-rate-bounds"));
     }
+  }
+
+  /** Returns {@link #user} where the agent can switch to it. */
+  Optional<String> runUser() {
+    return Account.ifPossible(user);
   }
 
   /** Tells whether what runs by these settings would run by {@code other} the same. */

@@ -3,29 +3,27 @@ package community.cloudy.services.peerstreamer;
 import static community.cloudy.services.spi.Access.OPERATOR;
 import static community.cloudy.services.spi.Access.VIEWER;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.base.Message;
 import community.cloudy.gossip.discovery.Service;
-import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.services.peerstreamer.Channel.Kind;
 import community.cloudy.services.peerstreamer.Channel.Origin;
 import community.cloudy.services.peerstreamer.Channel.Peer;
-import community.cloudy.services.peerstreamer.NgTag.NgChannel;
+import community.cloudy.services.peerstreamer.ChannelJson.ChannelList;
+import community.cloudy.services.peerstreamer.ChannelJson.OwnChannel;
 import community.cloudy.services.peerstreamer.Peerstreamer.Held;
 import community.cloudy.services.spi.Resource;
 import community.cloudy.services.spi.Resource.Answer;
 import community.cloudy.services.spi.Resource.Call;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
-import community.cloudy.services.spi.json.RecordJson;
+import community.cloudy.services.spi.json.Doc;
+import community.cloudy.services.spi.json.Flat;
 import community.cloudy.settings.Identifiers;
 import community.cloudy.settings.Values;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -34,58 +32,85 @@ final class Resources {
   private static final String CHANNEL = "/channels/{channel}";
   private static final String RECORDING = CHANNEL + "/recording";
   private static final int MAX_ID = 27;
-  private static final int MAX_QUALITY = 64;
-
-  private static final String[] JOINING = {
-    "node", "service", "address", "port", "channel", "title", "kbit"
-  };
 
   private Resources() {}
 
+  record Publishing(
+      @Doc("Its id; by default made of the title.") Optional<String> channel,
+      String source,
+      Optional<String> title,
+      @Doc("The most it may take.") Optional<Integer> kbit) {}
+
+  record Joining(
+      @Doc("Whose channel it is; needed unless an address is given.") Optional<String> node,
+      @Doc("Which of that node's.") Optional<String> service,
+      Optional<String> address,
+      Optional<Integer> port,
+      @Doc("Its id on this node.") Optional<String> channel,
+      Optional<String> title,
+      @Doc("The most it may take.") Optional<Integer> kbit) {}
+
+  record CameraPiece(@Doc("In Base64.") String content) {}
+
+  record Recorded(
+      @Flat OwnChannel channel, @Doc("Its name; empty if nothing was recorded.") String film) {}
+
+  record FilmList(List<FilmJson> films) {}
+
+  record FilmJson(
+      String film,
+      @Doc("By which it is published.") String source,
+      long bytes,
+      Instant made,
+      @Doc("Whether it is in the node's own folder.") boolean own,
+      @Doc("Empty if it has none.") String link) {}
+
+  record FilmLink(String link) {}
+
   static List<Resource<Peerstreamer>> all() {
     return List.of(
-        Resource.get(
-            VIEWER,
-            "/channels",
-            "Lists the channels of this node and those that others announce.",
-            (p, call) -> list(p)),
-        Resource.get(
-            VIEWER,
-            CHANNEL,
-            "Tells how a channel of this node is.",
-            (p, call) -> Answer.json(json(p, p.channel(call.at("channel"))))),
-        Resource.get(
-            VIEWER,
-            CHANNEL + "/hls/{file}",
-            "Returns the playlist index.m3u8 of a channel, or a segment that it names.",
-            (p, call) -> p.channel(call.at("channel")).run().hls().file(call.at("file"))),
+        Resource.<Peerstreamer>get(
+                VIEWER,
+                "/channels",
+                "Lists the channels of this node and those that others announce.",
+                (p, call) -> list(p))
+            .answering(ChannelList.class),
+        Resource.<Peerstreamer>get(
+                VIEWER,
+                CHANNEL,
+                "Tells how a channel of this node is.",
+                (p, call) -> Answer.json(ChannelJson.of(p, p.channel(call.at("channel")))))
+            .answering(OwnChannel.class),
+        Resource.<Peerstreamer>get(
+                VIEWER,
+                CHANNEL + "/hls/{file}",
+                "Returns the playlist index.m3u8 of a channel, or a segment that it names.",
+                (p, call) -> p.channel(call.at("channel")).run().hls().file(call.at("file")))
+            .sending("application/vnd.apple.mpegurl", "video/mp2t"),
         Resource.<Peerstreamer>piece(
                 OPERATOR,
                 CHANNEL + "/camera/{recording}/{piece}",
                 "Takes a piece of what a browser films for a channel that it has published.",
                 Resources::film)
-            .taking("content"),
+            .answering(Doc.Nothing.class)
+            .taking(CameraPiece.class),
+        change("/publish", "channel.publish", "Sends a source to all.", Resources::publish)
+            .taking(Publishing.class)
+            .answering(OwnChannel.class),
         change(
-            "/publish",
-            "channel.publish",
-            "Sends a source to all.",
-            Resources::publish,
-            "channel",
-            "source",
-            "title",
-            "kbit"),
+                "/join",
+                "channel.join",
+                "Watches a channel of another node.",
+                (p, call) -> join(p, call, Kind.VIEWER))
+            .taking(Joining.class)
+            .answering(OwnChannel.class),
         change(
-            "/join",
-            "channel.join",
-            "Watches a channel of another node.",
-            (p, call) -> join(p, call, Kind.VIEWER),
-            JOINING),
-        change(
-            "/relay",
-            "channel.relay",
-            "Watches a channel of another node and announces it here, too.",
-            (p, call) -> join(p, call, Kind.RELAY),
-            JOINING),
+                "/relay",
+                "channel.relay",
+                "Watches a channel of another node and announces it here, too.",
+                (p, call) -> join(p, call, Kind.RELAY))
+            .taking(Joining.class)
+            .answering(OwnChannel.class),
         Resource.<Peerstreamer>change(
                 "DELETE",
                 OPERATOR,
@@ -96,16 +121,18 @@ final class Resources {
                   p.stop(call.at("channel"));
                   return list(p);
                 })
+            .answering(ChannelList.class)
             .taking(),
         change(
-            RECORDING,
-            "recording.begin",
-            "Records a channel of this node from now on.",
-            (p, call) -> {
-              Held held = p.channel(call.at("channel"));
-              p.recordings().begin(held.channel().id(), held.run().hls());
-              return Answer.json(json(p, held));
-            }),
+                RECORDING,
+                "recording.begin",
+                "Records a channel of this node from now on.",
+                (p, call) -> {
+                  Held held = p.channel(call.at("channel"));
+                  p.recordings().begin(held.channel().id(), held.run().hls());
+                  return Answer.json(ChannelJson.of(p, held));
+                })
+            .answering(OwnChannel.class),
         Resource.<Peerstreamer>change(
                 "DELETE",
                 OPERATOR,
@@ -116,14 +143,16 @@ final class Resources {
                   Held held = p.channel(call.at("channel"));
                   Optional<String> film =
                       p.recordings().end(held.channel().id(), held.run()).map(p.cinema()::finished);
-                  return Answer.json(json(p, held).put("film", film.orElse("")));
+                  return Answer.json(new Recorded(ChannelJson.of(p, held), film.orElse("")));
                 })
+            .answering(Recorded.class)
             .taking(),
-        Resource.get(
-            OPERATOR,
-            "/films",
-            "Lists the newest films that may be published.",
-            (p, c) -> films(p)),
+        Resource.<Peerstreamer>get(
+                OPERATOR,
+                "/films",
+                "Lists the newest films that may be published.",
+                (p, c) -> films(p))
+            .answering(FilmList.class),
         Resource.<Peerstreamer>change(
                 "DELETE",
                 OPERATOR,
@@ -135,16 +164,14 @@ final class Resources {
                   p.cinema().unshare(call.at("film"));
                   return films(p);
                 })
+            .answering(FilmList.class)
             .taking(),
         change(
-            "/films/{film}/link",
-            "film.share",
-            "Gives a film of the node's own folder a `link`, by which everybody may watch it; a recording becomes an MP4 first.",
-            (p, call) ->
-                Answer.json(
-                    JsonNodeFactory.instance
-                        .objectNode()
-                        .put("link", p.cinema().share(call.at("film"))))),
+                "/films/{film}/link",
+                "film.share",
+                "Gives a film of the node's own folder a `link`, by which everybody may watch it; a recording becomes an MP4 first.",
+                (p, call) -> Answer.json(new FilmLink(p.cinema().share(call.at("film")))))
+            .answering(FilmLink.class),
         Resource.<Peerstreamer>change(
                 "DELETE",
                 OPERATOR,
@@ -155,17 +182,14 @@ final class Resources {
                   p.cinema().unshare(call.at("film"));
                   return films(p);
                 })
+            .answering(FilmList.class)
             .taking());
   }
 
   private static Resource<Peerstreamer> change(
-      String path,
-      String action,
-      String summary,
-      Resource.Endpoint<Peerstreamer> endpoint,
-      String... fields) {
+      String path, String action, String summary, Resource.Endpoint<Peerstreamer> endpoint) {
     return Resource.<Peerstreamer>change("POST", OPERATOR, path, action, summary, endpoint)
-        .taking(fields);
+        .taking();
   }
 
   /** Recordings have their begin in milliseconds for a number, in a browser; pieces are counted. */
@@ -180,44 +204,46 @@ final class Resources {
     try {
       long recording = Values.whole(call.at("recording"), 1, Long.MAX_VALUE);
       int piece = (int) Values.whole(call.at("piece"), 0, Integer.MAX_VALUE - 1);
-      camera.take(recording, piece, Base64.getDecoder().decode(call.text("content")));
+      camera.take(
+          recording, piece, Base64.getDecoder().decode(call.as(CameraPiece.class).content()));
     } catch (IllegalArgumentException e) {
       throw new ServiceException(Code.INVALID, Message.of("piece-form"), e);
     }
-    return Answer.json(JsonNodeFactory.instance.objectNode());
+    return Answer.json(new Doc.Nothing());
   }
 
   private static Answer publish(Peerstreamer peerstreamer, Call call) {
-    String id = text(call, "channel").orElseGet(() -> id(Optional.empty(), call.text("title")));
-    String title = text(call, "title").orElse(id);
+    Publishing asked = call.as(Publishing.class);
+    String id = asked.channel().orElseGet(() -> id(Optional.empty(), call.text("title")));
+    String title = asked.title().orElse(id);
     return Answer.json(
-        json(
-            peerstreamer,
-            peerstreamer.publish(id, call.text("source"), title, number(call, "kbit"))));
+        ChannelJson.of(
+            peerstreamer, peerstreamer.publish(id, asked.source(), title, asked.kbit())));
   }
 
   private static Answer join(Peerstreamer peerstreamer, Call call, Kind kind) {
-    Optional<String> address = text(call, "address");
+    Joining asked = call.as(Joining.class);
+    Optional<String> address = asked.address();
     Optional<Service> service =
         address.isPresent()
             ? Optional.empty()
-            : Optional.of(peerstreamer.listing().find(call.text("node"), text(call, "service")));
+            : Optional.of(peerstreamer.listing().find(call.text("node"), asked.service()));
     Optional<Origin> origin = service.flatMap(Listing::origin);
     if (origin.isPresent()) {
-      String name = text(call, "title").orElse(service.get().offer().name());
-      String own = text(call, "channel").orElseGet(() -> id(service, name));
+      String name = asked.title().orElse(service.get().offer().name());
+      String own = asked.channel().orElseGet(() -> id(service, name));
       return Answer.json(
-          json(peerstreamer, peerstreamer.watch(own, name, origin.get(), number(call, "kbit"))));
+          ChannelJson.of(peerstreamer, peerstreamer.watch(own, name, origin.get(), asked.kbit())));
     }
-    Peer peer =
-        service.map(Listing::peer).orElseGet(() -> peer(address.orElse(""), number(call, "port")));
+    Peer peer = service.map(Listing::peer).orElseGet(() -> peer(address.orElse(""), asked.port()));
     String title =
-        text(call, "title")
+        asked
+            .title()
             .or(() -> service.map(one -> one.offer().name()))
             .orElse(peer.address() + ":" + peer.port());
-    String id = text(call, "channel").orElseGet(() -> id(service, title));
+    String id = asked.channel().orElseGet(() -> id(service, title));
     return Answer.json(
-        json(peerstreamer, peerstreamer.join(id, kind, title, peer, number(call, "kbit"))));
+        ChannelJson.of(peerstreamer, peerstreamer.join(id, kind, title, peer, asked.kbit())));
   }
 
   private static Peer peer(String address, Optional<Integer> port) {
@@ -240,134 +266,19 @@ final class Resources {
     return id.isEmpty() ? "channel" : id;
   }
 
-  private static Optional<String> text(Call call, String field) {
-    return call.body().has(field) ? Optional.of(call.text(field)) : Optional.empty();
-  }
-
-  private static Optional<Integer> number(Call call, String field) {
-    JsonNode value = call.body().path(field);
-    if (value.isMissingNode()) {
-      return Optional.empty();
-    } else if (!value.canConvertToInt() || !value.isIntegralNumber()) {
-      throw new ServiceException(Code.INVALID, Message.of("field-not-integer", field));
-    }
-    return Optional.of(value.intValue());
-  }
-
   private static Answer films(Peerstreamer peerstreamer) {
-    ObjectNode json = JsonNodeFactory.instance.objectNode();
-    ArrayNode films = json.putArray("films");
+    List<FilmJson> films = new ArrayList<>();
     Map<String, String> links = peerstreamer.cinema().links();
     for (Films.Film film : peerstreamer.films().list()) {
-      films
-          .addObject()
-          .put("film", String.valueOf(film.path().getFileName()))
-          .put("source", "file:" + film.path())
-          .put("bytes", film.bytes())
-          .put("made", film.made().toString())
-          .put("own", film.mine())
-          .put(
-              "link",
-              film.mine() ? links.getOrDefault(String.valueOf(film.path().getFileName()), "") : "");
+      String name = String.valueOf(film.path().getFileName());
+      String link = film.mine() ? links.getOrDefault(name, "") : "";
+      films.add(
+          new FilmJson(name, "file:" + film.path(), film.bytes(), film.made(), film.mine(), link));
     }
-    return Answer.json(json);
+    return Answer.json(new FilmList(films));
   }
 
   private static Answer list(Peerstreamer peerstreamer) {
-    ObjectNode json = JsonNodeFactory.instance.objectNode();
-    peerstreamer.missing().ifPresent(what -> json.put("missing", what));
-    ArrayNode own = json.putArray("channels");
-    peerstreamer.channels().forEach(held -> own.add(json(peerstreamer, held)));
-    ArrayNode others = json.putArray("catalogue");
-    for (Service service : peerstreamer.listing().others()) {
-      others.add(json(peerstreamer, service));
-    }
-    for (NgChannel channel : peerstreamer.listing().tagged()) {
-      others
-          .addObject()
-          .put("node", channel.peer().node())
-          .put("service", "")
-          .put("title", channel.title())
-          .put("description", "PeerStreamer-ng")
-          .put("address", channel.peer().address())
-          .put("port", channel.peer().port())
-          .put("health", "unknown")
-          .put("trust", "unsigned");
-    }
-    ArrayNode pages = json.putArray("pages");
-    for (Service service : peerstreamer.listing().pages()) {
-      pages.add(
-          json(peerstreamer, service).put("url", service.offer().endpoints().get(0).toString()));
-    }
-    if (!peerstreamer.isOwn()) {
-      ArrayNode daemon = json.putArray("daemon");
-      peerstreamer.daemon().channels().forEach(one -> daemon.add(known(one)));
-    }
-    return Answer.json(json);
-  }
-
-  private static ObjectNode known(JsonNode channel) {
-    String quality = channel.path("quality").asText();
-    return JsonNodeFactory.instance
-        .objectNode()
-        .put("title", channel.path("name").asText())
-        .put("address", channel.path("ipaddr").asText())
-        .put("port", channel.path("port").asInt())
-        .put("quality", quality.substring(0, Math.min(MAX_QUALITY, quality.length())));
-  }
-
-  private static ObjectNode json(Peerstreamer peerstreamer, Service service) {
-    ServiceEndpoint endpoint = service.offer().endpoints().get(0);
-    ObjectNode json = JsonNodeFactory.instance.objectNode();
-    json.put("node", service.node()).put("service", service.id());
-    json.put("channel", Listing.shortId(service)).put("type", service.offer().type());
-    json.put("title", service.offer().name()).put("description", service.offer().description());
-    json.put("address", endpoint.host()).put("port", endpoint.port());
-    json.put("health", service.offer().health().state().name().toLowerCase(Locale.ROOT));
-    json.put("trust", service.trust().name().toLowerCase(Locale.ROOT));
-    peerstreamer
-        .context()
-        .catalogue()
-        .distance(service.node())
-        .ifPresent(rtt -> json.put("rtt_ms", rtt.toNanos() / 1e6));
-    return json;
-  }
-
-  private static ObjectNode json(Peerstreamer peerstreamer, Held held) {
-    Channel channel = held.channel();
-    Run.View view = held.run().view();
-    ObjectNode json = JsonNodeFactory.instance.objectNode().put("channel", channel.id());
-    json.put("title", channel.title()).put("kind", word(channel.kind()));
-    json.put("state", word(view.state())).put("evidence", view.evidence());
-    RecordJson.say(json, "evidence");
-    json.put("kbit", view.kbit()).put("max_kbit", channel.kbit()).put("bytes", view.bytes());
-    json.put("since", view.since().toString()).put("restarts", view.restarts());
-    json.put("announced", channel.isAnnounced() && view.isAlive());
-    peerstreamer.recordings().bytes(channel.id()).ifPresent(b -> json.put("recording", b));
-    channel.source().ifPresent(source -> json.put("source", source.shown()));
-    channel
-        .peer()
-        .ifPresent(
-            peer ->
-                json.put("node", peer.node())
-                    .put("address", peer.address())
-                    .put("from_port", peer.port()));
-    if (channel.ports().peers() > 0) {
-      json.put("port", channel.ports().peers());
-    }
-    channel
-        .origin()
-        .filter(origin -> channel.source().isEmpty())
-        .ifPresent(origin -> json.put("node", origin.node()));
-    if (channel.ports().peers() > 0 || channel.origin().isPresent()) {
-      json.put(
-          "hls",
-          "/v1/modules/peerstreamer/channels/%s/hls/%s".formatted(channel.id(), Ffmpeg.PLAYLIST));
-    }
-    return json;
-  }
-
-  private static String word(Enum<?> constant) {
-    return constant.name().toLowerCase(Locale.ROOT);
+    return Answer.json(ChannelJson.all(peerstreamer));
   }
 }

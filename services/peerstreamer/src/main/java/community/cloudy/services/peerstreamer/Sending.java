@@ -91,7 +91,7 @@ final class Sending implements Carried.Work {
   }
 
   private void prepare(Tools current) throws IOException {
-    Rights rights = new Rights(current.settings().user());
+    Rights rights = new Rights(current.settings().runUser());
     SafeFile.createFolder(folder);
     rights.owned(folder);
     if (source.isSecret()) {
@@ -115,7 +115,7 @@ final class Sending implements Carried.Work {
 
   private Workload workload(List<String> command, Tools current) {
     ProcessSpec spec = ProcessSpec.of("cut-" + channel.id(), command, folder).stopWithin(STOPS);
-    Optional<String> user = current.settings().user();
+    Optional<String> user = current.settings().runUser();
     return context.process(
         user.map(name -> spec.as(name, List.of())).orElse(spec),
         () -> new Hls(folder).look(context.clock().instant()));

@@ -22,6 +22,7 @@ record Source(String text) {
   private static final int MOST = 1024;
   private static final int MAX_PORT = 65535;
   private static final Pattern LOGIN = Pattern.compile("((?:rtsp|https?)://)([^:/]+):(.*)(@[^@]+)");
+  private static final Pattern PASSWORD = Pattern.compile("(?i)(pass(word|wd)?|pwd?)(=|%3D)");
   private static final Pattern TYPE =
       Pattern.compile("browser:video/(webm|mp4)(;codecs=[A-Za-z0-9.,]{1,64})?");
 
@@ -132,7 +133,14 @@ record Source(String text) {
   /** Tells whether it may hold what others must not see. */
   boolean isSecret() {
     return scheme().isUrl()
-        && (uri(text).getRawUserInfo() != null || uri(text).getRawQuery() != null);
+        && (uri(text).getRawUserInfo() != null
+            || uri(text).getRawQuery() != null
+            || hasLoginInPath());
+  }
+
+  /** Cheap cameras take it there, as in {@code /user=admin&password=x&channel=1}. */
+  private boolean hasLoginInPath() {
+    return PASSWORD.matcher(uri(text).getRawPath()).find();
   }
 
   /** Returns it without login and query, for people. */
@@ -144,7 +152,13 @@ record Source(String text) {
     String port = uri.getPort() < 0 ? "" : ":" + uri.getPort();
     String login = uri.getRawUserInfo() == null ? "" : "***@";
     String query = uri.getRawQuery() == null ? "" : "?***";
-    return uri.getScheme() + "://" + login + uri.getHost() + port + uri.getRawPath() + query;
+    return uri.getScheme()
+        + "://"
+        + login
+        + uri.getHost()
+        + port
+        + (hasLoginInPath() ? "/***" : uri.getRawPath())
+        + query;
   }
 
   /** As it is shown: no log may get the login. */

@@ -76,7 +76,7 @@ record Tools(PeerstreamerSettings settings, InetAddress address, Path media) {
   private Command.Result run(List<String> command, Path folder, Duration atMost)
       throws IOException {
     List<String> whole = new ArrayList<>();
-    settings.user().ifPresent(user -> whole.addAll(Account.of(user).prefix(List.of())));
+    settings.runUser().ifPresent(user -> whole.addAll(Account.of(user).prefix(List.of())));
     whole.addAll(command);
     Map<String, String> environment = Map.of("PATH", "/usr/bin:/bin", "LANG", "C.UTF-8");
     return Command.run(whole, environment, folder, atMost, MOST_SAID);
@@ -155,12 +155,12 @@ record Tools(PeerstreamerSettings settings, InetAddress address, Path media) {
           throw new IOException("there is no room for it beside the recording");
         }
         SafeFile.write(part, new byte[0], "rw-r--r--");
-        if (settings.user().isPresent()) {
+        if (settings.runUser().isPresent()) {
           Files.setOwner(
               part,
               part.getFileSystem()
                   .getUserPrincipalLookupService()
-                  .lookupPrincipalByName(settings.user().get()));
+                  .lookupPrincipalByName(settings.runUser().get()));
         }
         Command.Result said =
             run(
@@ -260,6 +260,7 @@ record Tools(PeerstreamerSettings settings, InetAddress address, Path media) {
           throw new ServiceException(
               Code.INVALID, Message.of("device-not-publishable", source.path()));
         }
+        Publishable.requireReadable(source.path());
         yield source;
       }
       case RTSP, HTTP, HTTPS, UDP, BROWSER -> source;

@@ -72,7 +72,7 @@ final class Watching implements Carried.Work {
     Neighbour source = new Neighbour(origin.node(), service.offer().endpoints().get(0).port());
     try {
       SafeFile.createFolder(folder);
-      new Rights(tools.get().settings().user()).owned(folder);
+      new Rights(tools.get().settings().runUser()).owned(folder);
       if (shelf.newest() == 0) {
         new Hls(folder).clear();
       }

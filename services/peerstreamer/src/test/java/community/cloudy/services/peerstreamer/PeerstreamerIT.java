@@ -69,7 +69,7 @@ final class PeerstreamerIT {
     return new Node(name, ports, temp.resolve(name), RunMode.PROCESS, CATALOGUE, settings);
   }
 
-  /** A moving picture with a tone, of some 400 kbit/s. */
+  /** A moving picture with a tone, of some 400 kbit/s, that needs no conversion. */
   private static void film(Path file, int seconds) throws Exception {
     run(
         FFMPEG.toString(),
@@ -90,6 +90,8 @@ final class PeerstreamerIT {
         "libx264",
         "-preset",
         "ultrafast",
+        "-pix_fmt",
+        "yuv420p",
         "-g",
         "25",
         "-b:v",

@@ -80,7 +80,7 @@ final class PeerstreamerTest {
       }
       assertThatThrownBy(() -> node.post("/join", "{'address': '224.0.0.1', 'port': 6200}"))
           .hasMessageContaining("The address must be an IPv4 address of one node");
-      assertThatThrownBy(() -> node.post("/join", "{'address': '10.1.2.3', 'port': '6200'}"))
+      assertThatThrownBy(() -> node.post("/join", "{'address': '10.1.2.3', 'port': 'any'}"))
           .hasMessageContaining("port must be a whole number");
       assertThatThrownBy(() -> node.post("/join", "{'node': 'nobody'}"))
           .hasMessageContaining("nobody announces no such channel");

@@ -37,6 +37,7 @@ final class SegmentsIT {
   private static final int PORTS = 24_000;
   private static final int PIECE = 45_000;
 
+  @TempDir private static Path shared;
   @TempDir private Path temp;
   private final TestCatalogue catalogue = new TestCatalogue();
   private final List<Node> nodes = new ArrayList<>();
@@ -88,8 +89,15 @@ final class SegmentsIT {
   }
 
   private Path film() throws Exception {
-    return film(
-        "film.mp4", picture("320x240") + "-c:v libx264 -pix_fmt yuv420p -g 25 -b:v 300k -c:a aac");
+    Path once = shared.resolve("film.mp4");
+    if (!Files.exists(once)) {
+      Files.move(
+          film(
+              "film.mp4",
+              picture("320x240") + "-c:v libx264 -pix_fmt yuv420p -g 25 -b:v 300k -c:a aac"),
+          once);
+    }
+    return Files.copy(once, attic.media().resolve("film.mp4"));
   }
 
   private void publish(String id, Path film) throws IOException {
@@ -148,9 +156,9 @@ final class SegmentsIT {
 
   @ParameterizedTest
   @CsvSource({
-    "vp8.webm, -c:v libvpx -b:v 300k -c:a libvorbis, its picture is vp8",
+    "vp8.webm, -c:v libvpx -deadline realtime -cpu-used 8 -b:v 300k -c:a libvorbis, its picture is vp8",
     "old.avi, -c:v mpeg4 -c:a libmp3lame, its picture is mpeg4",
-    "fine.mp4, -c:v libx264 -pix_fmt yuv444p -c:a aac, its colours are yuv444p",
+    "fine.mp4, -c:v libx264 -preset superfast -pix_fmt yuv444p -c:a aac, its colours are yuv444p",
   })
   void whatBrowsersCannotShowIsConverted(String name, String codecs, String why) throws Exception {
     publish("garden", film(name, picture("320x240") + codecs));
@@ -228,9 +236,9 @@ final class SegmentsIT {
 
   @ParameterizedTest
   @CsvSource({
-    "'video/webm;codecs=h264,opus', webm, -c:v libx264 -pix_fmt yuv420p -g 50 -f matroska",
-    "'video/webm;codecs=vp8,opus', webm, -c:v libvpx -b:v 300k",
-    "'video/mp4;codecs=avc1.42E01F,opus', mp4, -c:v libx264 -pix_fmt yuv420p -g 50 -strict -2"
+    "'video/webm;codecs=h264,opus', webm, -c:v libx264 -preset superfast -pix_fmt yuv420p -g 50 -f matroska",
+    "'video/webm;codecs=vp8,opus', webm, -c:v libvpx -deadline realtime -cpu-used 8 -b:v 300k",
+    "'video/mp4;codecs=avc1.42E01F,opus', mp4, -c:v libx264 -preset superfast -pix_fmt yuv420p -g 50 -strict -2"
         + " -movflags frag_keyframe+empty_moov",
   })
   void whatABrowserFilmsIsCarriedPieceByPiece(String type, String name, String codecs)

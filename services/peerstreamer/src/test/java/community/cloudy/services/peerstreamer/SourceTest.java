@@ -25,6 +25,15 @@ final class SourceTest {
   }
 
   @Test
+  void hidesAPasswordInThePath() {
+    for (String path :
+        List.of("user=admin&password=x&channel=1", "user=admin_pwd=x_stream=0.sdp")) {
+      assertThat(new Source("rtsp://10.1.2.3/" + path).shown()).isEqualTo("rtsp://10.1.2.3/***");
+    }
+    assertThat(new Source("https://cam.example/id=7/index.m3u8").isSecret()).isFalse();
+  }
+
+  @Test
   void refusesWhatAProgramCouldTakeForSomethingElse() {
     for (String text :
         List.of(
