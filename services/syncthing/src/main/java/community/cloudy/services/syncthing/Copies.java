@@ -3,6 +3,7 @@ package community.cloudy.services.syncthing;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.base.Message;
+import community.cloudy.services.spi.Page;
 import community.cloudy.services.spi.Resource.Answer;
 import community.cloudy.services.spi.Resource.Call;
 import community.cloudy.services.spi.ServiceException;
@@ -17,6 +18,7 @@ import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.StreamSupport;
 
 /** Other copies of files: of those changed in two places, and of those that were replaced. */
@@ -61,49 +63,58 @@ final class Copies {
   }
 
   static Answer choose(Syncthing syncthing, Call call) {
-    String keep = call.text("keep");
+    Requests.ConflictChoice asked = call.as(Requests.ConflictChoice.class);
+    String keep = asked.keep();
     if (!keep.equals("copy") && !keep.equals("file")) {
       throw Sharing.invalid(Message.of("conflict-keep-form"));
     }
     ObjectNode folder = folder(syncthing, call);
-    Conflicts.end(folder.path("path").asText(), call.text("copy"), keep.equals("copy"));
+    Conflicts.end(folder.path("path").asText(), asked.copy(), keep.equals("copy"));
     syncthing.api().post(request("/rest/db/scan", folder));
     return conflicts(folder);
   }
 
   static Answer versions(Syncthing syncthing, Call call) {
-    return versions(syncthing, folder(syncthing, call));
+    return versions(syncthing, folder(syncthing, call), call);
   }
 
-  private static Answer versions(Syncthing syncthing, JsonNode folder) {
-    if (folder.path("versioning").path("type").asText().isEmpty()) {
-      return Answer.json(new Versions(List.of()));
-    }
+  private static Answer versions(Syncthing syncthing, JsonNode folder, Call call) {
+    boolean keepsNone = folder.path("versioning").path("type").asText().isEmpty();
+    JsonNode all = keepsNone ? Syncthing.json() : syncthing.api().get(request(VERSIONS, folder));
+    Page.Slice<Map.Entry<String, JsonNode>> page =
+        Page.slice(
+            "syncthing/" + folder.path("id").asText(),
+            call.query(),
+            all.propertyStream(),
+            Map.Entry::getKey,
+            MOST);
     return Answer.json(
-        new Versions(
-            syncthing.api().get(request(VERSIONS, folder)).properties().stream()
-                .limit(MOST)
-                .map(
-                    file ->
-                        new FileVersions(
-                            file.getKey(),
-                            StreamSupport.stream(file.getValue().spliterator(), false)
-                                .map(FileVersion::of)
-                                .toList()))
-                .toList()));
+        page.more()
+            .in(
+                new Versions(
+                    page.entries().stream()
+                        .map(
+                            file ->
+                                new FileVersions(
+                                    file.getKey(),
+                                    StreamSupport.stream(file.getValue().spliterator(), false)
+                                        .map(FileVersion::of)
+                                        .toList()))
+                        .toList())));
   }
 
   /** Brings back a file, or without a version all that a folder below held and is not there. */
   static Answer restore(Syncthing syncthing, Call call) {
     ObjectNode folder = folder(syncthing, call);
     ObjectNode wanted = Syncthing.json();
-    if (call.body().path("version").asText("").isEmpty()) {
-      missing(syncthing, folder, call.text("file"), wanted);
+    Requests.VersionRestore asked = call.as(Requests.VersionRestore.class);
+    if (asked.version().isEmpty()) {
+      missing(syncthing, folder, asked.file(), wanted);
     } else {
-      wanted.put(call.text("file"), call.text("version"));
+      wanted.put(asked.file(), asked.version().get());
     }
     bringBack(syncthing, folder, wanted);
-    return versions(syncthing, folder);
+    return versions(syncthing, folder, call);
   }
 
   record BroughtBack(int files) {}
@@ -118,7 +129,7 @@ final class Copies {
       wanted =
           asOf(
               syncthing.api().get(request(VERSIONS, folder)),
-              OffsetDateTime.parse(call.text("time")).toInstant());
+              OffsetDateTime.parse(call.as(Requests.AsOf.class).time()).toInstant());
     } catch (DateTimeParseException e) {
       throw Sharing.invalid(Message.of("version-time-form"));
     }

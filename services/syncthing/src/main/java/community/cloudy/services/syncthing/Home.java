@@ -68,7 +68,7 @@ final class Home {
 
   /** Makes certificate and configuration, where there are none, and writes what is set. */
   void prepare(SyncthingSettings settings, InetAddress node) {
-    Rights rights = new Rights(settings.user());
+    Rights rights = new Rights(settings.runUser());
     try {
       SafeFile.createFolder(folder);
       rights.owned(folder);
@@ -148,7 +148,7 @@ final class Home {
   private Command.Result run(SyncthingSettings settings, List<String> arguments)
       throws IOException {
     List<String> argv = new ArrayList<>();
-    settings.user().ifPresent(user -> argv.addAll(Account.of(user).prefix(List.of())));
+    settings.runUser().ifPresent(user -> argv.addAll(Account.of(user).prefix(List.of())));
     argv.add(settings.program().toString());
     argv.addAll(arguments);
     Map<String, String> environment =

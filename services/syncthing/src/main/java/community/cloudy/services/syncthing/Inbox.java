@@ -28,17 +28,18 @@ final class Inbox {
 
   /** Adds the device of a node and shares a folder with it. */
   static Answer sync(Syncthing syncthing, Call call) {
-    if (call.text("node").equals(syncthing.node())) {
+    Requests.SyncAsked asked = call.as(Requests.SyncAsked.class);
+    if (asked.node().equals(syncthing.node())) {
       throw Sharing.invalid(Message.of("share-with-self", syncthing.node()));
     }
-    Pairing.Peer peer = syncthing.pairing().peer(call.text("node"));
-    String called = call.text("folder");
+    Pairing.Peer peer = syncthing.pairing().peer(asked.node());
+    String called = asked.folder();
     Folders folders = syncthing.folders();
     String folder =
         folders
             .find(called)
             .map(there -> there.path("id").asText())
-            .orElseGet(() -> added(folders, called, Resources.wanted(call)));
+            .orElseGet(() -> added(folders, called, asked.wanted()));
     syncthing.sharing().device(peer.device(), peer.node(), peer.addresses());
     syncthing.share(folder, peer.device());
     syncthing.look();
@@ -86,11 +87,12 @@ final class Inbox {
   /** Takes what waits: a folder if one is named, else the device. */
   static Answer accept(Syncthing syncthing, Call call) {
     View view = syncthing.look();
-    String folder = call.body().path("folder").asText("");
+    Requests.PendingAccept asked = call.as(Requests.PendingAccept.class);
+    String folder = asked.choice().folder().orElse("");
     if (folder.isEmpty()) {
       acceptDevice(syncthing, view, Sharing.device(call.text("device")));
     } else {
-      acceptFolder(syncthing, view, offer(view, folder, call), call);
+      acceptFolder(syncthing, view, offer(view, folder, asked.choice()), asked);
     }
     return pending(syncthing, syncthing.look());
   }
@@ -109,8 +111,8 @@ final class Inbox {
   }
 
   /** Finds what a device offers by the folder's id or name. */
-  private static View.Offer offer(View view, String called, Call call) {
-    String device = call.body().path("device").asText("");
+  private static View.Offer offer(View view, String called, Requests.PendingChoice asked) {
+    String device = asked.device().orElse("");
     List<View.Offer> offers =
         view.pendingFolders().stream()
             .filter(offer -> device.isEmpty() || offer.device().equals(device))
@@ -124,17 +126,16 @@ final class Inbox {
     return offers.get(0);
   }
 
-  private static void acceptFolder(Syncthing syncthing, View view, View.Offer offer, Call call) {
-    boolean merge = call.body().path("merge").asBoolean();
+  private static void acceptFolder(
+      Syncthing syncthing, View view, View.Offer offer, Requests.PendingAccept asked) {
+    boolean merge = asked.merge();
     View.Folder own = view.folders().get(offer.folder());
     if (own != null && !merge && !Folders.isUnique(offer.folder())) {
       throw new ServiceException(Code.CONFLICT, Message.of("folder-not-accepted", other(own)));
     }
     DeviceId device = Sharing.device(offer.device());
     if (own == null) {
-      syncthing
-          .folders()
-          .take(offer.folder(), offer.label(), device, Resources.wanted(call), merge);
+      syncthing.folders().take(offer.folder(), offer.label(), device, asked.wanted(), merge);
     } else {
       syncthing.share(offer.folder(), device);
     }
@@ -154,11 +155,12 @@ final class Inbox {
 
   /** Answers no: to a folder if one is named, else to the device. */
   static Answer reject(Syncthing syncthing, Call call) {
-    String folder = call.body().path("folder").asText("");
+    Requests.PendingChoice asked = call.as(Requests.PendingChoice.class);
+    String folder = asked.folder().orElse("");
     if (folder.isEmpty()) {
       syncthing.sharing().reject(Sharing.device(call.text("device")));
     } else {
-      syncthing.sharing().reject(offer(syncthing.look(), folder, call));
+      syncthing.sharing().reject(offer(syncthing.look(), folder, asked));
     }
     return pending(syncthing, syncthing.look());
   }

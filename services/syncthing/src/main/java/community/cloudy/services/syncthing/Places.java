@@ -1,6 +1,7 @@
 package community.cloudy.services.syncthing;
 
 import community.cloudy.base.Message;
+import community.cloudy.containers.PathTrouble;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
 import community.cloudy.services.spi.render.Rights;
@@ -9,13 +10,14 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Where shared folders may lie: below one of the places that the node's owner has named, whatever
- * link leads elsewhere, and never in or around another shared folder.
+ * Where shared folders may lie: at or below one of the places that the node's owner has named,
+ * whatever link leads elsewhere, and never in or around another shared folder.
  */
 final class Places {
   private static final int MOST_OF_A_NAME = 100;
@@ -71,7 +73,7 @@ final class Places {
   private Path below(String path) {
     try {
       Path wanted = places.get(0).resolve(path).normalize();
-      if (places.stream().anyMatch(place -> wanted.startsWith(place) && !wanted.equals(place))) {
+      if (places.stream().anyMatch(wanted::startsWith) && !wanted.equals(places.get(0))) {
         return wanted;
       }
     } catch (InvalidPathException e) {
@@ -80,7 +82,22 @@ final class Places {
     throw Sharing.invalid(Message.of("folder-path-outside", places));
   }
 
+  /** Names the configured place if that is closed too, so that one command opens all of it. */
+  private void requireWritable(Path path) {
+    Optional<PathTrouble> trouble = PathTrouble.writing(path);
+    if (trouble.isPresent()) {
+      PathTrouble told =
+          places.stream()
+              .filter(path::startsWith)
+              .max(Comparator.comparingInt(Path::getNameCount))
+              .flatMap(PathTrouble::writing)
+              .orElse(trouble.get());
+      throw new ServiceException(Code.CONFLICT, Message.of("not-written", path, told.message()));
+    }
+  }
+
   private Path made(Path path) {
+    requireWritable(path);
     try {
       Path first = path;
       while (first.getParent() != null && !Files.exists(first.getParent())) {

@@ -12,11 +12,13 @@ import community.cloudy.services.spi.Resource.Call;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
 import community.cloudy.services.spi.json.Doc;
+import community.cloudy.services.spi.json.OrNull;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** What Syncthing's module answers by REST. */
 final class Resources {
@@ -99,6 +101,40 @@ final class Resources {
     }
   }
 
+  record FolderErrors(
+      @OrNull Optional<List<FileError>> errors, String folder, int page, int perpage) {
+    static FolderErrors of(JsonNode told) {
+      return new FolderErrors(
+          items(
+              told.path("errors"),
+              it -> new FileError(it.path("path").asText(), it.path("error").asText())),
+          told.path("folder").asText(),
+          told.path("page").asInt(),
+          told.path("perpage").asInt());
+    }
+  }
+
+  record FileError(String path, String error) {}
+
+  record Ignores(
+      @Doc("Why the patterns cannot be read.") @OrNull Optional<String> error,
+      @Doc("As Syncthing applies them.") @OrNull Optional<List<String>> expanded,
+      @OrNull Optional<List<String>> ignore) {
+    static Ignores of(JsonNode told) {
+      return new Ignores(
+          Optional.ofNullable(told.path("error").textValue()),
+          items(told.path("expanded"), JsonNode::asText),
+          items(told.path("ignore"), JsonNode::asText));
+    }
+  }
+
+  /** Syncthing tells null for some empty lists. */
+  private static <T> Optional<List<T>> items(JsonNode list, Function<JsonNode, T> item) {
+    return Optional.of(list)
+        .filter(JsonNode::isArray)
+        .map(it -> it.valueStream().map(item).toList());
+  }
+
   static List<Resource<Syncthing>> all() {
     List<Resource<Syncthing>> all = new ArrayList<>(folders());
     all.addAll(devices());
@@ -107,13 +143,8 @@ final class Resources {
   }
 
   private static Resource<Syncthing> post(
-      String path,
-      String action,
-      String summary,
-      Resource.Endpoint<Syncthing> endpoint,
-      String... fields) {
-    return Resource.<Syncthing>change("POST", OPERATOR, path, action, summary, endpoint)
-        .taking(fields);
+      String path, String action, String summary, Resource.Endpoint<Syncthing> endpoint) {
+    return Resource.<Syncthing>change("POST", OPERATOR, path, action, summary, endpoint).taking();
   }
 
   private static List<Resource<Syncthing>> folders() {
@@ -121,16 +152,8 @@ final class Resources {
         Resource.<Syncthing>get(
                 VIEWER, "/folders", "Lists the shared folders.", (s, call) -> folders(s))
             .answering(FolderList.class),
-        post(
-                "/folders",
-                "folder.set",
-                "Adds or changes a folder.",
-                Resources::setFolder,
-                "folder",
-                "label",
-                "path",
-                "type",
-                "versions")
+        post("/folders", "folder.set", "Adds or changes a folder.", Resources::setFolder)
+            .taking(Requests.FolderSet.class)
             .answering(FolderList.class),
         Resource.<Syncthing>change(
                 "DELETE",
@@ -155,25 +178,25 @@ final class Resources {
                 "folder.resume",
                 "Goes on with a folder. One that runs and only receives sends from now on."
                     + " If `fetch` is true, one whose files are gone is fetched again.",
-                (s, call) -> paused(s, call, false),
-                "fetch")
+                (s, call) -> paused(s, call, false))
+            .taking(Requests.FolderResume.class)
             .answering(FolderList.class),
         post(
                 FOLDER + "/keep",
                 "folder.keep",
                 "Has a folder keep what other devices delete, if `keep` is true, or follow them again.",
                 (s, call) -> {
-                  s.folders().keep(call.at("folder"), call.body().path("keep").asBoolean());
+                  s.folders().keep(call.at("folder"), call.as(Requests.FolderKeep.class).keep());
                   return folders(s);
-                },
-                "keep")
+                })
+            .taking(Requests.FolderKeep.class)
             .answering(FolderList.class),
         post(
                 FOLDER + "/as-of",
                 "version.restore",
                 "Brings back each file that was changed or deleted since a `time`, as it was then. Newer files stay, and what is replaced becomes an old version.",
-                Copies::asOf,
-                "time")
+                Copies::asOf)
+            .taking(Requests.AsOf.class)
             .answering(Copies.BroughtBack.class),
         post(
                 FOLDER + "/scan",
@@ -184,11 +207,15 @@ final class Resources {
                   return folders(s);
                 })
             .answering(FolderList.class),
-        Resource.get(
-            OPERATOR,
-            FOLDER + "/errors",
-            "Lists what of a folder cannot be synchronised.",
-            (s, call) -> Answer.json(s.api().get("/rest/folder/errors?folder=" + folder(s, call)))),
+        Resource.<Syncthing>get(
+                OPERATOR,
+                FOLDER + "/errors",
+                "Lists what of a folder cannot be synchronised.",
+                (s, call) ->
+                    Answer.json(
+                        FolderErrors.of(
+                            s.api().get("/rest/folder/errors?folder=" + folder(s, call)))))
+            .answering(FolderErrors.class),
         Resource.<Syncthing>get(
                 OPERATOR,
                 FOLDER + "/conflicts",
@@ -200,30 +227,32 @@ final class Resources {
                 "conflict.end",
                 "Keeps one of two: the `copy` if `keep` is copy, or the file. The other becomes an"
                     + " old version.",
-                Copies::choose,
-                "copy",
-                "keep")
+                Copies::choose)
+            .taking(Requests.ConflictChoice.class)
             .answering(Copies.ConflictList.class),
         Resource.<Syncthing>get(
                 OPERATOR,
                 FOLDER + "/versions",
                 "Lists the old versions of a folder's files.",
                 Copies::versions)
+            .paged()
             .answering(Copies.Versions.class),
         post(
                 FOLDER + "/versions",
                 "version.restore",
                 "Brings back the `version` of a `file`; the one of today becomes an old version."
                     + " Without a `version`: all that is missing of a folder with that path.",
-                Copies::restore,
-                "file",
-                "version")
+                Copies::restore)
+            .taking(Requests.VersionRestore.class)
             .answering(Copies.Versions.class),
-        Resource.get(
-            OPERATOR,
-            FOLDER + "/ignores",
-            "Lists which files of a folder are left alone.",
-            (s, call) -> Answer.json(s.api().get("/rest/db/ignores?folder=" + folder(s, call)))),
+        Resource.<Syncthing>get(
+                OPERATOR,
+                FOLDER + "/ignores",
+                "Lists which files of a folder are left alone.",
+                (s, call) ->
+                    Answer.json(
+                        Ignores.of(s.api().get("/rest/db/ignores?folder=" + folder(s, call)))))
+            .answering(Ignores.class),
         Resource.<Syncthing>change(
                 "PUT",
                 OPERATOR,
@@ -231,26 +260,32 @@ final class Resources {
                 "folder.ignore",
                 "Sets which files of a folder are left alone, by Syncthing's patterns.",
                 Resources::ignore)
-            .taking("ignore"),
+            .taking(Requests.IgnoresSet.class)
+            .answering(Ignores.class),
         post(
                 FOLDER + "/share",
                 "folder.share",
                 "Shares a folder with a known device.",
                 (s, call) -> {
-                  s.share(call.at("folder"), Sharing.device(call.text("device")));
+                  s.share(
+                      call.at("folder"),
+                      Sharing.device(call.as(Requests.DeviceChoice.class).device()));
                   return folders(s);
-                },
-                "device")
+                })
+            .taking(Requests.DeviceChoice.class)
             .answering(FolderList.class),
         post(
                 FOLDER + "/unshare",
                 "folder.unshare",
                 "Shares a folder with a device no more.",
                 (s, call) -> {
-                  s.folders().unshare(call.at("folder"), Sharing.device(call.text("device")));
+                  s.folders()
+                      .unshare(
+                          call.at("folder"),
+                          Sharing.device(call.as(Requests.DeviceChoice.class).device()));
                   return folders(s);
-                },
-                "device")
+                })
+            .taking(Requests.DeviceChoice.class)
             .answering(FolderList.class));
   }
 
@@ -264,19 +299,22 @@ final class Resources {
                 "device.set",
                 "Adds or changes a device by its id.",
                 (s, call) -> {
-                  DeviceId id = Sharing.device(call.text("device"));
-                  String address = call.body().path("address").asText("");
+                  Requests.DeviceSet asked = call.as(Requests.DeviceSet.class);
+                  DeviceId id = Sharing.device(asked.device());
+                  String address = asked.address().orElse("");
                   if (!address.matches("(tcp://[A-Za-z0-9.:\\[\\]-]{1,100}:[0-9]{1,5})?")) {
                     throw new ServiceException(Code.INVALID, Message.of("device-address-form"));
                   }
-                  List<String> addresses = address.isEmpty() ? List.of() : List.of(address);
-                  s.sharing().device(id, call.text("name"), addresses);
+                  List<String> addresses =
+                      asked
+                          .address()
+                          .map(it -> it.isEmpty() ? List.<String>of() : List.of(it))
+                          .orElseGet(() -> s.sharing().addresses(id));
+                  s.sharing().device(id, asked.name(), addresses);
                   s.sharing().connect(id);
                   return devices(s);
-                },
-                "device",
-                "name",
-                "address")
+                })
+            .taking(Requests.DeviceSet.class)
             .answering(DeviceList.class),
         Resource.<Syncthing>change(
                 "DELETE",
@@ -316,13 +354,8 @@ final class Resources {
                 "/sync",
                 "sync.ask",
                 "Shares a folder with a node, whose device its signed announcement names.",
-                Inbox::sync,
-                "node",
-                "folder",
-                "label",
-                "path",
-                "type",
-                "versions")
+                Inbox::sync)
+            .taking(Requests.SyncAsked.class)
             .answering(Inbox.Synced.class),
         Resource.<Syncthing>get(
                 VIEWER,
@@ -334,22 +367,15 @@ final class Resources {
                 "/pending/accept",
                 "sync.accept",
                 "Lets a device in that wants to connect, or takes a folder that it offers.",
-                Inbox::accept,
-                "device",
-                "folder",
-                "label",
-                "path",
-                "type",
-                "versions",
-                "merge")
+                Inbox::accept)
+            .taking(Requests.PendingAccept.class)
             .answering(Inbox.Pending.class),
         post(
                 "/pending/reject",
                 "sync.reject",
                 "Answers no to a device that wants to connect, or to a folder that it offers.",
-                Inbox::reject,
-                "device",
-                "folder")
+                Inbox::reject)
+            .taking(Requests.PendingChoice.class)
             .answering(Inbox.Pending.class));
   }
 
@@ -359,7 +385,7 @@ final class Resources {
   }
 
   private static Answer ignore(Syncthing syncthing, Call call) {
-    List<String> patterns = texts(call.body().path("ignore"));
+    List<String> patterns = call.as(Requests.IgnoresSet.class).ignore();
     if (patterns.size() > MAX_IGNORES
         || patterns.stream().anyMatch(line -> !line.matches("[^\\p{Cntrl}]{0,256}"))) {
       throw Sharing.invalid(Message.of("ignore-bounds"));
@@ -368,7 +394,7 @@ final class Resources {
     ObjectNode body = Syncthing.json();
     patterns.forEach(body.putArray("ignore")::add);
     syncthing.api().post(path, body);
-    return Answer.json(syncthing.api().get(path));
+    return Answer.json(Ignores.of(syncthing.api().get(path)));
   }
 
   static List<String> texts(JsonNode list) {
@@ -378,31 +404,18 @@ final class Resources {
   }
 
   private static Answer setFolder(Syncthing syncthing, Call call) {
-    String id = call.body().path("folder").asText("");
-    if (id.isEmpty()) {
-      syncthing.folders().add(call.text("label"), wanted(call));
+    Requests.FolderSet asked = call.as(Requests.FolderSet.class);
+    if (asked.folder().isEmpty()) {
+      syncthing.folders().add(call.text("label"), asked.wanted());
     } else {
-      syncthing.folders().set(id, wanted(call));
+      syncthing.folders().set(asked.folder().get(), asked.wanted());
     }
     return folders(syncthing);
   }
 
-  static Folders.Wanted wanted(Call call) {
-    JsonNode body = call.body();
-    return new Folders.Wanted(
-        text(body, "label"),
-        text(body, "path"),
-        text(body, "type"),
-        body.has("versions") ? Optional.of(body.path("versions").asInt(0)) : Optional.empty());
-  }
-
-  private static Optional<String> text(JsonNode body, String key) {
-    return Optional.of(body.path(key).asText("")).filter(text -> !text.isEmpty());
-  }
-
   private static Answer paused(Syncthing syncthing, Call call, boolean paused) {
     ObjectNode folder = syncthing.folders().there(call.at("folder"));
-    if (!paused && call.body().path("fetch").asBoolean()) {
+    if (!paused && call.as(Requests.FolderResume.class).fetch()) {
       syncthing.fetchAgain(call.at("folder"));
     } else if (paused || folder.path("paused").asBoolean()) {
       syncthing.folders().pause(call.at("folder"), paused);

@@ -62,6 +62,19 @@ final class Sharing {
     api.put("/rest/config/devices/" + id, device);
   }
 
+  /** Returns the fixed addresses of a device; none of one that is not known. */
+  List<String> addresses(DeviceId id) {
+    return find(id).stream()
+        .flatMap(device -> Resources.texts(device.path("addresses")).stream())
+        .filter(address -> !address.equals("dynamic"))
+        .toList();
+  }
+
+  /** Tells whether a device may get encrypted folders only. */
+  boolean isUntrusted(DeviceId id) {
+    return find(id).filter(device -> device.path("untrusted").asBoolean()).isPresent();
+  }
+
   /** Has a device be looked for elsewhere, and at the names that people gave it. */
   void move(DeviceId id, List<String> addresses) {
     String path = "/rest/config/devices/" + id;

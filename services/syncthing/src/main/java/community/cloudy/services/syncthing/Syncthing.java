@@ -18,6 +18,7 @@ import community.cloudy.services.spi.ServiceInstance;
 import community.cloudy.services.spi.Status;
 import community.cloudy.services.spi.Workload;
 import community.cloudy.services.spi.render.Rights;
+import community.cloudy.services.spi.workload.Account;
 import community.cloudy.settings.TextFile;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -115,7 +116,7 @@ final class Syncthing implements ServiceInstance<SyncthingSettings> {
             // Else it forks a monitor, whose death would leave the real one holding the ports.
             .with("STMONITORED", "yes");
     return context.process(
-        wanted.user().map(user -> spec.as(user, List.of())).orElse(spec), () -> ping(api));
+        wanted.runUser().map(user -> spec.as(user, List.of())).orElse(spec), () -> ping(api));
   }
 
   private static Health ping(SyncthingApi api) throws IOException {
@@ -216,12 +217,18 @@ final class Syncthing implements ServiceInstance<SyncthingSettings> {
     places.addAll(settings.paths());
     return new Folders(
         api,
-        isOwn() ? Optional.of(new Places(places, new Rights(settings.user()))) : Optional.empty(),
+        isOwn()
+            ? Optional.of(new Places(places, new Rights(settings.runUser())))
+            : Optional.empty(),
         context.random());
   }
 
   /** Shares a folder that is here with a device, so that each hears of the other's files. */
   void share(String folder, DeviceId device) {
+    // Syncthing would drop the connection, and with it the device's other folders.
+    if (sharing().isUntrusted(device)) {
+      throw Sharing.invalid(Message.of("device-untrusted"));
+    }
     folders().share(folder, device);
     sharing().connect(device);
   }
@@ -348,6 +355,8 @@ final class Syncthing implements ServiceInstance<SyncthingSettings> {
   @Override
   public List<Issue> issues() {
     List<Issue> all = new ArrayList<>(configCopy.issue().stream().toList());
+    Account.issue("syncthing", settings.user().filter(any -> isOwn()), context.clock().instant())
+        .ifPresent(all::add);
     view.folders()
         .forEach(
             (id, folder) -> {

@@ -10,6 +10,7 @@ import static community.cloudy.base.state.StateEntry.decision;
 import community.cloudy.base.state.StateEntry;
 import community.cloudy.services.spi.Descriptor;
 import community.cloudy.services.spi.ModuleContext;
+import community.cloudy.services.spi.PathUse;
 import community.cloudy.services.spi.PortUse;
 import community.cloudy.services.spi.PortUse.Audience;
 import community.cloudy.services.spi.Resource;
@@ -27,13 +28,19 @@ public final class SyncthingModule implements ServiceModule<SyncthingSettings, S
   public Descriptor descriptor() {
     return new Descriptor(
         "syncthing",
-        Map.of("en", "Syncthing", "ca", "Syncthing", "es", "Syncthing"),
         Map.of(
-            "en", "Synchronises folders between nodes.",
-            "ca", "Manté carpetes iguals a diversos nodes.",
-            "es", "Mantiene carpetas iguales en varios nodos."),
+            "en", "Folder sync", "ca", "Carpetes sincronitzades", "es", "Carpetas sincronizadas"),
+        Map.of(
+            "en", "Synchronises folders between nodes, with Syncthing.",
+            "ca", "Manté carpetes iguals a diversos nodes, amb Syncthing.",
+            "es", "Mantiene carpetas iguales en varios nodos, con Syncthing."),
         Set.of(RunMode.PROCESS, RunMode.EXTERNAL),
         Set.of(Pairing.TYPE));
+  }
+
+  @Override
+  public String name() {
+    return "sync";
   }
 
   @Override
@@ -67,6 +74,11 @@ public final class SyncthingModule implements ServiceModule<SyncthingSettings, S
   @Override
   public List<Object> commands(Terminal cloudy) {
     return List.of(new SyncCommand(cloudy));
+  }
+
+  @Override
+  public List<PathUse> paths(SyncthingSettings settings) {
+    return settings.paths().stream().map(it -> new PathUse(it, true, "paths")).toList();
   }
 
   @Override

@@ -1,6 +1,7 @@
 package community.cloudy.services.syncthing;
 
 import community.cloudy.services.spi.settings.Setting;
+import community.cloudy.services.spi.workload.Account;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -100,4 +101,9 @@ public record SyncthingSettings(
             value = "API key file of an existing instance",
             ca = "Fitxer amb la clau de l'API d'una instància externa",
             es = "Archivo con la clave de la API de una instancia externa")
-        Optional<Path> apiKeyFile) {}
+        Optional<Path> apiKeyFile) {
+  /** Returns {@link #user} where the agent can switch to it. */
+  Optional<String> runUser() {
+    return Account.ifPossible(user);
+  }
+}

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.gossip.discovery.Health;
 import community.cloudy.gossip.discovery.Service.Trust;
 import community.cloudy.services.spi.People.Directory;
@@ -111,6 +112,24 @@ final class SyncthingIT {
 
     try (Node mill = Node.start("mill", temp.resolve("mill"), CATALOGUE, "")) {
       assertThat(mill.device()).isNotEmpty();
+    }
+  }
+
+  @Test
+  void aDeviceKeepsItsAddressWhenRenamedAndGetsNoPlainFolderIfUntrusted() throws Exception {
+    try (Node barn = Node.start("barn", temp.resolve("barn"), CATALOGUE, "")) {
+      String named = "{'device': '%s', 'name': '%s'%s}";
+      barn.post(
+          "/devices", named.formatted(attic.device(), "a", ", 'address': 'tcp://127.0.0.1:1'"));
+      barn.post("/devices", named.formatted(attic.device(), "b", ""));
+      String path = "/rest/config/devices/" + attic.device();
+      ObjectNode device = barn.syncthing().api().object(path);
+      assertThat(device.path("addresses").toString()).contains("tcp://127.0.0.1:1");
+
+      barn.syncthing().api().put(path, device.put("untrusted", true));
+
+      assertThatThrownBy(() -> barn.syncthing().share("any", Sharing.device(attic.device())))
+          .hasMessageContaining("untrusted");
     }
   }
 

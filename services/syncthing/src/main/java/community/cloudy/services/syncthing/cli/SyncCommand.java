@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.base.Printable;
 import community.cloudy.services.spi.cli.CliException;
+import community.cloudy.services.spi.cli.Pages;
 import community.cloudy.services.spi.cli.RequestPath;
 import community.cloudy.services.spi.cli.Table;
 import community.cloudy.services.spi.cli.Terminal;
@@ -24,6 +25,7 @@ import picocli.CommandLine.Parameters;
         "[folders|devices|with|pending|accept|reject|pause|resume|forget|conflicts|versions]")
 public final class SyncCommand implements Runnable {
   private static final String PATH = "/v1/modules/syncthing";
+  private static final int UNPAGED = 1000;
 
   private final Terminal cloudy;
 
@@ -310,7 +312,7 @@ public final class SyncCommand implements Runnable {
               description = "The version (default: the newest).")
           Optional<String> from) {
     String path = folder(folder) + "/versions";
-    JsonNode answer = cloudy.client().get(path);
+    JsonNode answer = Pages.all(cloudy.client(), path, "files", UNPAGED);
     if (file.isPresent()) {
       restore(path, file.get(), from.orElseGet(() -> newest(answer, file.get())));
       return;
