@@ -1,6 +1,7 @@
 package community.cloudy.services.squid;
 
 import community.cloudy.base.BoundedInput;
+import community.cloudy.base.InvalidValueException;
 import community.cloudy.base.Message;
 import community.cloudy.base.state.StateFile;
 import community.cloudy.gossip.discovery.store.Sha256;
@@ -26,6 +27,7 @@ import java.util.Optional;
 /** The last good version of one blocklist, as Squid reads it. One thread refreshes it. */
 final class Blocklist {
   private static final long MAX_BYTES = 256L << 20;
+  private static final int LONG_LIST = 100;
   private static final Duration REFRESH = Duration.ofDays(1);
   private static final Duration RETRY = Duration.ofMinutes(10);
   private static final Stored NONE = new Stored("", "", 0, 0);
@@ -124,11 +126,19 @@ final class Blocklist {
     }
   }
 
+  /** A list that is given up often keeps one placeholder. A file is its owner's to shorten. */
+  private void requireNotShrunk(int count) {
+    if (!source.isFile() && stored.names() >= LONG_LIST && count < stored.names() / 10) {
+      throw new InvalidValueException(Message.of("blocklist-shrunk", stored.names(), count));
+    }
+  }
+
   private void store(InputStream list, String version) throws IOException {
     rights.folder(names.resolveSibling(""));
     Path fresh = Path.of(names + ".new");
     try {
       BlocklistReader.Counts counts = BlocklistReader.convert(list, fresh);
+      requireNotShrunk(counts.names());
       rights.readable(fresh);
       try (FileChannel written = FileChannel.open(fresh)) {
         written.force(true);

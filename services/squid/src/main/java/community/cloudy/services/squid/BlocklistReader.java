@@ -38,7 +38,7 @@ final class BlocklistReader {
       Pattern.compile("[0-9.]+|[0-9A-Fa-f]*:[0-9A-Fa-f:.]*(%\\w+)?");
   private static final Pattern COMMENT = Pattern.compile("^\\s*[!;\\[].*|(^|\\s)#.*|(?<!#)# .*");
   private static final Pattern SPACE = Pattern.compile("\\s+");
-  private static final Pattern WILDCARD = Pattern.compile("^(\\*?\\.|\\|\\|)|\\^$");
+  private static final Pattern WILDCARD = Pattern.compile("^(\\*?\\.|\\|\\|)|\\^(\\$important)?$");
 
   private int names;
   private int skipped;

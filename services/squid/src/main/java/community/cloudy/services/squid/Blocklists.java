@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
@@ -39,6 +40,8 @@ final class Blocklists implements AutoCloseable {
           new ArrayBlockingQueue<>(1),
           new DaemonThreads("squid-blocklists"),
           new ThreadPoolExecutor.DiscardOldestPolicy());
+
+  private volatile Optional<List<Source>> tidiedFor = Optional.empty();
 
   Blocklists(SquidFolders folders, InstantSource clock) {
     folder = folders.root().resolve(FOLDER);
@@ -80,6 +83,10 @@ final class Blocklists implements AutoCloseable {
 
   private void dropOthers(List<Source> wanted) {
     lists.keySet().retainAll(wanted);
+    if (tidiedFor.equals(Optional.of(wanted))) {
+      return;
+    }
+    tidiedFor = Optional.of(wanted);
     try (Stream<Path> files = Files.list(folder)) {
       for (Path file : files.toList()) {
         if (wanted.stream().noneMatch(it -> file.toString().contains(Blocklist.id(it)))) {

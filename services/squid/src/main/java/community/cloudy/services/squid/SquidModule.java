@@ -42,6 +42,11 @@ public final class SquidModule implements ServiceModule<SquidSettings, SquidInst
   }
 
   @Override
+  public String name() {
+    return "proxy";
+  }
+
+  @Override
   public Class<SquidSettings> settings() {
     return SquidSettings.class;
   }

@@ -16,6 +16,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,6 +53,7 @@ final class BlocklistTest {
         *.càmping.example
         ! adblock
         ||track.example^
+        ||spy.example^$important
         news.example##.banner
         @@||good.example^
         "/etc/passwd"
@@ -60,7 +63,11 @@ final class BlocklistTest {
             Files.writeString(folder.resolve("l"), text.replace("\n", "\r\n"), charset).toString());
     assertThat(after(Duration.ZERO, list))
         .containsExactlyInAnyOrder(
-            ".ads.example", ".b-ads.example", ".xn--cmping-ita.example", ".track.example");
+            ".ads.example",
+            ".b-ads.example",
+            ".xn--cmping-ita.example",
+            ".track.example",
+            ".spy.example");
     assertThat(list.inUse().orElseThrow().skipped()).isEqualTo(3);
   }
 
@@ -89,6 +96,13 @@ final class BlocklistTest {
       served = "b.example";
       assertThat(after(Duration.ofMinutes(10), list)).containsExactly(".b.example");
       assertThat(list.issue()).isEmpty();
+
+      served =
+          IntStream.range(0, 200).mapToObj(i -> i + ".example\n").collect(Collectors.joining());
+      assertThat(after(Duration.ofDays(1), list)).hasSize(200);
+      served = "# discontinued\nplaceholder.example";
+      assertThat(after(Duration.ofDays(1), list)).hasSize(200);
+      assertThat(list.issue().toString()).contains("shrunk from 200 names to 1");
 
       Files.writeString(open(url).inUse().orElseThrow().file(), ".example");
       assertThat(open(url).inUse()).as("a damaged copy").isEmpty();
