@@ -3,6 +3,7 @@ import { call } from 'cloudy/api';
 import { begin, ended } from 'cloudy/jobs';
 import { ofModule, useLive } from 'cloudy/live';
 import { Invite } from 'cloudy/pages/invite';
+import { Join } from 'cloudy/pages/lone';
 import { useVerdicts } from 'cloudy/pages/recovery';
 import { plain } from 'cloudy/plain';
 import type { Step } from 'cloudy/rooms';
@@ -76,7 +77,10 @@ function Ask() {
     <>
       <p>{t.how}</p>
       {others.length === 0 ? (
-        <Invite />
+        <>
+          <Join />
+          <Invite />
+        </>
       ) : (
         <>
           <ul class="list">

@@ -17,6 +17,7 @@ import community.cloudy.services.copies.settings.CopiesSettings;
 import community.cloudy.services.copies.store.Store;
 import community.cloudy.services.spi.Descriptor;
 import community.cloudy.services.spi.ModuleContext;
+import community.cloudy.services.spi.PathUse;
 import community.cloudy.services.spi.PortUse;
 import community.cloudy.services.spi.PortUse.Audience;
 import community.cloudy.services.spi.Resource;
@@ -39,10 +40,7 @@ public final class CopiesModule implements ServiceModule<CopiesSettings, Copies>
   public Descriptor descriptor() {
     return new Descriptor(
         Store.MODULE,
-        Map.of(
-            "en", "Copies at neighbours",
-            "ca", "Còpies a casa dels veïns",
-            "es", "Copias en casa de los vecinos"),
+        Map.of("en", "Off-site backups", "ca", "Còpies externes", "es", "Copias externas"),
         Map.of(
             "en",
                 "Keeps encrypted copies of backups at neighbours, and proves that they can be"
@@ -51,6 +49,11 @@ public final class CopiesModule implements ServiceModule<CopiesSettings, Copies>
             "es", "Guarda copias cifradas en casa de los vecinos y comprueba que se pueden usar."),
         Set.of(RunMode.PROCESS),
         Set.of(OwnCopies.TYPE));
+  }
+
+  @Override
+  public String name() {
+    return "offsite";
   }
 
   @Override
@@ -92,6 +95,14 @@ public final class CopiesModule implements ServiceModule<CopiesSettings, Copies>
   @Override
   public List<String> renewedAfterTheft() {
     return List.of("recovery.key", "copies.json");
+  }
+
+  @Override
+  public List<PathUse> paths(CopiesSettings settings) {
+    return settings.offer().folder().stream()
+        .filter(any -> settings.offer().room().isPresent())
+        .map(it -> new PathUse(it, true, "offer.folder"))
+        .toList();
   }
 
   @Override

@@ -6,19 +6,21 @@ import static community.cloudy.services.spi.Access.OPERATOR;
 import community.cloudy.base.Message;
 import community.cloudy.services.copies.keys.Sheet;
 import community.cloudy.services.copies.neighbours.AllCopies;
+import community.cloudy.services.copies.neighbours.Outcome;
 import community.cloudy.services.copies.neighbours.OwnCopies;
 import community.cloudy.services.copies.neighbours.View;
 import community.cloudy.services.copies.store.Store;
 import community.cloudy.services.spi.Access;
+import community.cloudy.services.spi.Page;
 import community.cloudy.services.spi.Resource;
 import community.cloudy.services.spi.Resource.Answer;
-import community.cloudy.services.spi.Resource.Begun;
 import community.cloudy.services.spi.Resource.Call;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
 import community.cloudy.services.spi.json.Doc;
 import community.cloudy.settings.Values;
 import java.util.List;
+import java.util.Optional;
 
 /** What the module answers by REST. */
 final class Resources {
@@ -68,6 +70,16 @@ final class Resources {
   @Doc(name = "CopiesBroughtBack")
   record BroughtBack(int files) {}
 
+  record RoomAsked(String node, @Doc("Such as 10g.") Optional<String> room) {}
+
+  record RoomGiven(String node, @Doc("Such as 10g.") String room) {}
+
+  record DiskAdded(String name, String folder) {}
+
+  record FetchAsked(String stack, @Doc("A day, a time or an ID.") Optional<String> asOf) {}
+
+  record TrialAsked(String stack) {}
+
   static List<Resource<Copies>> all() {
     return List.of(
         Resource.<Copies>get(
@@ -80,10 +92,11 @@ final class Resources {
                 OPERATOR,
                 "/copies/all",
                 "Lists all copies at neighbours, older ones too.",
-                (it, call) -> Answer.json(it.own().all()))
+                Resources::allCopies)
+            .paged()
             .answering(AllCopies.class),
         post("/neighbours", OPERATOR, "ask", "Asks a `node` for `room`.", Resources::ask)
-            .taking("node", "room")
+            .taking(RoomAsked.class)
             .answering(View.class),
         post(
                 "/disks",
@@ -93,7 +106,7 @@ final class Resources {
                     + " `folder` is on another disk of the box, or an address that rclone knows, such as"
                     + " `rclone:nas:backups`.",
                 Resources::addDisk)
-            .taking("name", "folder")
+            .taking(DiskAdded.class)
             .answering(View.class),
         Resource.<Copies>change(
                 "DELETE",
@@ -125,13 +138,13 @@ final class Resources {
                 "Puts the newest copy of a `stack` among this node's backups, or that `as_of` a day, a"
                     + " time or an ID.",
                 Resources::fetch)
-            .taking("stack", "as_of"),
+            .taking(FetchAsked.class),
         begin(
                 "/trials",
                 "trial",
                 "Starts a `stack` from its copy, cut off from every network, and removes it.",
-                (it, call) -> Answer.begin(call.text("stack"), it.own().trial(call.text("stack"))))
-            .taking("stack"),
+                Resources::trial)
+            .taking(TrialAsked.class),
         post(
                 "/sheet",
                 ADMIN,
@@ -160,7 +173,7 @@ final class Resources {
                 "allow",
                 "Gives a `node` that asks so much `room`, such as 10g, or changes what it has.",
                 Resources::allow)
-            .taking("node", "room")
+            .taking(RoomGiven.class)
             .answering(Room.class),
         Resource.<Copies>change(
                 "DELETE",
@@ -196,13 +209,29 @@ final class Resources {
   /** Returns a resource that answers with the job it begins. */
   private static Resource<Copies> begin(
       String path, String action, String summary, Resource.Endpoint<Copies> endpoint) {
-    return post(path, OPERATOR, action, summary, endpoint).answering(Begun.class);
+    return post(path, OPERATOR, action, summary, endpoint).beginning(Outcome.class);
+  }
+
+  private static Answer allCopies(Copies copies, Call call) {
+    Page.Slice<AllCopies.One> page =
+        Page.slice(
+            "copies/all",
+            call.query(),
+            copies.own().all().copies().stream(),
+            it -> Page.key(it.made(), it.neighbour(), it.name(), it.node(), it.id()),
+            Integer.MAX_VALUE);
+    return Answer.json(page.more().in(new AllCopies(page.entries())));
   }
 
   private static Answer fetch(Copies copies, Call call) {
-    String stack = call.text("stack");
-    String asOf = call.body().path("as_of").asText("");
-    return Answer.begin(stack, copies.own().fetch(call.at("node"), stack, asOf));
+    FetchAsked asked = call.as(FetchAsked.class);
+    return Answer.begin(
+        asked.stack(), copies.own().fetch(call.at("node"), asked.stack(), asked.asOf().orElse("")));
+  }
+
+  private static Answer trial(Copies copies, Call call) {
+    String stack = call.as(TrialAsked.class).stack();
+    return Answer.begin(stack, copies.own().trial(stack));
   }
 
   static long room(String text) {
@@ -214,18 +243,21 @@ final class Resources {
   }
 
   private static Answer ask(Copies copies, Call call) {
-    String wanted = call.body().path("room").asText("");
-    copies.own().ask(call.text("node"), wanted.isEmpty() ? 0 : room(wanted));
+    RoomAsked asked = call.as(RoomAsked.class);
+    copies.own().ask(asked.node(), asked.room().map(Resources::room).orElse(0L));
+
     return Answer.json(copies.own().view());
   }
 
   private static Answer addDisk(Copies copies, Call call) {
-    copies.own().add(call.text("name"), call.text("folder"));
+    DiskAdded disk = call.as(DiskAdded.class);
+    copies.own().add(disk.name(), disk.folder());
     return Answer.json(copies.own().view());
   }
 
   private static Answer allow(Copies copies, Call call) {
-    copies.allow(call.text("node"), room(call.text("room")));
+    RoomGiven given = call.as(RoomGiven.class);
+    copies.allow(given.node(), room(given.room()));
     return Answer.json(Room.of(copies));
   }
 }

@@ -38,11 +38,21 @@ public final class SheetRecovery implements Recovery {
     Sheet.Place place =
         questions.text(
             "--at",
-            at.or(() -> sheet.flatMap(it -> it.place(neighbour)).map(Sheet.Place::toString)),
+            at.or(() -> sheet.flatMap(it -> answering(it, neighbour)).map(Sheet.Place::toString)),
             "Address of %s, as on the sheet".formatted(neighbour),
             "",
             text -> place(neighbour, text));
     return new AtPlace(key, place);
+  }
+
+  /** If none answers, the error names the first. */
+  private static Optional<Sheet.Place> answering(Sheet sheet, String neighbour) {
+    List<Sheet.Place> all = sheet.places(neighbour);
+    return all.stream()
+        .filter(it -> all.size() > 1 && !it.isOwn())
+        .filter(it -> RecoveryPeers.isAt(neighbour, new InetSocketAddress(it.host(), it.port())))
+        .findFirst()
+        .or(() -> sheet.place(neighbour));
   }
 
   @Override

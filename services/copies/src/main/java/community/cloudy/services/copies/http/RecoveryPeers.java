@@ -31,12 +31,23 @@ public final class RecoveryPeers {
       return Peers.NONE;
     } catch (IOException notPlain) {
       PeerTls tls = PeerTls.anonymous();
-      return Stream.of(place, new InetSocketAddress(place.getHostString(), Peers.PORT))
-          .filter(it -> answers(tls, name, it))
-          .findFirst()
+      return peerPort(tls, name, place)
           .<Peers>map(it -> (node, timeout) -> Optional.of(tls.connect(it, any -> true, timeout)))
           .orElse(Peers.NONE);
     }
+  }
+
+  /** Tells whether a node of that name has its peer port at an address of the sheet. */
+  public static boolean isAt(String name, InetSocketAddress place) {
+    return peerPort(PeerTls.anonymous(), name, place).isPresent();
+  }
+
+  private static Optional<InetSocketAddress> peerPort(
+      PeerTls tls, String name, InetSocketAddress place) {
+    return Stream.of(place, new InetSocketAddress(place.getHostString(), Peers.PORT))
+        .distinct()
+        .filter(it -> answers(tls, name, it))
+        .findFirst();
   }
 
   private static boolean answers(PeerTls tls, String name, InetSocketAddress at) {

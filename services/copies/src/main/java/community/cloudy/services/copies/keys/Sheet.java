@@ -4,10 +4,12 @@ import community.cloudy.base.InvalidValueException;
 import community.cloudy.base.Message;
 import io.nayuki.qrcodegen.QrCode;
 import io.nayuki.qrcodegen.QrSegment;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -18,7 +20,7 @@ import java.util.stream.IntStream;
  *
  * @param node whose it is
  * @param key the recovery key, as people copy it
- * @param places where copies are
+ * @param places where copies are; a neighbour may be listed with several addresses
  */
 public record Sheet(String node, String key, List<Place> places) {
   private static final Pattern KEY = Pattern.compile("(?im)^\\s*key:?\\s+(\\S.*?)\\s*$");
@@ -27,6 +29,9 @@ public record Sheet(String node, String key, List<Place> places) {
           "(?im)^(?:\\s*copies:?)?\\s+(\\S+)\\s+at\\s+(?:((?:/|"
               + Place.RCLONE
               + ").*?)|(\\S+):([0-9]{1,5}))\\s*$");
+
+  /** Its QR code must fit a terminal. */
+  private static final int MOST_OTHER_ADDRESSES = 2;
 
   // Without it, readers guess what an accent is.
   private static final QrSegment UTF_8 = QrSegment.makeEci(26);
@@ -63,6 +68,21 @@ public record Sheet(String node, String key, List<Place> places) {
     public String toString() {
       return isOwn() ? host : (host.contains(":") ? "[" + host + "]:" : host + ":") + port;
     }
+  }
+
+  /** Adds more addresses of each neighbour, after all others: older releases read the first. */
+  public Sheet withOtherAddresses(Function<String, List<InetSocketAddress>> ofNode) {
+    List<Place> all = new ArrayList<>(places);
+    for (Place first : places) {
+      if (!first.isOwn()) {
+        ofNode.apply(first.node()).stream()
+            .map(it -> new Place(first.node(), it.getAddress().getHostAddress(), it.getPort()))
+            .filter(it -> !it.host().equals(first.host()))
+            .limit(MOST_OTHER_ADDRESSES)
+            .forEach(all::add);
+      }
+    }
+    return new Sheet(node, key, all);
   }
 
   private String copies() {
@@ -102,7 +122,7 @@ public record Sheet(String node, String key, List<Place> places) {
     Copies:  %s
 
     When the box is gone: take a new one with Debian, connect it to the community's network, and
-    type this as root. It asks for the key, and for the address that stands above.
+    type this as root. It asks for the key, and for an address that stands above.
 
       apt install ./cloudy_*_all.deb restic
       apt install docker.io docker-compose        (only if it ran containers)
@@ -151,6 +171,11 @@ public record Sheet(String node, String key, List<Place> places) {
 
   /** Returns where a neighbour answers, if the sheet says it. */
   public Optional<Place> place(String neighbour) {
-    return places.stream().filter(place -> place.node().equalsIgnoreCase(neighbour)).findFirst();
+    return places(neighbour).stream().findFirst();
+  }
+
+  /** Returns all addresses of a neighbour. */
+  public List<Place> places(String neighbour) {
+    return places.stream().filter(place -> place.node().equalsIgnoreCase(neighbour)).toList();
   }
 }

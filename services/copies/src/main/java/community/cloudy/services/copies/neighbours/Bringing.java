@@ -77,6 +77,12 @@ final class Bringing {
     Set<String> whats = due.stream().map(Thing::what).collect(Collectors.toSet());
     errand.note(it -> it.refusingOnly(whats));
     Map<String, String> problems = new LinkedHashMap<>();
+    // Either box may have the older settings, so only the owner decides.
+    Optional<String> superseded = isAsked ? Optional.empty() : listing.nodeSuperseded();
+    if (superseded.isPresent()) {
+      problems.put(Snapshot.name(Snapshot.NODE), superseded.get());
+      due.removeIf(Thing::isNode);
+    }
     List<Thing> wanted = new ArrayList<>();
     for (Thing thing : due) {
       Optional<Refused> before = isAsked ? Optional.empty() : stillRefused(thing);
@@ -206,7 +212,10 @@ final class Bringing {
       errand
           .works()
           .doing(
-              Message.of("copying", thing.name(), errand.node()),
+              Message.of(
+                  "copying",
+                  thing.isNode() ? Message.of("node-itself") : thing.name(),
+                  errand.node()),
               size > 0 ? size : Progress.UNKNOWN);
       copy(thing, arrival);
       return 0;
@@ -249,7 +258,9 @@ final class Bringing {
   }
 
   private void copy(Thing thing, long arrival) throws IOException {
-
+    if (thing.isNode()) {
+      listing.sendsNode(arrival, thing.made());
+    }
     long before = errand.session().sent();
     long bytes = thing.lent() ? copyPieces(thing, arrival) : copyTar(thing, arrival);
     long sent = errand.session().sent() - before;

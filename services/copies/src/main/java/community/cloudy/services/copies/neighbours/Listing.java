@@ -6,17 +6,21 @@ import community.cloudy.services.copies.neighbours.Ledger.Copy;
 import community.cloudy.services.copies.neighbours.Ledger.Listed;
 import community.cloudy.services.copies.neighbours.Ledger.Neighbour;
 import java.io.IOException;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Holds what this node believes to have at a neighbour against what is there. */
 final class Listing {
+  private static final String NODE_SENT = "node-sent";
+
   private final Errand errand;
 
   Listing(Errand errand) {
@@ -76,6 +80,33 @@ final class Listing {
                           .toString()));
     }
     return found;
+  }
+
+  /**
+   * Notes the copy of the node that this box begins to send. Not in the ledger: that of a restored
+   * box lacks the very copy that it came from.
+   */
+  void sendsNode(long arrival, Instant made) {
+    errand.session().cache().put(NODE_SENT, arrival + " " + made.getEpochSecond());
+  }
+
+  /** Says so if another box has sent a copy of the node since this one did. */
+  Optional<String> nodeSuperseded() throws IOException {
+    Neighbour known = errand.known();
+    Copy own = known.copies().get(Snapshot.NODE);
+    Optional<String[]> sent = errand.session().cache().get(NODE_SENT).map(it -> it.split(" ", 2));
+    List<Listed> there = of(known, Snapshot.NODE);
+    if (sent.isEmpty()
+        || there.isEmpty()
+        || (own != null && own.is(there.get(there.size() - 1).made()))) {
+      return Optional.empty();
+    }
+    return errand.session().newest().stream()
+        .filter(it -> it.what().equals(Snapshot.NODE))
+        .filter(it -> it.arrival() >= Long.parseLong(sent.get()[0]))
+        .filter(it -> it.made().getEpochSecond() != Long.parseLong(sent.get()[1]))
+        .findFirst()
+        .map(it -> Message.of("node-copy-superseded", it.made()).toString());
   }
 
   private static List<Listed> of(Neighbour known, String what) {

@@ -2,6 +2,7 @@ package community.cloudy.services.copies.neighbours;
 
 import community.cloudy.base.Message;
 import community.cloudy.containers.FileTrouble;
+import community.cloudy.containers.PathTrouble;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.backup.SavedStack;
 import community.cloudy.gossip.discovery.Health;
@@ -197,6 +198,14 @@ public final class OwnCopies implements AutoCloseable {
   }
 
   private void prepare(String name, Path folder) {
+    // On a disk that Cloudy mounts, only the folder of the copies is the agent's.
+    Optional<PathTrouble> trouble =
+        PathTrouble.writing(folder.resolve("cloudy-copies"))
+            .flatMap(any -> PathTrouble.writing(folder));
+    if (trouble.isPresent() && !Files.notExists(folder)) {
+      throw new ServiceException(
+          Code.FAILED, Message.of("copies-disk-not-written", folder, trouble.get().clause()));
+    }
     try {
       if (Files.getAttribute(folder, DISK).equals(Files.getAttribute(context.folder(), DISK))) {
         throw new ServiceException(Code.CONFLICT, Message.of("copies-disk-same", folder));
@@ -592,13 +601,13 @@ public final class OwnCopies implements AutoCloseable {
 
   /** Returns the recovery sheet. A secret. */
   public Sheet sheet() {
-    return new Sheet(
-        context.node(),
-        key.read().toString(),
+    List<Place> places =
         ledger.get().neighbours().stream()
             .filter(it -> it.terms().said() == Terms.Said.YES)
             .map(Neighbour::place)
-            .toList());
+            .toList();
+    return new Sheet(context.node(), key.read().toString(), places)
+        .withOtherAddresses(Peers.of(context)::otherPlaces);
   }
 
   /** Returns what is known of the copies of each stack. */

@@ -139,6 +139,10 @@ public final class Session implements Copies {
     return stock;
   }
 
+  SessionCache cache() {
+    return cache;
+  }
+
   /** Returns what opens the copies there. */
   Keys keys() {
     return keys;

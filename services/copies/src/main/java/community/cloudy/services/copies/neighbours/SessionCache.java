@@ -7,12 +7,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.BiPredicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Keeps what restic said of a store for as long as the files there are the same. They are named by
  * the hash of their content, so a list of names tells that without a run of restic.
  */
 record SessionCache(Path folder) {
+  private static final Logger log = LoggerFactory.getLogger(SessionCache.class);
   private static final int MAX_BYTES = 16 << 20;
 
   /** Asks restic or the store. */
@@ -36,15 +39,29 @@ record SessionCache(Path folder) {
       return kept.get();
     }
     String text = source.get();
+    write(file, state, text);
+    return text;
+  }
+
+  /** Keeps a text that holds whatever the files there are. */
+  void put(String name, String text) {
+    write(folder.resolve(hash(name)), "", text);
+  }
+
+  /** Returns what was {@link #put}. */
+  Optional<String> get(String name) {
+    return read(folder.resolve(hash(name)), "");
+  }
+
+  private void write(Path file, String state, String text) {
     try {
       SafeFile.createFolder(folder);
       SafeFile.write(
           file, (hash(state + text) + "\n" + text).getBytes(StandardCharsets.UTF_8), "rw-------");
     } catch (IOException e) {
-      // A full disk only makes the next visit slower.
-      return text;
+      // A full disk must not stop a backup.
+      log.debug("Could not write to the cache file={} reason={}", file, e.getMessage());
     }
-    return text;
   }
 
   private static Optional<String> read(Path file, String state) {

@@ -37,7 +37,7 @@ public record Snapshot(
     implements Copy {
   private static final String ARRIVAL = "arrival:";
   // With "stacks/NAME.tar" the first versions wrote a folder, which restic 0.18 does not take.
-  private static final Pattern FILE = Pattern.compile("/(?:(node)|stacks[-/]([a-z0-9-]+))\\.tar");
+  private static final Pattern FILE = Pattern.compile("/(?:(node)|stacks[-/]([a-z0-9_-]+))\\.tar");
   private static final ObjectMapper MAPPER = Mappers.STRICT;
 
   /** Returns what a copy of a stack is called. */

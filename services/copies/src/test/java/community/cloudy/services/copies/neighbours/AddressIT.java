@@ -82,7 +82,7 @@ final class AddressIT extends AtticAndCellar {
   @Test
   void anAddressThatDoesNotAnswerIsToldAndUsedAgain() throws Exception {
     archives.save("wiki", FIRST, photos(MIB));
-    copies.add("nas", address);
+    addPrepared("nas", address);
     assertThat(done(copies.now())).isEqualTo(COPIED_THERE);
     switchOff();
     archives.save("wiki", FIRST.plus(Duration.ofDays(1)), photos(2 * MIB));

@@ -175,17 +175,31 @@ abstract class AtticAndCellar {
   /** The same, with an empty repository in it: that spares the first visit its slowest step. */
   void agree(String room) throws IOException {
     agreeOnBareRoom(room);
-    EmptyRepository empty = EmptyRepository.of("cellar", folder);
     RecoveryKey key = RecoveryKey.read(copies.sheet().key());
     InetSocketAddress at = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
     try (Remote remote = new Remote("cellar", key.access(), () -> at)) {
-      ResticKey quick = empty.key(key.password());
-      new Stock(remote).write("keys", quick.name(), quick.bytes());
-      Sent config = new Sent(new ByteArrayInputStream(empty.config()), empty.config().length);
-      try (Answer answer =
-          remote.call("POST", Wire.COPIES + "/config", Map.of(), Optional.of(config))) {
-        assertThat(answer.status()).isEqualTo(200);
-      }
+      layEmptyRepository(remote, key);
+    }
+  }
+
+  /** Adds a place of the attic's own, with an empty repository in the same way. */
+  void addPrepared(String name, String at) throws IOException {
+    copies.add(name, at);
+    RecoveryKey key = RecoveryKey.read(copies.sheet().key());
+    try (Session session =
+        Session.own(key, Sheet.Place.own(name, at), own(Optional.empty()), folder, new Random(1))) {
+      layEmptyRepository(session.remote(), key);
+    }
+  }
+
+  private static void layEmptyRepository(Remote remote, RecoveryKey key) throws IOException {
+    ResticKey quick = EmptyRepository.AWAY.key(key.password());
+    new Stock(remote).write("keys", quick.name(), quick.bytes());
+    byte[] content = EmptyRepository.AWAY.config();
+    Sent config = new Sent(new ByteArrayInputStream(content), content.length);
+    try (Answer answer =
+        remote.call("POST", Wire.COPIES + "/config", Map.of(), Optional.of(config))) {
+      assertThat(answer.status()).isEqualTo(200);
     }
   }
 

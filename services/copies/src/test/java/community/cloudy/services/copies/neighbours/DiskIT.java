@@ -60,7 +60,7 @@ final class DiskIT extends AtticAndCellar {
   @Test
   void aDiskThatWasUnpluggedIsToldAndUsedAgain() throws Exception {
     archives.save("wiki", FIRST, photos(MIB));
-    copies.add("usb", disk.toString());
+    addPrepared("usb", disk.toString());
     assertThat(done(copies.now())).isEqualTo(COPIED_THERE);
     Files.move(disk, unplugged());
     Files.createDirectory(disk);
@@ -83,7 +83,7 @@ final class DiskIT extends AtticAndCellar {
   @Test
   void twoDisksTakeTurnsAtOneFolder() throws Exception {
     archives.save("wiki", FIRST, photos(MIB));
-    copies.add("usb", disk.toString());
+    addPrepared("usb", disk.toString());
     assertThat(done(copies.now())).isEqualTo(COPIED_THERE);
     assertThatThrownBy(() -> copies.add("usb2", disk.toString()))
         .hasMessageContaining("already, as usb");
@@ -106,7 +106,7 @@ final class DiskIT extends AtticAndCellar {
 
   @Test
   void aDiskThatIsPulledOutDuringAVisitHasNotLostItsCopies() throws Exception {
-    copies.add("usb", disk.toString());
+    addPrepared("usb", disk.toString());
     assertThat(done(copies.now())).isEqualTo(COPIED_THERE);
     Sheet sheet = copies.sheet();
     RecoveryKey key = RecoveryKey.read(sheet.key());
@@ -141,7 +141,7 @@ final class DiskIT extends AtticAndCellar {
   void aCopyThatCannotBeFetchedForItsTestIsReadWhereItIs() throws Exception {
     archives.save(new KeptRepository(folder.resolve("attic-backups")), "album", FIRST, photos(MIB));
     archives.full = true;
-    copies.add("backpack", disk.toString());
+    addPrepared("backpack", disk.toString());
     done(copies.now());
 
     assertThat(done(copies.trial("album"))).contains("was read completely");
@@ -158,7 +158,7 @@ final class DiskIT extends AtticAndCellar {
     archives.save("album", FIRST, photos(1000));
     archives.save("wiki", FIRST, photos(2000));
     archives.node = "something else";
-    copies.add("backpack", disk.toString());
+    addPrepared("backpack", disk.toString());
     done(copies.now());
 
     for (String stack : List.of("album", "wiki")) {
@@ -176,7 +176,7 @@ final class DiskIT extends AtticAndCellar {
   void aPlaceThatGotOnlyTheAppsIsKnownToLackTheNode() throws Exception {
     archives.save("wiki", FIRST, photos(MIB));
     archives.keyLost = true;
-    copies.add("backpack", disk.toString());
+    addPrepared("backpack", disk.toString());
 
     assertThat(done(copies.now())).contains("key is missing");
     assertThat(copies.offSite().newest("wiki")).isPresent();
@@ -194,7 +194,7 @@ final class DiskIT extends AtticAndCellar {
     assumeTrue(run("mount", "-t", "tmpfs", "-o", "size=532m", "none", small.toString()));
     try {
       archives.save("album", FIRST, photos(2 * MIB));
-      copies.add("usb", small.toString());
+      addPrepared("usb", small.toString());
       assertThat(done(copies.now())).isEqualTo(COPIED_THERE);
       archives.save("album", FIRST.plus(Duration.ofDays(1)), photos(8 * MIB));
       assertThat(done(copies.now())).isEqualTo(COPIED_THERE);

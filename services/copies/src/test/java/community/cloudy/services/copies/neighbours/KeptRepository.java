@@ -38,12 +38,11 @@ final class KeptRepository {
   KeptRepository(Path folder) throws IOException {
     this.folder = Files.createDirectories(folder);
     key = Files.writeString(folder.resolve("key"), PASSWORD + "\n");
-    init(kept(), "own");
+    init(kept(), EmptyRepository.OWN);
   }
 
   /** Makes a repository that opens at once, as the node's own does. */
-  private void init(Path repository, String kind) throws IOException {
-    EmptyRepository empty = EmptyRepository.of(kind, folder);
+  private static void init(Path repository, EmptyRepository empty) throws IOException {
     ResticKey quick = empty.key(PASSWORD);
     for (String name : List.of("data", "index", "keys", "locks", "snapshots")) {
       Files.createDirectories(repository.resolve(name));
@@ -57,18 +56,14 @@ final class KeptRepository {
     return folder.resolve("kept");
   }
 
+  /** Runs restic, and returns what it says. */
   private String output(Path repository, String... arguments) throws IOException {
-    return output(repository, key, arguments);
-  }
-
-  /** Runs restic in the folder of that key, and returns what it says. */
-  static String output(Path repository, Path key, String... arguments) throws IOException {
     List<String> argv =
         new ArrayList<>(List.of(AtticAndCellar.RESTIC.toString(), "--no-cache", "--quiet"));
     argv.addAll(List.of(arguments));
     ProcessBuilder builder =
         new ProcessBuilder(argv)
-            .directory(key.resolveSibling(".").toFile())
+            .directory(folder.toFile())
             .redirectError(ProcessBuilder.Redirect.INHERIT);
     builder.environment().put("RESTIC_REPOSITORY", repository.toString());
     builder.environment().put("RESTIC_PASSWORD_FILE", key.toString());
@@ -112,7 +107,7 @@ final class KeptRepository {
   /** Has a backup copied into a new repository, and returns its content. */
   byte[] take(String id, Coming coming) throws IOException {
     Path back = Files.createTempDirectory(folder, "back");
-    init(back, "back");
+    init(back, EmptyRepository.BACK);
     coming.copy(new Place(back, key), () -> {});
     String snapshot = snapshot(back, id);
     Path to = Files.createTempDirectory(folder, "restored");

@@ -9,10 +9,12 @@ import community.cloudy.services.copies.store.Store;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.settings.Size;
 import community.cloudy.services.spi.settings.Times;
+import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -20,9 +22,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
-import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -62,12 +62,20 @@ final class NeighboursIT extends AtticAndCellar {
             .isEqualTo(copy.isNode() ? "the node".getBytes(StandardCharsets.UTF_8) : photos);
       }
     }
+    whoNeedsOnlyTheBeginningOfACopyWaitsForNoMore(photos);
+    aChangeOfTenantsSendsTheNodeBeforeItsDayIsOver();
   }
 
-  @Test
-  void aChangeOfTenantsSendsTheNodeBeforeItsDayIsOver() throws Exception {
-    agree("100m");
-    assertThat(done(copies.now())).isEqualTo(COPIED);
+  private void whoNeedsOnlyTheBeginningOfACopyWaitsForNoMore(byte[] photos) throws IOException {
+    try (Session session = session()) {
+      byte[] read = session.read(session.newest("album").orElseThrow(), in -> in.readNBytes(100));
+
+      assertThat(read).isEqualTo(Arrays.copyOf(photos, 100));
+      assertThat(session.newest()).hasSize(2);
+    }
+  }
+
+  private void aChangeOfTenantsSendsTheNodeBeforeItsDayIsOver() {
     Instant changed = Instant.now();
 
     archives.changeNode(changed);
@@ -82,30 +90,15 @@ final class NeighboursIT extends AtticAndCellar {
   }
 
   @Test
-  void whoNeedsOnlyTheBeginningOfACopyWaitsForNoMore() throws Exception {
-    byte[] photos = photos(20 * MIB);
-    archives.save("album", FIRST, photos);
-    agree("100m");
-    assertThat(done(copies.now())).isEqualTo(COPIED);
-
-    try (Session session = session()) {
-      byte[] read = session.read(session.newest("album").orElseThrow(), in -> in.readNBytes(100));
-
-      assertThat(read).isEqualTo(Arrays.copyOf(photos, 100));
-      assertThat(session.newest()).hasSize(2);
-    }
-  }
-
-  @Test
   void aFileThatChangedCostsItselfAndNotItsNeighbours() throws Exception {
-    List<Integer> sizes = Collections.nCopies(40, 1_200_000);
+    List<Integer> sizes = Collections.nCopies(12, 1_200_000);
     archives.save("album", FIRST, SeamsTest.tar(new Random(1), sizes));
     agree("500m");
     assertThat(done(copies.now())).isEqualTo(COPIED);
 
     byte[] changed = SeamsTest.tar(new Random(1), sizes);
-    for (int file : List.of(3, 17, 30)) {
-      int begin = changed.length / 40 * file + 5_000;
+    for (int file : List.of(2, 5, 9)) {
+      int begin = changed.length / 12 * file + 5_000;
       byte[] other = new byte[1_190_000];
       new Random(file).nextBytes(other);
       System.arraycopy(other, 0, changed, begin, other.length);
@@ -120,22 +113,22 @@ final class NeighboursIT extends AtticAndCellar {
 
   @Test
   void aDayWithLittleChangeCostsLittle() throws Exception {
-    byte[] photos = photos(64 * MIB);
+    byte[] photos = photos(24 * MIB);
     archives.save("album", FIRST, photos);
     agree("500m");
     assertThat(done(copies.now())).isEqualTo(COPIED);
-    assertThat(held("album").sent()).isGreaterThan(64 * MIB);
+    assertThat(held("album").sent()).isGreaterThan(24 * MIB);
 
-    Arrays.fill(photos, 30 * MIB, 30 * MIB + photos.length / 100, (byte) 7);
+    Arrays.fill(photos, 12 * MIB, 12 * MIB + photos.length / 100, (byte) 7);
     archives.save("album", FIRST.plusSeconds(86_400), photos);
     assertThat(done(copies.now())).isEqualTo(COPIED);
 
-    assertThat(held("album").sent()).isLessThan(6 * MIB);
+    assertThat(held("album").sent()).isLessThan(4 * MIB);
   }
 
   @Test
   void aFlippedByteIsFoundAndReplaced() throws Exception {
-    byte[] photos = photos(20 * MIB);
+    byte[] photos = photos(6 * MIB);
     archives.save("album", FIRST, photos);
     agree("500m");
     assertThat(done(copies.now())).isEqualTo(COPIED);
@@ -153,11 +146,11 @@ final class NeighboursIT extends AtticAndCellar {
 
   @Test
   void ofDamageThatNobodyCanMendOnlyTheOldCopyIsLost() throws Exception {
-    archives.save("album", FIRST, photos(8 * MIB));
+    archives.save("album", FIRST, photos(3 * MIB));
     agree("500m");
     assertThat(done(copies.now())).isEqualTo(COPIED);
     flip();
-    byte[] today = new byte[8 * MIB];
+    byte[] today = new byte[3 * MIB];
     new Random(25).nextBytes(today);
     archives.save("album", FIRST.plusSeconds(86_400), today);
     assertThat(done(copies.now())).isEqualTo(COPIED);
@@ -191,53 +184,64 @@ final class NeighboursIT extends AtticAndCellar {
   }
 
   @Test
-  void goesOnWhereItWasCut() throws Exception {
-    goesOnAfter((caller, copying) -> copies.close());
+  void aNeighbourThatDidNotAnswerIsTriedAgainBeforeTheNextRound() throws Exception {
+    agree("100m");
+    store.close();
+    assertThat(done(copies.now())).isNotEqualTo(COPIED);
+    store = new Store(offer(List.of()), cellar);
+
+    await()
+        .atMost(Duration.ofMinutes(3))
+        .untilAsserted(
+            () -> {
+              copies.lookIfExpected();
+              assertThat(place().copies()).isNotEmpty();
+            });
+  }
+
+  @Test
+  void whatDidNotStartIsTriedAgainFromANewerCopy() throws Exception {
+    archives.save("album", FIRST, photos(MIB));
+    agree("100m");
+    archives.failWith("its image is missing");
+    assertThat(done(copies.now())).isEqualTo(COPIED);
+    assertThat(copies.health().state()).isEqualTo(Health.State.FAILING);
+    assertThat(copies.health().evidence()).contains("album", "its image is missing");
+
+    archives.mend();
+    assertThat(done(copies.now())).isEqualTo(COPIED);
+    assertThat(copies.health().evidence()).contains("its image is missing");
+
+    archives.save("album", FIRST.plus(Duration.ofDays(1)), photos(2 * MIB));
+
+    assertThat(done(copies.now())).isEqualTo(COPIED);
+    assertThat(copies.health().state()).isEqualTo(Health.State.OK);
   }
 
   @Test
   void goesOnWhereItWasCalledOff() throws Exception {
-    goesOnAfter(
-        (caller, copying) -> {
-          caller.interrupt();
-          assertThatThrownBy(copying::get).hasCauseInstanceOf(InterruptedException.class);
-          await().until(() -> copies.view().doing().isEmpty());
-          assertThat(place().problem()).isEmpty();
-          copies.close();
-        });
-  }
-
-  private void goesOnAfter(BiConsumer<Thread, Future<String>> end) throws Exception {
-    byte[] photos = photos(96 * MIB);
+    byte[] photos = photos(48 * MIB);
     archives.save("album", FIRST, photos);
     agree("500m");
     copies.close();
-    copies = new OwnCopies(own(Optional.of(new Size("24m"))), attic);
+    copies = new OwnCopies(own(Optional.of(new Size("8m"))), attic);
     FutureTask<String> copying = new FutureTask<>(() -> done(copies.now()));
     Thread caller = new Thread(copying);
     caller.start();
-    await().atMost(Duration.ofMinutes(1)).until(() -> storedBytes() > 50 * MIB);
-    end.accept(caller, copying);
+    await().atMost(Duration.ofMinutes(1)).until(() -> storedBytes() > 20 * MIB);
+    caller.interrupt();
+    assertThatThrownBy(copying::get).hasCauseInstanceOf(InterruptedException.class);
+    await().until(() -> copies.view().doing().isEmpty());
+    assertThat(place().problem()).isEmpty();
+    copies.close();
     caller.join();
 
     copies = new OwnCopies(own(Optional.empty()), attic);
     assertThat(done(copies.now())).isEqualTo(COPIED);
 
     // Files that were half there when it was cut come again.
-    assertThat(held("album").sent()).isLessThan(80 * MIB);
+    assertThat(held("album").sent()).isLessThan(36 * MIB);
     assertThat(done(copies.fetch("cellar", "album"))).startsWith("It is here.");
-  }
-
-  @Test
-  void bothSidesSayThatThereIsNoMoreRoom() throws Exception {
-    archives.save("album", FIRST, photos(40 * MIB));
-    agree("20m");
-
-    String said = done(copies.now());
-
-    assertThat(said).contains("there is no more room: 20.0 MiB were given");
-    assertThat(place().problem()).contains("there is no more room");
-    assertThat(store.lodgers().get(0).used()).isLessThanOrEqualTo(20 * MIB);
   }
 
   @Test
@@ -254,31 +258,28 @@ final class NeighboursIT extends AtticAndCellar {
   }
 
   @Test
-  void aStackThatDoesNotStartFromItsCopyIsTold() throws Exception {
-    archives.save("album", FIRST, photos(MIB));
-    archives.failWith("its database is empty");
-    agree("20m");
-
-    assertThat(done(copies.now())).isEqualTo(COPIED);
-
-    assertThat(copies.health().state()).isEqualTo(Health.State.FAILING);
-    assertThat(copies.health().evidence()).contains("album", "its database is empty");
-  }
-
-  @Test
   void saysWhenARestoreWouldTakeWhatACloneHasSent() throws Exception {
     archives.save("album", FIRST, photos(100));
     agree("100m");
     assertThat(done(copies.now())).isEqualTo(COPIED);
     Path ledger = attic.folder().resolve("copies.json");
     byte[] own = Files.readAllBytes(ledger);
+    Path cache = attic.folder().resolve("restic/said");
+    Path ownCache = Files.move(cache, folder.resolve("said"));
     archives.save("album", FIRST.plusSeconds(86_400), photos(50));
+    attic.clock(Clock.offset(Clock.systemUTC(), Duration.ofMinutes(1)));
     assertThat(done(copies.now())).isEqualTo(COPIED);
 
     copies.close();
     Files.write(ledger, own);
+    Files.move(cache, folder.resolve("clone"));
+    Files.move(ownCache, cache);
     archives.save("album", FIRST, photos(100));
+    attic.clock(Clock.offset(Clock.systemUTC(), Duration.ofMinutes(2)));
     copies = new OwnCopies(own(Optional.empty()), attic);
+    copies.look();
+    await().atMost(Duration.ofMinutes(2)).until(() -> !copies.issues().isEmpty());
+    assertThat(copies.issues().toString()).contains("settings and accounts", "cloudy copies now");
     assertThat(done(copies.now())).contains("another box has sent", "cloudy backup create album");
     assertThat(copies.issues()).hasSize(1);
 

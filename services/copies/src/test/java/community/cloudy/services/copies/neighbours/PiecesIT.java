@@ -65,45 +65,44 @@ final class PiecesIT extends AtticAndCellar {
 
   @Test
   void aDayWithLittleChangeCostsLittle() throws Exception {
-    byte[] photos = photos(48 * MIB);
+    byte[] photos = photos(24 * MIB);
     archives.save(repository, "album", FIRST, photos);
     agree("500m");
     assertThat(done(copies.now())).isEqualTo(COPIED);
-    assertThat(held("album").sent()).isGreaterThan(48 * MIB);
+    assertThat(held("album").sent()).isGreaterThan(24 * MIB);
 
-    Arrays.fill(photos, 30 * MIB, 30 * MIB + photos.length / 100, (byte) 7);
+    Arrays.fill(photos, 12 * MIB, 12 * MIB + photos.length / 100, (byte) 7);
     archives.save(repository, "album", SECOND, photos);
     assertThat(done(copies.now())).isEqualTo(COPIED);
 
-    // Restic cuts by a polynomial of its own choice: two pieces may have changed, of 8 MiB at most.
-    assertThat(held("album").sent()).isLessThan(17 * MIB);
+    assertThat(held("album").sent()).isLessThan(4 * MIB);
   }
 
   @Test
   void goesOnWhereItWasCut() throws Exception {
-    byte[] photos = photos(96 * MIB);
+    byte[] photos = photos(48 * MIB);
     archives.save(repository, "album", FIRST, photos);
     agree("500m");
     copies.close();
-    copies = new OwnCopies(own(Optional.of(new Size("24m"))), attic);
+    copies = new OwnCopies(own(Optional.of(new Size("8m"))), attic);
     FutureTask<String> copying = new FutureTask<>(() -> done(copies.now()));
     Thread caller = new Thread(copying);
     caller.start();
-    await().atMost(Duration.ofMinutes(2)).until(() -> storedBytes() > 50 * MIB);
+    await().atMost(Duration.ofMinutes(2)).until(() -> storedBytes() > 20 * MIB);
     copies.close();
     caller.join();
 
     copies = new OwnCopies(own(Optional.empty()), attic);
     assertThat(done(copies.now())).isEqualTo(COPIED);
 
-    assertThat(held("album").sent()).isLessThan(60 * MIB);
+    assertThat(held("album").sent()).isLessThan(30 * MIB);
     assertThat(done(copies.fetch("cellar", "album"))).startsWith("It is here.");
     assertThat(archives.fetched()).isEqualTo(photos);
   }
 
   @Test
   void whatTheNeighbourLostIsSentAgain() throws Exception {
-    byte[] photos = photos(20 * MIB);
+    byte[] photos = photos(6 * MIB);
     archives.save(repository, "album", FIRST, photos);
     agree("500m");
     assertThat(done(copies.now())).isEqualTo(COPIED);
@@ -117,12 +116,12 @@ final class PiecesIT extends AtticAndCellar {
 
   @Test
   void theTarStaysWhereThereIsNoRoomForThePieces() throws Exception {
-    byte[] first = photos(30 * MIB);
+    byte[] first = photos(6 * MIB);
     archives.save("album", FIRST, first);
-    agree("50m");
+    agree("10m");
     assertThat(done(copies.now())).isEqualTo(COPIED);
 
-    archives.save(repository, "album", SECOND, photos(30 * MIB));
+    archives.save(repository, "album", SECOND, photos(6 * MIB));
     assertThat(done(copies.now()))
         .contains("album was not copied: there is no more room", "cloudy copies ask cellar");
 
@@ -133,17 +132,17 @@ final class PiecesIT extends AtticAndCellar {
 
   @Test
   void aBackupThatCannotBeReadKeepsNoOtherFromTheNeighbour() throws Exception {
-    archives.save(repository, "album", FIRST, photos(20 * MIB));
+    archives.save(repository, "album", FIRST, photos(2 * MIB));
     try (Stream<Path> files = Files.walk(repository.kept().resolve("data"))) {
       Path largest = files.max(Comparator.comparingLong(it -> it.toFile().length())).orElseThrow();
       Files.delete(largest);
     }
-    archives.save("wiki", FIRST, photos(21 * MIB));
+    archives.save("wiki", FIRST, photos(3 * MIB));
     agree("500m");
 
     assertThat(done(copies.now())).contains("album was not copied:", "no such file");
 
-    assertThat(held("wiki").bytes()).isEqualTo(21 * MIB);
+    assertThat(held("wiki").bytes()).isEqualTo(3 * MIB);
     assertThat(albums()).isZero();
   }
 }

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Timeout;
 /** Copies where the room is short. */
 @Timeout(300)
 final class RoomIT extends AtticAndCellar {
-  private void save(int day) {
-    byte[] content = new byte[12 * MIB];
+  private void save(int day, int megabytes) {
+    byte[] content = new byte[megabytes * MIB];
     new Random(day).nextBytes(content);
     archives.save("album", FIRST.plus(Duration.ofDays(day)), content);
   }
@@ -47,7 +47,8 @@ final class RoomIT extends AtticAndCellar {
         .contains("album was not copied: there is no more room: 20.0 MiB were given")
         .contains("cloudy copies ask cellar 4")
         .doesNotContain("diary");
-    assertThat(place().problem()).contains("album was not copied");
+    assertThat(place().problem()).contains("album was not copied", "there is no more room");
+    assertThat(store.lodgers().get(0).used()).isLessThanOrEqualTo(20 * MIB);
     assertThat(place().copies())
         .extracting(View.Held::name)
         .containsExactly("the node itself", "diary");
@@ -57,10 +58,10 @@ final class RoomIT extends AtticAndCellar {
   void aFullRoomGivesUpOldCopiesAndHasRoomAMonthLater() throws Exception {
     agree("30m");
     for (int day = 0; day < 2; day++) {
-      save(day);
+      save(day, 12);
       assertThat(done(copies.now())).isEqualTo(COPIED);
     }
-    save(2);
+    save(2, 12);
 
     String day = LocalDate.now(ZoneId.systemDefault()).plusDays(31).toString();
     assertThat(done(copies.now()))
@@ -79,7 +80,7 @@ final class RoomIT extends AtticAndCellar {
   void whoGetsLessRoomThanIsTakenCanStillGiveUpCopies() throws Exception {
     agree("60m");
     for (int day = 0; day < 2; day++) {
-      save(day);
+      save(day, 3);
       assertThat(done(copies.now())).isEqualTo(COPIED);
     }
     store.allow("attic", 5 * MIB);
@@ -93,7 +94,7 @@ final class RoomIT extends AtticAndCellar {
 
   @Test
   void aDiskThatCannotBeWrittenIsNamedAndCanBeRead() throws Exception {
-    save(0);
+    save(0, 1);
     agree("60m");
     assertThat(done(copies.now())).isEqualTo(COPIED);
     try (Stream<Path> all = Files.walk(folder.resolve("cellar/store"))) {
@@ -103,7 +104,7 @@ final class RoomIT extends AtticAndCellar {
         Files.createFile(beside);
       }
     }
-    save(1);
+    save(1, 1);
 
     assertThat(done(copies.now())).contains("the disk there cannot be written");
     assertThat(done(copies.fetch("cellar", "album"))).startsWith("It is here.");

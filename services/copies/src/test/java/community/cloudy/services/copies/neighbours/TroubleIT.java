@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import community.cloudy.base.SafeFile;
 import community.cloudy.gossip.discovery.Health;
 import community.cloudy.services.copies.settings.OwnSettings;
-import community.cloudy.services.copies.store.Store;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.RandomAccessFile;
@@ -50,7 +50,7 @@ final class TroubleIT extends AtticAndCellar {
 
   @Test
   void whatComesWholeAtASecondLookIsNotRemoved() throws Exception {
-    archives.save("album", FIRST, photos(12 * MIB));
+    archives.save("album", FIRST, photos(3 * MIB));
     agree("100m");
     assertThat(done(copies.now())).isEqualTo(COPIED);
     flip();
@@ -82,39 +82,6 @@ final class TroubleIT extends AtticAndCellar {
     content[MIB] ^= 1;
     Files.write(pack.resolveSibling(pack.getFileName() + ".whole"), content);
     return pack;
-  }
-
-  @Test
-  void aNeighbourThatDidNotAnswerIsTriedAgainBeforeTheNextRound() throws Exception {
-    agree("100m");
-    store.close();
-    assertThat(done(copies.now())).isNotEqualTo(COPIED);
-    store = new Store(offer(List.of()), cellar);
-
-    await()
-        .atMost(Duration.ofMinutes(3))
-        .untilAsserted(
-            () -> {
-              copies.lookIfExpected();
-              assertThat(place().copies()).isNotEmpty();
-            });
-  }
-
-  @Test
-  void whatDidNotStartIsTriedAgainFromANewerCopy() throws Exception {
-    archives.save("album", FIRST, photos(MIB));
-    agree("100m");
-    archives.failWith("its image is missing");
-    assertThat(done(copies.now())).isEqualTo(COPIED);
-    assertThat(copies.health().state()).isEqualTo(Health.State.FAILING);
-    archives.mend();
-    assertThat(done(copies.now())).isEqualTo(COPIED);
-    assertThat(copies.health().evidence()).contains("its image is missing");
-
-    archives.save("album", FIRST.plus(Duration.ofDays(1)), photos(2 * MIB));
-
-    assertThat(done(copies.now())).isEqualTo(COPIED);
-    assertThat(copies.health().state()).isEqualTo(Health.State.OK);
   }
 
   @Test
@@ -223,6 +190,21 @@ final class TroubleIT extends AtticAndCellar {
           .asString(StandardCharsets.UTF_8)
           .isEqualTo("the node");
     }
+    aNeighbourThatIsGoneIsGivenUpBeforeResticWould();
+  }
+
+  private void aNeighbourThatIsGoneIsGivenUpBeforeResticWould() throws IOException {
+    // Without what earlier sessions have cached.
+    SafeFile.deleteTree(folder.resolve("new-box"));
+    try (Session visit = session()) {
+      // At once: restic 0.14 asks for its first file a single time.
+      visit.giveUpAfter(Duration.ZERO);
+      assertThat(visit.snapshots()).hasSize(3);
+
+      store.close();
+
+      assertThatThrownBy(visit::snapshots).isInstanceOf(NoMoreException.class);
+    }
   }
 
   @Test
@@ -251,20 +233,5 @@ final class TroubleIT extends AtticAndCellar {
     assertThat(archives.fetched()).isEqualTo(first);
     done(copies.fetch("cellar", "album", albums.get(0).id().substring(0, 8)));
     assertThat(archives.fetched()).isEqualTo(second);
-  }
-
-  @Test
-  void aNeighbourThatIsGoneIsGivenUpBeforeResticWould() throws Exception {
-    agree("100m");
-    assertThat(done(copies.now())).isEqualTo(COPIED);
-    try (Session visit = session()) {
-      // At once: restic 0.14 asks for its first file a single time.
-      visit.giveUpAfter(Duration.ZERO);
-      assertThat(visit.snapshots()).hasSize(1);
-
-      store.close();
-
-      assertThatThrownBy(visit::snapshots).isInstanceOf(NoMoreException.class);
-    }
   }
 }
