@@ -4,9 +4,9 @@ export const standin = texts(
   {
     title: 'If this box dies',
     promise:
-      'If your box is silent for half an hour, your neighbour shows your app as of its last copy, to read. It takes changes once you say so. Nothing that was written anywhere is thrown away without you.',
-    turnOn: 'Set up standing in',
-    nobody: 'No neighbour has “Standing in” turned on yet.',
+      'You can agree on this with a neighbour. If your box is then silent for half an hour, theirs shows your app as of its last copy, to read. It takes changes once you say so. Nothing that was written anywhere is thrown away without you.',
+    turnOn: 'Set up failover',
+    nobody: 'No neighbour has “Failover” turned on yet.',
     none: 'No apps are shared yet.',
     noneHow: 'Open one of your apps and choose a neighbour there.',
     of: (app: string, node: string) => `${app}, from ${node}`,
@@ -95,7 +95,7 @@ export const standin = texts(
   {
     title: 'Si aquest equip s’espatlla',
     promise:
-      'Si el vostre equip no respon durant mitja hora, un veí mostra l’última còpia de l’aplicació, només per llegir. Accepta canvis quan vós ho dieu. Res del que s’hagi escrit no es llença sense vós.',
+      'Ho podeu acordar amb un veí. Llavors, si el vostre equip no respon durant mitja hora, el seu mostra l’última còpia de l’aplicació, només per llegir. Accepta canvis quan vós ho dieu. Res del que s’hagi escrit no es llença sense vós.',
     turnOn: 'Prepara el relleu',
     nobody: 'Encara cap veí no té activat el «Relleu».',
     none: 'Encara no es comparteix cap aplicació.',
@@ -186,7 +186,7 @@ export const standin = texts(
   {
     title: 'Si este equipo se avería',
     promise:
-      'Si su equipo no responde durante media hora, un vecino muestra la última copia de la aplicación, solo para leer. Acepta cambios cuando usted lo diga. Nada de lo escrito se descarta sin usted.',
+      'Puede acordarlo con un vecino. Entonces, si su equipo no responde durante media hora, el del vecino muestra la última copia de la aplicación, solo para leer. Acepta cambios cuando usted lo diga. Nada de lo escrito se descarta sin usted.',
     turnOn: 'Preparar el relevo',
     nobody: 'Ningún vecino tiene activado todavía el «Relevo».',
     none: 'Todavía no se comparte ninguna aplicación.',

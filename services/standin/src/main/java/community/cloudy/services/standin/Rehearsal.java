@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /**
  * Finds out on the standby whether people could use an app if its own node died now. {@link #step}
@@ -45,11 +46,12 @@ final class Rehearsal {
    * @param link where the owner can take the app over; empty without HTTPS
    */
   record Report(boolean supported, boolean current, String blocker, String link) {
+    private static final Pattern LINK = Pattern.compile("https://[a-z0-9.:-]{1,240}/");
     static final Report NONE = new Report(false, false, "", "");
 
     Report {
       blocker = Printable.cut(Printable.plain(blocker), 600);
-      link = link.matches("https://[a-z0-9.:-]{1,240}/") ? link : "";
+      link = LINK.matcher(link).matches() ? link : "";
     }
   }
 

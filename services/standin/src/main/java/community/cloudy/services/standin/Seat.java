@@ -89,7 +89,8 @@ final class Seat {
   }
 
   static long looks(Duration time) {
-    return time.dividedBy(LOOK);
+    // Duration.dividedBy would reckon with BigDecimal.
+    return time.toMillis() / LOOK.toMillis();
   }
 
   /** Counts a look, at which the other node is among those that gossip or is not. */

@@ -63,15 +63,20 @@ public final class StandInModule implements ServiceModule<StandInSettings, Stand
   public Descriptor descriptor() {
     return new Descriptor(
         Delegation.MODULE,
-        Map.of("en", "Standing in", "ca", "Relleu", "es", "Relevo"),
+        Map.of("en", "Failover", "ca", "Relleu", "es", "Relevo"),
         Map.of(
-            "en", "Failover: a neighbour runs your apps if this node goes down, and vice versa.",
+            "en", "A neighbour runs your apps if this node goes down, and vice versa.",
             "ca",
                 "Si aquest equip s’espatlla, el d’un veí en manté les aplicacions, i a l’inrevés.",
             "es",
                 "Si este equipo se avería, el de un vecino mantiene sus aplicaciones, y al revés."),
         Set.of(RunMode.PROCESS),
         Set.of(Wire.TYPE, Delegation.ANSWERS, Delegation.AWAY));
+  }
+
+  @Override
+  public String name() {
+    return "failover";
   }
 
   @Override
@@ -129,19 +134,19 @@ public final class StandInModule implements ServiceModule<StandInSettings, Stand
                 "Has an app take changes on this node, whatever the other does.",
                 StandInModule::open)
             .taking(Password.class)
-            .answering(Resource.Begun.class),
+            .beginning(Standing.class),
         post(
                 ONE + "/keep",
                 "keep",
                 "Makes a neighbour's app this node's own: nothing goes back.",
                 StandInModule::keep)
             .taking()
-            .answering(Resource.Begun.class),
+            .beginning(Standing.class),
         post(
                 ONE + "/choose",
                 "choose",
                 "Says whose data go on where both were written to.",
-                (it, call) -> told(it.deeds().choose(seat(it, call), call.text("node"))))
+                (it, call) -> told(it.deeds().choose(seat(it, call), call.as(Choice.class).node())))
             .taking(Choice.class)
             .answering(Standing.class),
         Resource.<StandIn>change(
@@ -201,7 +206,7 @@ public final class StandInModule implements ServiceModule<StandInSettings, Stand
 
   private static Answer open(StandIn it, Call call) {
     Seat seat = seat(it, call);
-    String by = it.deeds().opener(seat, call.body().path("password").asText());
+    String by = it.deeds().opener(seat, call.as(Password.class).password());
     return Answer.begin(
         seat.pact().terms().id(),
         progress -> {

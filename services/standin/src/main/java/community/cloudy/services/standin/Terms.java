@@ -30,7 +30,7 @@ record Terms(
     Names names) {
   /** Checks what becomes names of files and stacks: another node may say it. */
   Terms {
-    if (!app.matches("[a-z0-9][a-z0-9-]{0,39}") || !password.matches("[\\w-]{43}")) {
+    if (!app.matches("[a-z0-9][a-z0-9_-]{0,39}") || !password.matches("[\\w-]{43}")) {
       throw new IllegalArgumentException("terms are out of bounds");
     }
   }
