@@ -19,8 +19,11 @@ export const access = texts(
       'Nobody can open this app: its access rule is missing or names nobody here. Choose who may.',
     close: 'Close the port',
     reopen: 'Open the port again',
+    atHome: 'Open apps on the home network',
+    atHomeHow:
+      'This device cannot open the app by its name. It can open at the box’s address instead, only on your home network. The connection is not encrypted: others on that network could read it, passwords too.',
     lockedOut:
-      'This device cannot open the app by its name yet, so this would lock you out. Set it up under Names first.',
+      'This device cannot open the app by its name yet, so this would lock you out. Set it up under Reverse proxy first.',
     byHand: 'Write 127.0.0.1: before it in the file.',
     nobody: 'Name at least one person or group.',
     save: 'Save',
@@ -45,8 +48,11 @@ export const access = texts(
       'Ningú no pot obrir aquesta aplicació: la regla d’accés falta o no inclou ningú d’aquí. Trieu qui la pot obrir.',
     close: 'Tanca el port',
     reopen: 'Torna a obrir el port',
+    atHome: 'Obre les aplicacions a la xarxa de casa',
+    atHomeHow:
+      'Aquest dispositiu no pot obrir l’aplicació pel nom. Es pot obrir a l’adreça de l’equip, només a la xarxa de casa. La connexió no va xifrada: altres persones d’aquesta xarxa la podrien llegir, contrasenyes incloses.',
     lockedOut:
-      'Aquest dispositiu encara no pot obrir l’aplicació pel nom, i us en quedaríeu fora. Configureu-lo abans a Noms.',
+      'Aquest dispositiu encara no pot obrir l’aplicació pel nom, i us en quedaríeu fora. Configureu-lo abans a Proxy invers.',
     byHand: 'Escriviu 127.0.0.1: al davant, al fitxer.',
     nobody: 'Indiqueu com a mínim una persona o un grup.',
     save: 'Desa',
@@ -71,8 +77,11 @@ export const access = texts(
       'Nadie puede abrir esta aplicación: su regla de acceso falta o no incluye a nadie de aquí. Elija quién puede.',
     close: 'Cerrar el puerto',
     reopen: 'Volver a abrir el puerto',
+    atHome: 'Abrir las aplicaciones en la red de casa',
+    atHomeHow:
+      'Este dispositivo no puede abrir la aplicación por su nombre. Puede abrirse en la dirección del equipo, solo en la red de su casa. La conexión no va cifrada: otras personas de esa red podrían leerla, contraseñas incluidas.',
     lockedOut:
-      'Este dispositivo todavía no puede abrir la aplicación por su nombre, y se quedaría sin acceso. Configúrelo antes en Nombres.',
+      'Este dispositivo todavía no puede abrir la aplicación por su nombre, y se quedaría sin acceso. Configúrelo antes en Proxy inverso.',
     byHand: 'Escriba 127.0.0.1: delante, en el archivo.',
     nobody: 'Indique al menos una persona o un grupo.',
     save: 'Guardar',

@@ -6,8 +6,11 @@ export const device = texts(
     httpsHow:
       'Gives each app a name and an encrypted connection. This page stays at its present address.',
     turnOn: 'Turn on names',
+    root: 'Make the community’s root certificate',
+    rootWhy:
+      'Browsers trust the encrypted connection to your apps because of this certificate. You save it as a file, protected by a passphrase.',
     askToSign:
-      'Ask whoever keeps the community’s root certificate to sign this box, on their Names page.',
+      'Ask whoever keeps the community’s root certificate to sign this box, on their Reverse proxy page.',
     toNames: 'Other options',
     works: 'Opens on this device',
     notHere: 'Does not open here',
@@ -41,8 +44,11 @@ export const device = texts(
     httpsHow:
       'Dona a cada aplicació un nom i una connexió xifrada. Aquesta pàgina continua a la mateixa adreça.',
     turnOn: 'Activa els noms',
+    root: 'Creeu el certificat arrel de la comunitat',
+    rootWhy:
+      'Gràcies a aquest certificat, els navegadors confien en la connexió xifrada amb les vostres aplicacions. El deseu com a fitxer, protegit amb una frase de pas.',
     askToSign:
-      'Demaneu a qui guarda el certificat arrel de la comunitat que signi aquest equip des de la seva pàgina Noms.',
+      'Demaneu a qui guarda el certificat arrel de la comunitat que signi aquest equip des de la seva pàgina Proxy invers.',
     toNames: 'Altres opcions',
     works: 'S’obre en aquest dispositiu',
     notHere: 'Aquí no s’obre',
@@ -74,8 +80,11 @@ export const device = texts(
     httpsHow:
       'Da a cada aplicación un nombre y una conexión cifrada. Esta página sigue en la misma dirección.',
     turnOn: 'Activar los nombres',
+    root: 'Cree el certificado raíz de la comunidad',
+    rootWhy:
+      'Gracias a este certificado, los navegadores confían en la conexión cifrada con sus aplicaciones. Se guarda como archivo, protegido con una frase de paso.',
     askToSign:
-      'Pida a quien guarda el certificado raíz de la comunidad que firme este equipo desde su página Nombres.',
+      'Pida a quien guarda el certificado raíz de la comunidad que firme este equipo desde su página Proxy inverso.',
     toNames: 'Otras opciones',
     works: 'Se abre en este dispositivo',
     notHere: 'Aquí no se abre',

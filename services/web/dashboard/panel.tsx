@@ -9,6 +9,7 @@ import { Await, Card, Empty, Fold, Icon, State } from 'cloudy/ui';
 import { Picture } from 'cloudy/ui/tile';
 import { CommunityDomain } from './domain';
 import { Outside } from './outside';
+import { OtherRoot } from './roots';
 import { type Made, Root, Sign } from './signing';
 import { ThisDevice } from './device';
 import { device } from './device.lang';
@@ -45,6 +46,7 @@ export function WebPanel() {
   return (
     <>
       <Sites /> <Padlock live={certificate} />
+      {admin && certificate.value?.root && <OtherRoot own={certificate.value.root} />}
       <CommunityDomain />
       <Outside />
       {admin && (

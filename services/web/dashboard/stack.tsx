@@ -1,14 +1,15 @@
 /** Who may open the web sites of a stack that have a name at the node's front door. */
 import { useRef, useState } from 'preact/hooks';
-import { call, path } from 'cloudy/api';
+import { call, get, path } from 'cloudy/api';
 import { begin } from 'cloudy/jobs';
 import { ofModule, useLive } from 'cloudy/live';
 import { invite, Invited } from 'cloudy/pages/inviteuser';
+import { enable } from 'cloudy/pages/needs';
 import { username } from 'cloudy/plain';
-import { opens } from 'cloudy/probe';
+import { opens, useOpens } from 'cloudy/probe';
 import { useMay, usePerson } from 'cloudy/session';
 import type { Stack, UserInvited } from 'cloudy/types';
-import { Button, Card, Field, toast } from 'cloudy/ui';
+import { ask, Button, Card, Field, toast } from 'cloudy/ui';
 import { access } from './access.lang';
 
 const CHANGES = ofModule('web');
@@ -22,6 +23,7 @@ interface Site {
   id: string;
   title: string;
   url: string;
+  home?: string;
   stack?: string;
   around?: boolean;
   closed?: boolean;
@@ -52,9 +54,13 @@ function Sites({ stack }: { stack: string }) {
   );
 }
 
-/** Once its port is closed, the name is the only way in. */
+/** Once its port is closed, the proxy is the only way in: by name, or on the home network. */
 async function requireName(site: Site) {
-  if (site.around && !(await opens(site.url))) throw access().lockedOut;
+  if (!site.around || (await opens(site.url))) return;
+  if ((await get<{ home?: string }>('/v1/modules/web/certificate')).home) return;
+  const t = access();
+  if (!(await ask(t.atHome, t.atHomeHow, t.atHome))) throw t.lockedOut;
+  await enable('web', { home: { enabled: true } });
 }
 
 function Reopen({ stack }: { stack: string }) {
@@ -103,6 +109,7 @@ function Access({ site, show }: { site: Site; show: (invited: UserInvited) => vo
   const form = useRef<HTMLFormElement>(null);
   const [who, setWho] = useState(whoOf(site.allow));
   const person = usePerson();
+  const shown = useOpens(site.home && site.url) ? site.url : (site.home ?? site.url);
   const friend = useRef<HTMLInputElement>(null);
   const save = async (...more: string[]) => {
     const given = new FormData(form.current!);
@@ -140,7 +147,7 @@ function Access({ site, show }: { site: Site; show: (invited: UserInvited) => vo
   return (
     <form class="narrow" noValidate ref={form} onSubmit={(event) => event.preventDefault()}>
       {site.closed && <p class="remedy">{t.closed}</p>}
-      <Field label={site.title} hint={<a href={site.url}>{site.url}</a>}>
+      <Field label={site.title} hint={<a href={shown}>{shown}</a>}>
         <select
           value={who}
           disabled={!admin}

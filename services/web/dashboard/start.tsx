@@ -1,25 +1,17 @@
 /** The guide's step for names: done when this device has opened the node's name by HTTPS. */
 import { useState } from 'preact/hooks';
-import { call, get } from 'cloudy/api';
 import { useLive } from 'cloudy/live';
-import { care } from 'cloudy/pages/needs';
+import { enable } from 'cloudy/pages/needs';
 import { useOpens, useOwnUrl } from 'cloudy/probe';
 import type { Step } from 'cloudy/rooms';
 import { said } from 'cloudy/said';
-import type { Agent, Module, ModulePackages } from 'cloudy/types';
+import type { Agent, Module } from 'cloudy/types';
 import { Button } from 'cloudy/ui';
 import { Way } from 'cloudy/ui/way';
 import { ThisDevice } from './device';
 import { device } from './device.lang';
 import { CommunityDomain } from './domain';
 import { type Made, Root } from './signing';
-
-async function enable(id: string, settings: object) {
-  const { missing } = await get<ModulePackages>(`/v1/box/packages/${id}`);
-  if (missing.length > 0) await care(`packages/${id}`);
-  const path = `/v1/modules/${id}/config`;
-  await call('PUT', path, { ...(await get<object>(path)), ...settings, enabled: true });
-}
 
 export default function useSteps(modules: Module[]): Step[] {
   const t = device();
@@ -31,7 +23,8 @@ export default function useSteps(modules: Module[]): Step[] {
   const [made, keep] = useState<Made>();
   const turnOn = () => enable('bind', {}).then(() => enable('web', { trusted: true }));
   const body = () => {
-    if (!module?.enabled)
+    // The proxy may be on for the home network alone.
+    if (!module?.enabled || (!secure && !modules.some((one) => one.id === 'bind' && one.enabled)))
       return (
         <>
           <p>{t.httpsHow}</p>
@@ -51,7 +44,13 @@ export default function useSteps(modules: Module[]): Step[] {
           <CommunityDomain />
         </>
       );
-    return <Root signs made={made} keep={keep} />;
+    return (
+      <>
+        <h3>{t.root}</h3>
+        <p>{t.rootWhy}</p>
+        <Root signs made={made} keep={keep} />
+      </>
+    );
   };
-  return [{ order: 10, title: t.https, done: works === true, body: body() }];
+  return [{ order: 90, name: 'names', title: t.https, done: works === true, body: body() }];
 }

@@ -37,7 +37,8 @@ final class AccessResource {
             "allow",
             "Says who may open a web site.",
             AccessResource::set)
-        .taking(SiteRule.class);
+        .taking(SiteRule.class)
+        .answering(WebResources.SiteList.class);
   }
 
   /** One at a time, because each reads the settings and writes them back. */

@@ -11,7 +11,6 @@ import community.cloudy.services.spi.json.Doc;
 import community.cloudy.services.web.caddy.Door;
 import community.cloudy.services.web.openid.Client;
 import community.cloudy.services.web.openid.Clients;
-import java.util.ArrayList;
 import java.util.List;
 
 /** The apps that ask the node who people are, by REST. */
@@ -70,6 +69,7 @@ final class ClientResources {
                 "client.key",
                 "Signs who people are with another key, which happens every 90 days by itself.",
                 ClientResources::renew)
+            .taking()
             .answering(KeyRenewed.class));
   }
 
@@ -89,12 +89,12 @@ final class ClientResources {
       throw new ServiceException(
           Code.CONFLICT, Message.of("app-login-needs-https", web.context().node()));
     }
-    List<String> redirects = new ArrayList<>();
-    call.body().path("redirects").forEach(url -> redirects.add(url.asText()));
-    String name = call.text("name");
+    ClientAdd asked = call.as(ClientAdd.class);
+    String name = asked.name();
+
     try {
-      boolean open = call.body().path("open").asBoolean();
-      String secret = web.provider().clients().put(name, redirects, open);
+
+      String secret = web.provider().clients().put(name, asked.redirects(), asked.open());
       web.renew();
       return Answer.json(new ClientAdded(issuer(web), name, secret));
     } catch (IllegalArgumentException e) {

@@ -44,9 +44,10 @@ record Page(String node, Door door, List<Site> sites, List<X509Certificate> root
     for (int i = 0; i < roots.size(); i++) {
       files.put(name(i), Pem.write(List.of(roots.get(i))));
     }
+    String code = QrPicture.svg(ownUrl(false));
     for (String language : LANGUAGES) {
-      files.put(language + ".html", html(language, "visit"));
-      files.put(CaddyConf.VISIT + language + ".html", html(language, LIST));
+      files.put(language + ".html", html(language, "visit", code));
+      files.put(CaddyConf.VISIT + language + ".html", html(language, LIST, code));
     }
     door.maintenance()
         .stacks()
@@ -96,21 +97,25 @@ record Page(String node, Door door, List<Site> sites, List<X509Certificate> root
    * Returns the list of sites, or what stands before a site for who may lack the root.
    *
    * @param without the part of the template that is for the other of them
+   * @param code the QR code of the node's address
    */
-  private String html(String language, String without) {
+  private String html(String language, String without, String code) {
     String text = cut(template("page." + language + ".html"), without);
-    Door.Base own = door.own();
-    String plain = new Door.Base(own.name(), false).url("", door.httpPort(), door.httpsPort());
-    String secure = new Door.Base(own.name(), true).url("", door.httpPort(), door.httpsPort());
+    String plain = ownUrl(false);
+    String secure = ownUrl(true);
     // What strangers have written comes last, so that no word of theirs is taken for a place.
     return (roots.isEmpty() ? cut(text, "root") : text)
         .replace("@style@", template("page.css"))
         .replace("@script@", template("page.js"))
         .replace("@https@", secure.substring(0, secure.length() - 1))
-        .replace("@code@", QrPicture.svg(plain))
+        .replace("@code@", code)
         .replace("@node@", escaped(node))
         .replace("@roots@", rootLinks(without.equals(LIST) ? plain : "/"))
         .replace("@sites@", siteLinks());
+  }
+
+  private String ownUrl(boolean secure) {
+    return new Door.Base(door.own().name(), secure).url("", door.httpPort(), door.httpsPort());
   }
 
   private static String cut(String text, String part) {

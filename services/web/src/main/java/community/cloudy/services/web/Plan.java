@@ -12,6 +12,8 @@ import community.cloudy.services.web.acme.Issued;
 import community.cloudy.services.web.caddy.Door;
 import community.cloudy.services.web.caddy.Door.Base;
 import community.cloudy.services.web.caddy.Guard;
+import community.cloudy.services.web.caddy.Home;
+import community.cloudy.services.web.caddy.HomeNetwork;
 import community.cloudy.services.web.caddy.MaintenancePage;
 import community.cloudy.services.web.caddy.Outside;
 import community.cloudy.services.web.caddy.Site;
@@ -19,6 +21,7 @@ import community.cloudy.services.web.certificates.NodeChain;
 import community.cloudy.services.web.login.Doorkeeper;
 import community.cloudy.services.web.openid.Client;
 import community.cloudy.services.web.settings.CertificateFiles;
+import community.cloudy.services.web.settings.HomeSettings;
 import community.cloudy.services.web.settings.WebSettings;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
@@ -32,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -50,6 +54,7 @@ final class Plan {
   private final StandbyLogins standby;
   private final SiteAccess access;
   private final BooleanSupplier isAsked;
+  private final HomePorts homePorts;
   private volatile Around seen = new Around(List.of(), Optional.empty(), Optional.empty());
 
   /** What changes without a word from the catalogue. */
@@ -75,6 +80,20 @@ final class Plan {
       boolean signs,
       Optional<Instant> givenEnds,
       Lodgers.Served lodgers) {
+    /**
+     * Tells whether a site is neither listed nor announced. With home network access, people find
+     * private ones after their login.
+     */
+    boolean hides(String id) {
+      return door.home().isPresent() && lodgers.allowed().containsKey(id);
+    }
+
+    List<Site> listed() {
+      List<Site> listed = new ArrayList<>(sites.listed());
+      sites.byId().forEach((id, site) -> listed.removeIf(it -> it.equals(site) && hides(id)));
+      return listed;
+    }
+
     static final Made NOTHING =
         new Made(
             new Door(
@@ -111,7 +130,9 @@ final class Plan {
       boolean isRecent,
       Doorkeeper doorkeeper,
       StandbyLogins standby,
-      BooleanSupplier isAsked) {
+      BooleanSupplier isAsked,
+      HomePorts homePorts) {
+    this.homePorts = homePorts;
     this.standby = standby;
     this.doorkeeper = doorkeeper;
     lodgers = new Lodgers(folders, label);
@@ -134,6 +155,10 @@ final class Plan {
 
   AppIssuers issuers() {
     return issuers;
+  }
+
+  HomePorts homePorts() {
+    return homePorts;
   }
 
   SiteAccess access() {
@@ -191,13 +216,14 @@ final class Plan {
         .distinct()
         .forEach(host -> shown.add(lent(standby.certificate(host).served())));
     Map<String, List<String>> asking = asking(sites, bases, settings);
+    Optional<Home> home = home(settings.home(), sites, lodged.allowed().keySet());
     Door door =
         new Door(
             bases,
             List.copyOf(sites.byId().values()),
             settings.dashboard() ? Sites.dashboard(context) : Optional.empty(),
             context.publicPage(),
-            guard(lodged, sites, !asking.isEmpty(), name),
+            guard(lodged, sites, !asking.isEmpty() || home.isPresent(), name),
             new PublicNames(context, folders, settings.outside()).served(sites.byId()),
             settings.listen().stream().map(InetAddress::getHostAddress).toList(),
             settings.httpPort(),
@@ -208,7 +234,8 @@ final class Plan {
             isRecent,
             List.copyOf(lodged.carried().keySet()),
             maintenance(sites, closed),
-            down(sites));
+            down(sites),
+            home);
     List<X509Certificate> published = new Published(folders).roots();
     return new Made(
         door,
@@ -222,22 +249,58 @@ final class Plan {
         lodged);
   }
 
-  /** The access rules remember each site, also while its stack or Docker is down. */
+  /** Finds the sites that no open port leads to, or that are private; none of another node. */
+  private Optional<Home> home(HomeSettings settings, Sites sites, Set<String> guarded) {
+    Optional<HomeNetwork> network =
+        settings.enabled()
+            ? HomeNetwork.find(settings.networks(), context.listenAddress())
+            : Optional.empty();
+    Set<String> ids = new TreeSet<>();
+    if (network.isPresent()) {
+      ids.addAll(guarded);
+      sites.closed().keySet().forEach(spec -> ids.add(spec.id()));
+      absent(sites).keySet().stream().filter(homePorts::has).forEach(ids::add);
+      lodgers
+          .all()
+          .forEach(
+              it ->
+                  it.sites()
+                      .forEach(site -> ids.remove(StackRules.id(it.stack(), site.service()))));
+    }
+    SortedMap<String, Integer> ports = homePorts.serve(ids);
+    Map<String, Site> byId = new HashMap<>(sites.byId());
+    byId.keySet().retainAll(ports.keySet());
+    return network.map(it -> new Home(it, ports, byId, doorkeeper.maintenancePass()));
+  }
+
   private List<String> down(Sites sites) {
     Set<String> labels = new TreeSet<>();
+    absent(sites)
+        .forEach(
+            (id, stack) ->
+                Stream.of(Sites.names(stack, id))
+                    .forEach(name -> Labels.of(name).ifPresent(labels::add)));
+    sites.byId().values().forEach(site -> site.labels().forEach(labels::remove));
+    return List.copyOf(labels);
+  }
+
+  /**
+   * Returns the stacks of sites without a container, by site id. The access rules remember each
+   * site, also while its stack or Docker is down.
+   */
+  private Map<String, String> absent(Sites sites) {
+    Map<String, String> stacks = new TreeMap<>();
     for (var stack : access.store().all().entrySet()) {
       for (var site : stack.getValue().sites().entrySet()) {
         String id = StackRules.id(stack.getKey(), site.getKey());
         if (!stack.getValue().removed()
             && site.getValue().port() > 0
             && !sites.byId().containsKey(id)) {
-          Stream.of(Sites.names(stack.getKey(), id))
-              .forEach(name -> Labels.of(name).ifPresent(labels::add));
+          stacks.put(id, stack.getKey());
         }
       }
     }
-    sites.byId().values().forEach(site -> site.labels().forEach(labels::remove));
-    return List.copyOf(labels);
+    return stacks;
   }
 
   /** Goes by port, because an announcement may give a stack's site a second name. */
@@ -294,8 +357,7 @@ final class Plan {
     return asking;
   }
 
-  private Optional<Guard> guard(
-      Lodgers.Served lodged, Sites sites, boolean isAskedByApps, String name) {
+  private Optional<Guard> guard(Lodgers.Served lodged, Sites sites, boolean hasLogin, String name) {
     Map<String, Integer> standbyHosts = new TreeMap<>();
     lodgers
         .all()
@@ -304,9 +366,9 @@ final class Plan {
     own.keySet().retainAll(lodged.allowed().keySet());
     Set<Site> closed = new HashSet<>(own.values());
     lodged.carried().forEach((one, who) -> who.ifPresent(any -> closed.add(one.site())));
-    return closed.isEmpty() && standbyHosts.isEmpty() && !isAskedByApps && !isAsked.getAsBoolean()
+    return closed.isEmpty() && standbyHosts.isEmpty() && !hasLogin && !isAsked.getAsBoolean()
         ? Optional.empty()
-        : Optional.of(new Guard(doorkeeper.dial(), doorkeeper.notes(), closed, standbyHosts));
+        : Optional.of(new Guard(doorkeeper.dial(), doorkeeper.notes(), closed, standbyHosts, ""));
   }
 
   private static Base base(String name, List<GivenCertificate> given, boolean isOwn) {

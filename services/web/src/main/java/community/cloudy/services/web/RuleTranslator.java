@@ -2,6 +2,7 @@ package community.cloudy.services.web;
 
 import community.cloudy.containers.access.AccessRule;
 import community.cloudy.containers.access.AccessRule.Kind;
+import community.cloudy.containers.apps.Audience;
 import community.cloudy.services.spi.AccountReference;
 import community.cloudy.services.spi.People;
 import community.cloudy.services.spi.carry.Doorway;
@@ -51,6 +52,17 @@ record RuleTranslator(People people, String node) {
             ? Kind.EVERYBODY
             : accounts.isEmpty() && groups.isEmpty() ? Kind.ANY_ACCOUNT : Kind.LISTED;
     return new AccessRule(kind, accounts, groups, node, directory(groups));
+  }
+
+  /** Returns this node's rule for an app that one of those portable accounts installs. */
+  AccessRule own(Audience audience, List<String> accounts) {
+    return switch (audience) {
+      case ME ->
+          new AccessRule(
+              Kind.LISTED, accounts, accounts.isEmpty() ? List.of("admin") : List.of(), node, "");
+      case HOUSEHOLD -> stored(Optional.of(Allowed.HOUSEHOLD));
+      case EVERYBODY -> stored(Optional.empty());
+    };
   }
 
   private String directory(List<String> groups) {

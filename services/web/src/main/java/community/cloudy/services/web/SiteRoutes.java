@@ -16,7 +16,11 @@ import java.util.stream.Stream;
 
 /** Tells apps the names of their sites, also before they run. */
 record SiteRoutes(
-    Plan.Made made, WebSettings settings, List<Doorway.Lodger> lodgers, Map<String, String> pass) {
+    Plan.Made made,
+    WebSettings settings,
+    List<Doorway.Lodger> lodgers,
+    Map<String, String> pass,
+    HomePorts ports) {
   FrontDoor.Route of(String stack, String service, String type) {
     Door door = made.door();
     String id = StackRules.id(stack, service);
@@ -58,7 +62,18 @@ record SiteRoutes(
         Optional.of(new InetSocketAddress(address, door.httpsPort()))
             .filter(any -> !door.certificates().isEmpty()),
         pass,
-        lodger.isPresent());
+        lodger.isPresent(),
+        door.home()
+            .filter(any -> lodger.isEmpty())
+            .flatMap(
+                home ->
+                    ports
+                        .of(id)
+                        .map(
+                            port ->
+                                new FrontDoor.HomePort(
+                                    home.network().origin(port),
+                                    new InetSocketAddress(address, port)))));
   }
 
   /**

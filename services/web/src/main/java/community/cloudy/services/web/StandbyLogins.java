@@ -65,7 +65,7 @@ final class StandbyLogins implements AutoCloseable {
 
   /** Returns the label below this node's name where an app has its login and its page. */
   static String label(String stack) {
-    return "standby--" + stack;
+    return "standby--" + stack.replace('_', '-');
   }
 
   static String url(String stack, Door door) {

@@ -86,6 +86,8 @@ record StatusOf(
     } else if (!known.behind().isEmpty()) {
       return new Health(
           Health.State.FAILING, Message.of("door-as-before", Message.uncoded(known.behind())));
+    } else if (settings.home().enabled() && door().home().isEmpty()) {
+      return new Health(Health.State.FAILING, Message.of("home-network-not-found"));
     }
     Optional<Instant> ends = ends();
     if (ends.filter(at -> now.plus(SOON).isAfter(at)).isPresent()) {
@@ -129,6 +131,9 @@ record StatusOf(
     if (own.isWanted(now, settings.root())) {
       attributes.put(WebModule.KEY, Base64.getEncoder().encodeToString(own.key().getEncoded()));
     }
+    // A box that joins with a root of its own learns of the community's by this.
+    own.chain()
+        .ifPresent(it -> attributes.put("root", NodeChain.fingerprint(it.root()).replace(":", "")));
     OutsideSettings outside = settings.outside();
     attributes.putAll(Relays.asking(outside.all(), outside.relays(), outside.port()));
     if (made.signs()) {
@@ -136,12 +141,13 @@ record StatusOf(
     }
     List<ServiceSpec> services = new ArrayList<>();
     CheckPlan plan = CheckPlan.of(new Check.Http(false, CaddyConf.MARK));
-    services.add(spec("door", WebModule.TYPE, "Front door", endpoint, attributes, plan));
+    services.add(spec("door", WebModule.TYPE, "Reverse proxy", endpoint, attributes, plan));
     if (opens()) {
       // Who cannot look up the name finds the way on the door's own page.
-      made.sites()
-          .closed()
-          .forEach((spec, site) -> services.add(opened(spec, door().url(site), endpoint, plan)));
+      made.sites().closed().entrySet().stream()
+          .filter(it -> !made.hides(it.getKey().id()))
+          .forEach(
+              it -> services.add(opened(it.getKey(), door().url(it.getValue()), endpoint, plan)));
     }
     return services;
   }
@@ -167,6 +173,7 @@ record StatusOf(
   private SortedMap<String, String> told() {
     SortedMap<String, String> told = new TreeMap<>();
     told.put("url", door().first().url("", settings.httpPort(), settings.httpsPort()));
+    door().homeUrl().ifPresent(url -> told.put("home", url));
     told.put("sites", String.valueOf(door().sites().size()));
     told.put("names", known.isLed() ? "found by DNS" : "no DNS server of the community leads here");
     own.chain().ifPresent(chain -> told.put("root", NodeChain.fingerprint(chain.root())));

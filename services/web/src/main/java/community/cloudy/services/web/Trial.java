@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -38,6 +39,22 @@ record Trial(Path conf) {
         ports.add(address(server.path("listen").path(0).asText()).getPort());
       }
       return ports;
+    } catch (IOException e) {
+      return List.of();
+    }
+  }
+
+  /** Returns the same if a Caddy runs with that file, or may be too busy to say so; else none. */
+  static List<Integer> portsInUse(Path conf) {
+    try {
+      JsonNode servers = servers(read(conf));
+      boolean runs =
+          servers.has("plain")
+              && plain(address(servers.at("/plain/listen/0").asText()))
+                  .equals(servers.findPath("body").asText());
+      return runs ? ports(conf) : List.of();
+    } catch (SocketTimeoutException e) {
+      return ports(conf);
     } catch (IOException e) {
       return List.of();
     }

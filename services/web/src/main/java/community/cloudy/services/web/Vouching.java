@@ -36,6 +36,9 @@ final class Vouching {
       @Doc("Of what people install, by SHA-256.") String fingerprint,
       Instant ends) {}
 
+  record NewRoot(
+      @Doc("The community's.") String name, @Doc("Locks the root's file.") String passphrase) {}
+
   /** What is asked for; none of it is kept. */
   @Doc(name = "Signing")
   record Signing(
@@ -57,7 +60,8 @@ final class Vouching {
   }
 
   static Answer create(WebInstance web, Call call) {
-    String passphrase = call.text("passphrase");
+    NewRoot asked = call.as(NewRoot.class);
+    String passphrase = asked.passphrase();
     if (passphrase.length() < CommunityRoot.SHORTEST) {
       throw new ServiceException(
           Code.INVALID, Message.of("passphrase-too-short", CommunityRoot.SHORTEST));
@@ -65,7 +69,7 @@ final class Vouching {
     CommunityRoot root =
         CommunityRoot.create(
             web.settings().zone().text(),
-            call.text("name").strip(),
+            asked.name().strip(),
             web.context().clock().instant(),
             allTakeExclusions(web.context().catalogue()));
     try {

@@ -110,6 +110,7 @@ record WebFiles(
     if (!door.certificates().isEmpty()) {
       ports.add(door.httpsPort());
     }
+    door.home().ifPresent(home -> ports.addAll(home.ports().values()));
     if (!door.outside().sites().isEmpty()) {
       ports.add(door.outside().port());
     }

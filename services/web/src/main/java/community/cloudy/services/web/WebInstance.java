@@ -1,6 +1,8 @@
 package community.cloudy.services.web;
 
 import community.cloudy.base.Message;
+import community.cloudy.containers.access.AccessRule;
+import community.cloudy.containers.apps.Audience;
 import community.cloudy.containers.apps.FrontDoor;
 import community.cloudy.gossip.discovery.Health;
 import community.cloudy.services.spi.Issue;
@@ -25,12 +27,14 @@ import community.cloudy.services.web.caddy.Door;
 import community.cloudy.services.web.certificates.NodeChain;
 import community.cloudy.services.web.certificates.Pem;
 import community.cloudy.services.web.login.Doorkeeper;
+import community.cloudy.services.web.login.HomePlaces;
 import community.cloudy.services.web.login.KeptText;
 import community.cloudy.services.web.login.Opaque;
 import community.cloudy.services.web.login.Places;
 import community.cloudy.services.web.openid.Clients;
 import community.cloudy.services.web.openid.Provider;
 import community.cloudy.services.web.settings.WebSettings;
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.security.PublicKey;
 import java.time.Duration;
@@ -116,14 +120,22 @@ public final class WebInstance
     doorkeeper = new Doorkeeper(context, key, new Rights(folders.user()), provider::answer);
     standby = new StandbyLogins(context, folders.own(), doorkeeper, key);
     doorkeeper.askFirst(standby::answer);
-    plan =
-        new Plan(
-            context, folders, label, program.isRecent(), doorkeeper, standby, provider::hasClients);
     published = new Published(folders);
     acme = new PublicCertificate(context, folders.own(), label, () -> dirty.set(true));
     own = new OwnCertificate(folders, label, settings.zone().text());
     ManagedFolder managed = context.files(folders.user());
     Path file = managed.current().resolve(CaddyConf.FILE);
+    HomePorts ports = new HomePorts(folders.own(), () -> Trial.portsInUse(file));
+    plan =
+        new Plan(
+            context,
+            folders,
+            label,
+            program.isRecent(),
+            doorkeeper,
+            standby,
+            provider::hasClients,
+            ports);
     Path notes = doorkeeper.notes().resolveSibling("");
     workload = new CaddyAtWork(program, folders, file, notes, doorkeeper.secret()).in(context);
     files =
@@ -232,8 +244,7 @@ public final class WebInstance
   /** Makes the door another; it stays as it is if that fails. */
   private void apply(WebSettings wanted, OwnCertificate certificate, Plan.Made now) {
     tried = Optional.of(now);
-    files.apply(
-        now.door(), new Page(context.node(), now.door(), now.sites().listed(), now.roots()));
+    files.apply(now.door(), new Page(context.node(), now.door(), now.listed(), now.roots()));
     settings = wanted;
     own = certificate;
     made = now;
@@ -246,7 +257,8 @@ public final class WebInstance
         Places.of(now.door(), now.sites().byId(), now.lodgers().allowed(), now.lodgers().tenants())
             .with(now.lodgers().carried(), now.door().first().name());
     standby.serve(plan.lodgers().all(), now, places, wanted.zone().text());
-    doorkeeper.serve(places);
+    doorkeeper.serve(
+        places, HomePlaces.of(now.door(), now.lodgers().allowed(), now.lodgers().tenants()));
     folders.tidy(now.door().certificates());
     learn(before -> before.refusing("").withGivenEnds(now.givenEnds()));
     context.changed();
@@ -354,6 +366,28 @@ public final class WebInstance
   }
 
   @Override
+  public boolean servesHome() {
+    return made.door().home().isPresent();
+  }
+
+  @Override
+  public Optional<String> homeUrl(String id) {
+    return made.door().home().flatMap(home -> home.origin(id)).map(origin -> origin + "/");
+  }
+
+  @Override
+  public Optional<String> homeLink(String id, Optional<String> session, InetAddress device) {
+    return homeUrl(id)
+        .filter(any -> made.door().home().filter(it -> it.network().holds(device)).isPresent())
+        .map(url -> session.map(it -> doorkeeper.homeLink(id, it, device)).orElse(url));
+  }
+
+  @Override
+  public Optional<AccessRule> rule(Audience audience, List<String> accounts) {
+    return Optional.of(access().translator().own(audience, accounts));
+  }
+
+  @Override
   public Optional<Login> login(String stack) {
     Plan.Made now = made;
     return loginAt(now.door().first().name(), stack, now);
@@ -405,7 +439,12 @@ public final class WebInstance
         .filter(now -> !now.equals(Plan.Made.NOTHING))
         .map(
             now ->
-                new SiteRoutes(now, settings, plan.lodgers().all(), doorkeeper.healthPass())
+                new SiteRoutes(
+                        now,
+                        settings,
+                        plan.lodgers().all(),
+                        doorkeeper.healthPass(),
+                        plan.homePorts())
                     .of(stack, service, type));
   }
 

@@ -43,10 +43,9 @@ public final class WebModule implements ServiceModule<WebSettings, WebInstance> 
   private static final Descriptor DESCRIPTOR =
       new Descriptor(
           "web",
-          Map.of("en", "Front door", "ca", "Porta d'entrada", "es", "Puerta de entrada"),
+          Map.of("en", "Reverse proxy", "ca", "Proxy invers", "es", "Proxy inverso"),
           Map.of(
-              "en",
-                  "Reverse proxy: a host name and HTTPS for each app, even without Internet access.",
+              "en", "A host name and HTTPS for each app, even without Internet access.",
               "ca", "Un nom i HTTPS per a cada aplicació d'aquest node, també sense Internet.",
               "es", "Un nombre y HTTPS para cada aplicación de este nodo, también sin Internet."),
           Set.of(RunMode.PROCESS, RunMode.CONTAINER, RunMode.EXTERNAL),
@@ -55,6 +54,11 @@ public final class WebModule implements ServiceModule<WebSettings, WebInstance> 
   @Override
   public Descriptor descriptor() {
     return DESCRIPTOR;
+  }
+
+  @Override
+  public String name() {
+    return "reverse-proxy";
   }
 
   @Override
@@ -99,6 +103,7 @@ public final class WebModule implements ServiceModule<WebSettings, WebInstance> 
         decision("own/access.json", JSON).asRequired(),
         decision("own/access/*.json", JSON).asRequired(),
         decision("own/lodgers.json", JSON).asRequired(),
+        decision("own/" + HomePorts.FILE, JSON),
         decision("own/login.key", LINES),
         decision("own/key.pem", LINES),
         decision("own/lodgers.pem", LINES),
@@ -152,7 +157,9 @@ public final class WebModule implements ServiceModule<WebSettings, WebInstance> 
                 Audience.INTERNET,
                 "public sites, also by a relay",
                 "outside.port")
-            .with(PortUse.Tunnel.CARRIED));
+            .with(PortUse.Tunnel.CARRIED),
+        PortUse.tcp(HomePorts.FIRST, Audience.USERS, "apps, for the home network only", "")
+            .upTo(HomePorts.LAST));
   }
 
   @Override

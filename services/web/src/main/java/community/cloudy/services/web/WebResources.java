@@ -1,12 +1,10 @@
 package community.cloudy.services.web;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.base.Message;
 import community.cloudy.containers.activation.ContainerService;
 import community.cloudy.gossip.discovery.Service;
 import community.cloudy.services.spi.Access;
+import community.cloudy.services.spi.Page;
 import community.cloudy.services.spi.People.Visitor;
 import community.cloudy.services.spi.Resource;
 import community.cloudy.services.spi.Resource.Answer;
@@ -14,11 +12,16 @@ import community.cloudy.services.spi.Resource.Call;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
 import community.cloudy.services.spi.SiteDirectory.SiteLink;
-import community.cloudy.services.spi.settings.Settings;
+import community.cloudy.services.spi.json.Doc;
+import community.cloudy.services.spi.settings.GroupName;
+import community.cloudy.services.spi.settings.PersonName;
 import community.cloudy.services.web.acme.PublicCertificate;
 import community.cloudy.services.web.caddy.Door;
 import community.cloudy.services.web.caddy.Site;
 import community.cloudy.services.web.certificates.NodeChain;
+import community.cloudy.services.web.settings.Allowed;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,22 +31,76 @@ import java.util.Optional;
 final class WebResources {
   private WebResources() {}
 
+  record SiteList(List<SiteJson> sites) {}
+
+  record SiteJson(
+      String id,
+      String title,
+      String url,
+      @Doc("Where its requests are sent.") String at,
+      List<String> names,
+      @Doc("Whether nobody may open it.") Optional<Boolean> closed,
+      @Doc("Who may open it; none if it needs no login.") Optional<SiteAllowed> allow,
+      Optional<String> stack,
+      @Doc("Whether its port can be reached without the reverse proxy.") Optional<Boolean> around,
+      @Doc("Where it opens on the home network, without HTTPS.") Optional<String> home) {}
+
+  record SiteAllowed(List<String> logins, List<String> groups) {
+    static SiteAllowed of(Allowed rule) {
+      return new SiteAllowed(
+          rule.logins().stream().map(PersonName::text).toList(),
+          rule.groups().stream().map(GroupName::text).toList());
+    }
+  }
+
+  record CommunitySites(List<CommunitySite> sites) {}
+
+  record CommunitySite(String node, String id, String title, String url) {}
+
+  record OwnCertificate(
+      String label,
+      String zone,
+      @Doc("For an admin to sign.") String request,
+      String url,
+      @Doc("Whether all nodes accept a root that excludes public domains.")
+          boolean allTakeExclusions,
+      @Doc("The fingerprint of the root that vouches for this node.") Optional<String> root,
+      Optional<Instant> ends,
+      @Doc("Where people log in on the home network, without HTTPS.") Optional<String> home) {}
+
+  record SigningRequests(String zone, List<SigningRequest> requests) {}
+
+  record SigningRequest(
+      String node,
+      String label,
+      String key,
+      String nodeKey,
+      @Doc("Other nodes with the same label.") List<String> others) {}
+
+  record SignedChain(@Doc("In PEM.") String chain) {}
+
+  record AcceptedChain(String name, Instant ends) {}
+
   static List<Resource<WebInstance>> all() {
     return List.of(
         Resource.get(
-            Access.VIEWER, "/sites", "The web sites of this node by name.", WebResources::sites),
+                Access.VIEWER, "/sites", "The web sites of this node by name.", WebResources::sites)
+            .answering(SiteList.class),
         AccessResource.put(),
         DeviceSetup.resource(),
         Resource.get(
-            Access.VIEWER,
-            "/community",
-            "The web sites of all nodes whose front door can be opened by name.",
-            WebResources::community),
+                Access.VIEWER,
+                "/community",
+                "The web sites of all nodes whose front door can be opened by name.",
+                WebResources::community)
+            .paged()
+            .answering(CommunitySites.class),
         Resource.get(
-            Access.VIEWER,
-            "/certificate",
-            "What vouches for this node, and the request for an admin to sign.",
-            WebResources::certificate),
+                Access.VIEWER,
+                "/certificate",
+                "What vouches for this node, and the request for an admin to sign.",
+                WebResources::certificate)
+            .answering(OwnCertificate.class),
         Resource.<WebInstance>get(
                 Access.VIEWER,
                 "/outside",
@@ -57,10 +114,11 @@ final class WebResources {
                 (web, call) -> Answer.json(web.publicCertificate()))
             .answering(PublicCertificate.PublicCertificateState.class),
         Resource.get(
-            Access.VIEWER,
-            "/requests",
-            "Nodes of the community that ask an admin to vouch for them.",
-            WebResources::requests),
+                Access.VIEWER,
+                "/requests",
+                "Nodes of the community that ask an admin to vouch for them.",
+                WebResources::requests)
+            .answering(SigningRequests.class),
         Resource.change(
                 "POST",
                 Access.ADMIN,
@@ -68,7 +126,8 @@ final class WebResources {
                 "certificate.add",
                 "Takes what an admin has signed: for this node, or for another to fetch it here.",
                 WebResources::accept)
-            .taking("chain"),
+            .answering(AcceptedChain.class)
+            .taking(SignedChain.class),
         Resource.change(
                 "POST",
                 Access.ADMIN,
@@ -76,7 +135,7 @@ final class WebResources {
                 "root.create",
                 "Makes a root that the community can trust, and keeps nothing of it.",
                 Vouching::create)
-            .taking("name", "passphrase")
+            .taking(Vouching.NewRoot.class)
             .answering(Vouching.Root.class),
         Resource.change(
                 "POST",
@@ -89,31 +148,30 @@ final class WebResources {
             .answering(Vouching.Signed.class));
   }
 
-  private static ObjectNode object() {
-    return JsonNodeFactory.instance.objectNode();
-  }
-
   static Answer sites(WebInstance web, Call call) {
-    ObjectNode json = object();
-    ArrayNode sites = json.putArray("sites");
+    List<SiteJson> sites = new ArrayList<>();
     Door door = web.made().door();
     Map<String, ContainerService> contained = new HashMap<>();
     web.context().containerServices().forEach(s -> contained.put(s.spec().id(), s));
     for (Map.Entry<String, Site> entry : web.made().sites().byId().entrySet()) {
       Site site = entry.getValue();
-      ObjectNode one = sites.addObject();
-      one.put("id", entry.getKey()).put("title", site.title()).put("url", door.url(site));
-      one.put("at", site.at().toString());
-      site.labels().forEach(one.putArray("names")::add);
-      Optional.ofNullable(web.made().lodgers().allowed().get(entry.getKey()))
-          .ifPresent(
-              allowed ->
-                  one.put("closed", allowed.equals(RuleTranslator.NOBODY))
-                      .set("allow", Settings.json(web.access().translator().shown(allowed))));
-      Optional.ofNullable(contained.get(entry.getKey()))
-          .ifPresent(s -> one.put("stack", s.stack()).put("around", s.isOpen()));
+      Optional<Allowed> allowed =
+          Optional.ofNullable(web.made().lodgers().allowed().get(entry.getKey()));
+      Optional<ContainerService> service = Optional.ofNullable(contained.get(entry.getKey()));
+      sites.add(
+          new SiteJson(
+              entry.getKey(),
+              site.title(),
+              door.url(site),
+              site.at().toString(),
+              List.copyOf(site.labels()),
+              allowed.map(RuleTranslator.NOBODY::equals),
+              allowed.map(web.access().translator()::shown).map(SiteAllowed::of),
+              service.map(ContainerService::stack),
+              service.map(ContainerService::isOpen),
+              web.homeUrl(entry.getKey())));
     }
-    return Answer.json(json);
+    return Answer.json(new SiteList(sites));
   }
 
   static List<SiteLink> sitesOf(WebInstance web, Visitor who) {
@@ -128,57 +186,67 @@ final class WebResources {
                                 who,
                                 Optional.ofNullable(made.lodgers().tenants().get(site.getKey()))))
                     .orElse(true))
-        .map(site -> new SiteLink(site.getValue().title(), made.door().url(site.getValue())))
+        .map(
+            site ->
+                new SiteLink(
+                    site.getValue().title(), made.door().url(site.getValue()), site.getKey()))
         .toList();
   }
 
   private static Answer community(WebInstance web, Call call) {
-    ObjectNode json = object();
-    ArrayNode sites = json.putArray("sites");
+    List<CommunitySite> sites = new ArrayList<>();
     for (NamedSite site : NamedSite.among(web.context().catalogue().services())) {
       Service service = site.service();
-      sites
-          .addObject()
-          .put("node", service.node())
-          .put("id", service.id())
-          .put("title", service.offer().name())
-          .put("url", site.url());
+      sites.add(
+          new CommunitySite(service.node(), service.id(), service.offer().name(), site.url()));
     }
-    return Answer.json(json);
+    Page.Slice<CommunitySite> page =
+        Page.slice(
+            "web/community",
+            call.query(),
+            sites.stream(),
+            it -> Page.key(it.node(), it.id()),
+            Integer.MAX_VALUE);
+    return Answer.json(page.more().in(new CommunitySites(page.entries())));
   }
 
   private static Answer certificate(WebInstance web, Call call) {
-    ObjectNode json = object().put("label", web.label());
-    json.put("zone", web.settings().zone().text()).put("request", web.own().request());
     Door door = web.made().door();
-    json.put("url", door.first().url("", door.httpPort(), door.httpsPort()));
-    json.put("all_take_exclusions", Vouching.allTakeExclusions(web.context().catalogue()));
-    web.own()
-        .chain()
-        .ifPresent(
-            chain ->
-                json.put("root", NodeChain.fingerprint(chain.root()))
-                    .put("ends", chain.ends().toString()));
-    return Answer.json(json);
+    Optional<NodeChain> chain = web.own().chain();
+    return Answer.json(
+        new OwnCertificate(
+            web.label(),
+            web.settings().zone().text(),
+            web.own().request(),
+            door.first().url("", door.httpPort(), door.httpsPort()),
+            Vouching.allTakeExclusions(web.context().catalogue()),
+            chain.map(it -> NodeChain.fingerprint(it.root())),
+            chain.map(NodeChain::ends),
+            door.homeUrl()));
   }
 
   /** Who signs sees whether others are called the same: names of DNS are shorter than nodes'. */
   private static Answer requests(WebInstance web, Call call) {
-    ObjectNode json = object().put("zone", web.settings().zone().text());
-    ArrayNode requests = json.putArray("requests");
-    for (Wish wish : Wish.among(web.context().catalogue().services())) {
-      ObjectNode request = requests.addObject().put("node", wish.node());
-      request.put("label", wish.label()).put("key", wish.key()).put("node_key", wish.nodeKey());
-      wish.others().forEach(request.putArray("others")::add);
-    }
-    return Answer.json(json);
+    return Answer.json(
+        new SigningRequests(
+            web.settings().zone().text(),
+            Wish.among(web.context().catalogue().services()).stream()
+                .map(
+                    it ->
+                        new SigningRequest(
+                            it.node(),
+                            it.label(),
+                            it.key(),
+                            it.nodeKey(),
+                            List.copyOf(it.others())))
+                .toList()));
   }
 
   private static Answer accept(WebInstance web, Call call) {
     try {
-      NodeChain chain = NodeChain.of(call.text("chain"));
+      NodeChain chain = NodeChain.of(call.as(SignedChain.class).chain());
       web.accept(chain);
-      return Answer.json(object().put("name", chain.name()).put("ends", chain.ends().toString()));
+      return Answer.json(new AcceptedChain(chain.name(), chain.ends()));
     } catch (IllegalArgumentException e) {
       throw new ServiceException(Code.INVALID, Message.of("certificate-refused", e), e);
     }

@@ -23,6 +23,7 @@ import community.cloudy.services.web.settings.WebSettings;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,6 +64,15 @@ final class Bed implements AutoCloseable {
     HttpServer app =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 50);
     app.createContext("/", Bed::tellHeaders);
+    app.createContext(
+        "/set",
+        exchange -> {
+          String query = exchange.getRequestURI().getRawQuery();
+          exchange
+              .getResponseHeaders()
+              .add("Set-Cookie", URLDecoder.decode(query, StandardCharsets.UTF_8));
+          tellHeaders(exchange);
+        });
     app.start();
     return app;
   }

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import community.cloudy.services.spi.TestCatalogue;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,24 +15,45 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.FutureTask;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One login for the sites behind a real Caddy, and what must not get around it. */
 @Timeout(120)
+@TestInstance(Lifecycle.PER_CLASS)
 final class LoginIT {
   private static final String FAMILY = "cn=Family,ou=groups,dc=example,dc=org";
 
-  @TempDir private Path folder;
+  @TempDir private static Path temp;
+  private Path folder;
   private Bed bed;
   private WebInstance web;
   private Visit maria;
 
+  /** Whether the next test can have the same door: one that changes it says no. */
+  private boolean reusable;
+
   @BeforeEach
-  void opensTheDoor() throws Exception {
+  void beginsWithoutCookies() throws Exception {
+    if (!reusable) {
+      closes();
+      folder = Files.createTempDirectory(temp, "door");
+      opensTheDoor();
+      reusable = true;
+    }
+    try (DirectoryStream<Path> jars = Files.newDirectoryStream(folder, "*.cookies")) {
+      for (Path jar : jars) {
+        Files.delete(jar);
+      }
+    }
+  }
+
+  private void opensTheDoor() throws Exception {
     assumeTrue(Bed.isInstalled(), "needs caddy");
     bed = new Bed("attic", folder, new TestCatalogue());
     bed.context.people().add("maria", "a good one", Set.of(FAMILY, "operator"));
@@ -47,7 +69,7 @@ final class LoginIT {
     maria = new Visit(bed, folder, "maria");
   }
 
-  @AfterEach
+  @AfterAll
   void closes() {
     if (bed != null) {
       bed.close();
@@ -86,6 +108,7 @@ final class LoginIT {
 
   @Test
   void letsInWhomTheRuleNamesAndNobodyElse() throws Exception {
+    reusable = false;
     Visit joan = new Visit(bed, folder, "joan");
     String page = joan.open(joan.url("photos", "/"));
     assertThat(joan.logIn(page, "joan", "wrong")).contains(" 403 ", "password is wrong");
@@ -101,6 +124,7 @@ final class LoginIT {
 
   @Test
   void whoMayNoMoreIsRefusedAtOnce() throws Exception {
+    reusable = false;
     marias();
     assertThat(maria.once(maria.url("photos", "/"))).contains("Path: /");
     String joans = "{'logins': ['joan']}";
@@ -251,6 +275,7 @@ final class LoginIT {
 
   @Test
   void whoWasWrongTooOftenIsToldHowLongToWait() throws Exception {
+    reusable = false;
     bed.context.people().delay(Duration.ofMillis(11_200));
     String page = maria.open(maria.url("", "/.cloudy/login"));
     assertThat(maria.logIn(page, "maria", "a good one"))
@@ -292,6 +317,7 @@ final class LoginIT {
 
   @Test
   void passesGoOnWhenTheAgentIsStartedAgain() throws Exception {
+    reusable = false;
     marias();
     web.close();
     assertThat(maria.once(maria.url("wiki", "/"))).contains(" 503 ").doesNotContain("Path:");

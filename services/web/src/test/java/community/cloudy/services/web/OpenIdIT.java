@@ -15,6 +15,7 @@ import community.cloudy.services.spi.TestCatalogue;
 import community.cloudy.services.web.login.Opaque;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -27,14 +28,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Apps that ask who people are: Apache's mod_auth_openidc, and what nobody may ask. */
 @Timeout(180)
+@TestInstance(Lifecycle.PER_CLASS)
 final class OpenIdIT {
   static final Path MODULE = Path.of("/usr/lib/apache2/modules/mod_auth_openidc.so");
   private static final String OPENID = "/.cloudy/openid/";
@@ -72,15 +76,33 @@ final class OpenIdIT {
       </Location>
       """;
 
-  @TempDir private Path folder;
+  @TempDir private static Path temp;
+  private Path folder;
   private Bed bed;
   private WebInstance web;
   private Visit maria;
   private String secret;
   private int apache;
 
+  /** Whether the next test can have the same door: one that changes it says no. */
+  private boolean reusable;
+
   @BeforeEach
-  void registersAnApp() throws Exception {
+  void beginsWithoutCookies() throws Exception {
+    if (!reusable) {
+      closes();
+      folder = Files.createTempDirectory(temp, "door");
+      registersAnApp();
+      reusable = true;
+    }
+    try (DirectoryStream<Path> jars = Files.newDirectoryStream(folder, "*.cookies")) {
+      for (Path jar : jars) {
+        Files.delete(jar);
+      }
+    }
+  }
+
+  private void registersAnApp() throws Exception {
     assumeTrue(Bed.isInstalled(), "needs caddy");
     bed = new Bed("attic", folder, new TestCatalogue());
     bed.context.people().add("maria", "a good one", Set.of("operator"));
@@ -98,7 +120,7 @@ final class OpenIdIT {
     secret = register("notes", maria.url("notes", "/callback"), false);
   }
 
-  @AfterEach
+  @AfterAll
   void closes() {
     if (bed != null) {
       bed.close();
@@ -121,7 +143,9 @@ final class OpenIdIT {
 
   private Process apache(Tunnel tunnel) throws Exception {
     // Apache reads the certificate as another user.
-    Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
+    for (Path each : List.of(temp, folder)) {
+      Files.setPosixFilePermissions(each, PosixFilePermissions.fromString("rwxr-xr-x"));
+    }
     String text =
         APACHE.formatted(
             folder,
@@ -385,6 +409,7 @@ final class OpenIdIT {
 
   @Test
   void tokensEndWhenTheirOwnerIsTakenOffTheSitesList() throws Exception {
+    reusable = false;
     String settings = Visit.settings(folder);
     web.reload(bed.settings(settings + ", 'allow': {'notes': {'logins': ['maria', 'joan']}}"));
     marias();

@@ -222,7 +222,9 @@ final class WebIT {
           .isEqualTo(url + "a?b");
       assertThat(bed.curl("http://attic.cloudy.internal/"))
           .contains("root.crt", url.replace("shop", "tom-shop"));
-      assertThat(door.status().services().get(0).offer().attributes()).doesNotContainKey("key");
+      assertThat(door.status().services().get(0).offer().attributes())
+          .doesNotContainKey("key")
+          .containsKey("root");
     }
   }
 

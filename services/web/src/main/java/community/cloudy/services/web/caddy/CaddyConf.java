@@ -150,7 +150,27 @@ public final class CaddyConf {
       servers.set("outside", outside);
       door.outside().automate(apps.withObjectProperty("tls"));
     }
+    door.home()
+        .ifPresent(
+            home ->
+                home.ports()
+                    .forEach(
+                        (id, port) ->
+                            servers.set("home-" + port, server(port, home(home, id, port)))));
     return json;
+  }
+
+  private List<ObjectNode> home(Home home, String id, int port) {
+    Guard guard = door.guard().orElseThrow();
+    List<ObjectNode> routes = new ArrayList<>(home.entrance(guard, id, port));
+    Site site = home.byId().get(id);
+    if (site == null) {
+      routes.add(Json.route(List.of(), noAnswer("503")));
+    } else {
+      routes.addAll(
+          site(site, path("/*"), Optional.of(guard.atHome(id)), Home.isolated(proxy(site), port)));
+    }
+    return routes;
   }
 
   private List<ObjectNode> outside() {
@@ -223,6 +243,8 @@ public final class CaddyConf {
   private List<ObjectNode> plain() {
     List<ObjectNode> routes = new ArrayList<>();
     routes.add(mark());
+    door.home()
+        .ifPresent(home -> routes.addAll(home.login(door.guard().orElseThrow(), door.httpPort())));
     List<Base> open = door.bases().stream().filter(base -> !base.isSecure()).toList();
     List<Base> secure = door.bases().stream().filter(Base::isSecure).toList();
     if (!open.isEmpty()) {
@@ -317,31 +339,31 @@ public final class CaddyConf {
     if (!isGuarded(site)) {
       return site(site, hosts);
     }
-    ObjectNode answer =
-        Json.handler("static_response").put("status_code", 403).put("body", NO_HTTPS);
-    answer.putObject("headers").putArray("Content-Type").add(TEXT);
-    return List.of(Json.route(List.of(host(hosts)), answer));
+    return List.of(Json.route(List.of(host(hosts)), Json.text(403, NO_HTTPS)));
   }
 
   private List<ObjectNode> site(Site site, Set<String> hosts) {
+    return site(site, host(hosts), door.guard(), proxy(site));
+  }
+
+  private List<ObjectNode> site(
+      Site site, ObjectNode match, Optional<Guard> login, ObjectNode proxy) {
     List<ObjectNode> routes = new ArrayList<>();
     Optional<ObjectNode> maintenance = door.maintenance().handler(site, page);
     if (!isGuarded(site)) {
-      maintenance.ifPresent(it -> routes.add(Json.passing(host(hosts), it)));
+      maintenance.ifPresent(it -> routes.add(Json.passing(match, it)));
     }
     String path = site.at().path();
     if (path.length() > 1) {
-      ObjectNode top = Json.texts(host(hosts), "path", List.of("/"));
+      ObjectNode top = Json.texts(match.deepCopy(), "path", List.of("/"));
       routes.add(Json.route(List.of(top), Json.to(Json.plain(path))));
     }
     List<ObjectNode> handlers = new ArrayList<>(List.of(without(MANY_CLAIMS), withoutClaims()));
-    door.guard()
-        .filter(any -> isGuarded(site))
-        .ifPresent(guard -> handlers.add(guard.handler(site)));
+    login.filter(any -> isGuarded(site)).ifPresent(guard -> handlers.add(guard.handler(site)));
     // After the login, so that strangers learn nothing about a private site.
     maintenance.filter(any -> isGuarded(site)).ifPresent(handlers::add);
-    handlers.add(proxy(site));
-    routes.add(Json.route(List.of(host(hosts)), handlers.toArray(ObjectNode[]::new)));
+    handlers.add(proxy);
+    routes.add(Json.route(List.of(match), handlers.toArray(ObjectNode[]::new)));
     return routes;
   }
 

@@ -23,6 +23,7 @@ import java.util.Optional;
  * @param carried sites of other nodes that this one answers for
  * @param maintenance which sites are closed for an update or a restore
  * @param down the labels of sites that were served before, and have no container now
+ * @param home what opens at the node's address on the home network; needs a guard
  */
 public record Door(
     List<Base> bases,
@@ -40,7 +41,8 @@ public record Door(
     boolean isRecent,
     List<Carried> carried,
     MaintenancePage maintenance,
-    List<String> down) {
+    List<String> down,
+    Optional<Home> home) {
   /** Makes one that answers for no other node. */
   public Door(
       List<Base> bases,
@@ -72,7 +74,8 @@ public record Door(
         isRecent,
         List.of(),
         MaintenancePage.NONE,
-        List.of());
+        List.of(),
+        Optional.empty());
   }
 
   /** Copies the lists. */
@@ -103,6 +106,11 @@ public record Door(
   /** Returns where people open a site, at the first name that is secure if one is. */
   public String url(Site site) {
     return first().url(site.labels().get(0), httpPort, httpsPort);
+  }
+
+  /** Returns where people log in on the home network, if apps open there. */
+  public Optional<String> homeUrl() {
+    return home.map(it -> it.network().origin(httpPort) + "/");
   }
 
   /** Returns the node's name in the community's zone, which comes after a domain of its own. */

@@ -20,10 +20,15 @@ import java.util.TreeMap;
  *
  * @param dial host and port that answer
  * @param notes the folder of the notes
- * @param sites that ask; by HTTPS alone, for passwords and cookies go that way
+ * @param sites that ask; by name only with HTTPS, for passwords and cookies go that way
  * @param standbyHosts where people log in to other nodes' apps, each with the port of its page
+ * @param home the value of {@link #HOME}
  */
-public record Guard(String dial, Path notes, Set<Site> sites, Map<String, Integer> standbyHosts) {
+public record Guard(
+    String dial, Path notes, Set<Site> sites, Map<String, Integer> standbyHosts, String home) {
+  /** The header that names a site on the home network by its id; empty under HTTPS. */
+  public static final String HOME = "X-Cloudy-Home";
+
   /** What is asked by {@code GET}, with {@code X-Forwarded-Method} and {@code -Uri}. */
   public static final String ASK = "/ask";
 
@@ -87,7 +92,12 @@ public record Guard(String dial, Path notes, Set<Site> sites, Map<String, Intege
 
   /** Makes one for a node without apps of others. */
   public Guard(String dial, Path notes, Set<Site> sites) {
-    this(dial, notes, sites, Map.of());
+    this(dial, notes, sites, Map.of(), "");
+  }
+
+  /** Returns it for a port on the home network. */
+  Guard atHome(String id) {
+    return new Guard(dial, notes, sites, standbyHosts, id);
   }
 
   /** Returns the routes that leave those names to the login and the page, so no site gets them. */
@@ -119,12 +129,16 @@ public record Guard(String dial, Path notes, Set<Site> sites, Map<String, Intege
         .put("max_idle_conns_per_host", 100);
     ObjectNode set = proxy.putObject("headers").putObject("request").putObject("set");
     set.putArray(PROOF).add("{env." + SECRET + "}");
+    set.putArray(HOME).add(Json.plain(home));
     return proxy;
   }
 
   /** Returns what finds out who calls a site: by a note, or else by asking. */
   ObjectNode handler(Site site) {
-    if (!isTold(site)) {
+    if (!home.isEmpty()) {
+      // A note does not say which device its cookie is for.
+      return question();
+    } else if (!isTold(site)) {
       return Json.all(Note.period(), Json.passing(Json.not(Note.left(notes)), question()));
     }
     ObjectNode known = Json.object();

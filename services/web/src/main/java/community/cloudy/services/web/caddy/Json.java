@@ -71,6 +71,12 @@ final class Json {
     return subroute;
   }
 
+  static ObjectNode text(int status, String text) {
+    ObjectNode answer = handler("static_response").put("status_code", status).put("body", text);
+    answer.putObject("headers").putArray("Content-Type").add("text/plain; charset=utf-8");
+    return answer;
+  }
+
   static ObjectNode to(String url) {
     ObjectNode answer = handler("static_response").put("status_code", 307);
     answer.putObject("headers").putArray("Location").add(url);

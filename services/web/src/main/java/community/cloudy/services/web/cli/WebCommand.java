@@ -165,7 +165,12 @@ public final class WebCommand implements Runnable {
   private void write(Path file, NodeChain chain) {
     try {
       Files.writeString(file, chain.pem());
-      cloudy.out().println(chain.name() + " is vouched for in " + file + ".");
+      cloudy.print(
+          Json.object()
+              .put("name", chain.name())
+              .put("ends", chain.ends().toString())
+              .put("file", file.toString()),
+          chain.name() + " is vouched for in " + file + ".");
     } catch (IOException e) {
       throw new CliException(Terminal.FAILED, "Could not write " + file + ": " + e + ".");
     }
@@ -216,8 +221,7 @@ public final class WebCommand implements Runnable {
       description = "Prints this node's certificate signing request, for offline signing.")
   void request() {
     JsonNode answer = cloudy.client().get(PATH + "/certificate");
-    cloudy.out().print(Printable.lines(answer.path("request").asText()));
-    cloudy.out().flush();
+    cloudy.printText(Printable.lines(answer.path("request").asText()));
   }
 
   @Command(name = "accept", description = "Installs a signed certificate from a file.")

@@ -3,6 +3,7 @@ package community.cloudy.services.web.cli;
 import community.cloudy.services.spi.cli.CliException;
 import community.cloudy.services.spi.cli.PasswordSource;
 import community.cloudy.services.spi.cli.Terminal;
+import community.cloudy.services.spi.json.Json;
 import community.cloudy.services.web.certificates.CommunityRoot;
 import community.cloudy.services.web.certificates.NodeChain;
 import community.cloudy.settings.Hosts;
@@ -133,9 +134,12 @@ final class WebRootCommand implements Runnable {
   }
 
   private void print(CommunityRoot root) {
-    String day = root.root().getNotAfter().toInstant().toString().substring(0, 10);
-    cloudy.out().printf("Good for %s and all names below, until %s.%n", root.zone(), day);
-    cloudy.out().println("SHA-256 " + NodeChain.fingerprint(root.root()));
+    String ends = root.root().getNotAfter().toInstant().toString();
+    String fingerprint = NodeChain.fingerprint(root.root());
+    cloudy.print(
+        Json.object().put("zone", root.zone()).put("fingerprint", fingerprint).put("ends", ends),
+        "Good for %s and all names below, until %s.".formatted(root.zone(), ends.substring(0, 10)));
+    cloudy.say("SHA-256 " + fingerprint);
   }
 
   /** Reads a root, with a passphrase that is asked for if it is not given. */

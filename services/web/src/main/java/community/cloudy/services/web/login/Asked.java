@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What a browser or an app asks, as the front door passes it on.
@@ -49,12 +50,16 @@ public record Asked(Exchange exchange, Map<String, String> fields) {
 
   /** Returns a cookie. */
   public Optional<String> cookie(String name) {
+    return cookies(name).findFirst();
+  }
+
+  /** Returns all cookies of a name: a browser has one for each path. */
+  Stream<String> cookies(String name) {
     return exchange.fields("Cookie").stream()
         .flatMap(line -> List.of(line.split(";", -1)).stream())
         .map(String::strip)
         .filter(cookie -> cookie.startsWith(name + "="))
-        .map(cookie -> cookie.substring(name.length() + 1))
-        .findFirst();
+        .map(cookie -> cookie.substring(name.length() + 1));
   }
 
   /** Tells whether a form was sent. */

@@ -35,6 +35,7 @@ public final class Doorkeeper implements AutoCloseable {
 
   private final CountDownLatch serving = new CountDownLatch(1);
   private final Gate gate;
+  private final HomeGate homeGate;
   private final BiFunction<People, BiFunction<Asked, Places, Answer>, Gate> gates;
   private volatile Function<Asked, Optional<Answer>> others = asked -> Optional.empty();
   private final String secret;
@@ -43,6 +44,7 @@ public final class Doorkeeper implements AutoCloseable {
   private final Notes notes;
   private final ModuleContext.Cancellable leaving;
   private volatile Places places = new Places(Map.of(), Set.of(), Set.of(), 443);
+  private volatile HomePlaces home = HomePlaces.NONE;
 
   /**
    * Makes one.
@@ -59,6 +61,7 @@ public final class Doorkeeper implements AutoCloseable {
     gates =
         (people, provider) -> new Gate(people, context.random(), context.clock(), seal, provider);
     gate = gates.apply(context.people(), openid);
+    homeGate = new HomeGate(context.people(), context.random(), seal);
     notes = new Notes(Opaque.hash("notes " + key).substring(0, 22), caddy, context.clock());
     leaving = context.people().onLeave(notes::clear);
   }
@@ -117,10 +120,16 @@ public final class Doorkeeper implements AutoCloseable {
   }
 
   /** Tells what the door serves from now on. */
-  public void serve(Places now) {
+  public void serve(Places now, HomePlaces atHome) {
+    home = atHome;
     places = now;
     notes.clear();
     serving.countDown();
+  }
+
+  /** Returns the link by which a device opens a site on the home network in that session. */
+  public String homeLink(String id, String session, InetAddress device) {
+    return homeGate.link(home, id, session, device);
   }
 
   /** Has Caddy ask about everybody again: sessions end by themselves, too. */
@@ -145,6 +154,9 @@ public final class Doorkeeper implements AutoCloseable {
       return nobody;
     }
     awaitSites();
+    if (!asked.header(Guard.HOME).isEmpty()) {
+      return homeGate.answer(asked, home);
+    }
     int turn = notes.turn();
     Answer answer = others.apply(asked).orElseGet(() -> gate.answer(asked, places));
     if (asked.path().equals(Guard.ASK) && answer.status() == Answer.PASSES) {

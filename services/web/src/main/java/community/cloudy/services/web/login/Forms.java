@@ -18,11 +18,25 @@ final class Forms {
 
   private final People people;
   private final RandomGenerator random;
+  private final Cookies cookies;
+  private final String start;
   private final Semaphore logins = new Semaphore(LOGINS);
 
-  Forms(People people, RandomGenerator random) {
+  /** Makes forms that lead to the path {@code start}, unless they are told another. */
+  Forms(People people, RandomGenerator random, Cookies cookies, String start) {
     this.people = people;
     this.random = random;
+    this.cookies = cookies;
+    this.start = start;
+  }
+
+  private Optional<String> session(Asked asked) {
+    return cookies.get(asked, People.COOKIE);
+  }
+
+  /** Browsers have no passkeys without HTTPS. */
+  private Optional<String> challenge() {
+    return cookies.equals(Cookies.SECURE) ? people.challenge() : Optional.empty();
   }
 
   Answer answer(Asked asked) {
@@ -37,39 +51,45 @@ final class Forms {
   /** Leads on who is logged in already, unless they want to do so again. */
   private Answer form(Asked asked) {
     String to = target(asked);
-    boolean isKnown = asked.cookie(People.COOKIE).flatMap(people::visitor).isPresent();
+    boolean isKnown = session(asked).flatMap(people::visitor).isPresent();
     return isKnown && asked.field("again").isEmpty() ? Answer.to(to) : form(asked, to, "");
   }
 
-  /** Returns where a login leads: to a page of the door at this name, or to the dashboard. */
-  private static String target(Asked asked) {
+  /** Returns where a login leads: to a page of the door at this name, or to the start. */
+  private String target(Asked asked) {
     String to = Gate.local(asked.field("to"));
-    return to.startsWith(Guard.OWN) ? to : "/";
+    return to.startsWith(Guard.OWN) ? to : start;
   }
 
   private Answer form(Asked asked, String to, String problem, Object... values) {
     String form = token(asked);
-    return Pages.of(asked)
-        .login(
-            asked.host(),
-            new Pages.Form(to, form, "", people.challenge()),
-            asked.field("login"),
-            problem,
-            values)
-        .setting(FORM, form, "");
+    return cookies.set(
+        asked,
+        Pages.of(asked)
+            .login(
+                asked.host(),
+                new Pages.Form(to, form, "", challenge()),
+                asked.field("login"),
+                problem,
+                values),
+        FORM,
+        form);
   }
 
   /** Other sites can make a browser send a form, but neither read nor set this cookie. */
   private String token(Asked asked) {
-    return asked
-        .cookie(FORM)
+    return cookies
+        .get(asked, FORM)
         .filter(known -> Gate.RANDOM.matcher(known).matches())
         .orElseGet(() -> Opaque.next(random));
   }
 
-  private static boolean isOwnForm(Asked asked) {
+  private boolean isOwnForm(Asked asked) {
     return asked.isPost()
-        && asked.cookie(FORM).filter(known -> Opaque.same(known, asked.field("form"))).isPresent()
+        && cookies
+            .get(asked, FORM)
+            .filter(known -> Opaque.same(known, asked.field("form")))
+            .isPresent()
         && !asked.field("form").isEmpty();
   }
 
@@ -93,7 +113,7 @@ final class Forms {
   }
 
   private People.Login tried(Asked asked) {
-    Optional<String> before = asked.cookie(People.COOKIE);
+    Optional<String> before = session(asked);
     String ticket = asked.field("ticket");
     if (!asked.field("passkey").isEmpty()) {
       return people.enterByPasskey(ticket, asked.field("passkey"), asked.from(), before);
@@ -106,7 +126,7 @@ final class Forms {
   private Answer enter(Asked asked, String to) {
     People.Login came = tried(asked);
     if (came instanceof People.Entered in) {
-      return Answer.to(to).setting(People.COOKIE, in.session(), "");
+      return cookies.set(asked, Answer.to(to), People.COOKIE, in.session());
     } else if (came instanceof People.Challenged more) {
       return second(asked, more, "");
     } else if (came instanceof People.Unavailable none) {
@@ -124,17 +144,25 @@ final class Forms {
   private Answer second(Asked asked, People.Challenged more, String problem) {
     return Pages.of(asked)
         .second(
-            new Pages.Form(target(asked), token(asked), more.ticket(), people.challenge()),
+            new Pages.Form(target(asked), token(asked), more.ticket(), challenge()),
             more.hasCodes(),
             problem);
   }
 
   private Answer invited(Asked asked, String problem) {
     String form = token(asked);
-    return Pages.of(asked)
-        .invited(
-            asked.host(), target(asked), form, asked.field("code"), asked.field("login"), problem)
-        .setting(FORM, form, "");
+    return cookies.set(
+        asked,
+        Pages.of(asked)
+            .invited(
+                asked.host(),
+                target(asked),
+                form,
+                asked.field("code"),
+                asked.field("login"),
+                problem),
+        FORM,
+        form);
   }
 
   private Answer welcome(Asked asked) {
@@ -149,8 +177,8 @@ final class Forms {
             asked.field("password"),
             asked.from());
     if (came instanceof People.Entered in) {
-      asked.cookie(People.COOKIE).ifPresent(people::leave);
-      return Answer.to(target(asked)).setting(People.COOKIE, in.session(), "");
+      session(asked).ifPresent(people::leave);
+      return cookies.set(asked, Answer.to(target(asked)), People.COOKIE, in.session());
     } else if (came instanceof People.Challenged more) {
       return second(asked, more, "");
     }
@@ -162,12 +190,13 @@ final class Forms {
   }
 
   private Answer logout(Asked asked) {
-    boolean isKnown = asked.cookie(People.COOKIE).flatMap(people::visitor).isPresent();
+    boolean isKnown = session(asked).flatMap(people::visitor).isPresent();
     if (isKnown && !isOwnForm(asked)) {
       String form = token(asked);
-      return Pages.of(asked).logout(asked.host(), form).setting(FORM, form, "");
+      return cookies.set(asked, Pages.of(asked).logout(asked.host(), form), FORM, form);
     }
-    asked.cookie(People.COOKIE).ifPresent(people::leave);
-    return Pages.of(asked).leads(200, "/.cloudy/login", "out").taking(People.COOKIE);
+    session(asked).ifPresent(people::leave);
+    return cookies.set(
+        asked, Pages.of(asked).leads(200, "/.cloudy/login", "out"), People.COOKIE, "");
   }
 }

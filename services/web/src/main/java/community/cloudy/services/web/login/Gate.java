@@ -10,6 +10,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 
@@ -46,7 +47,7 @@ final class Gate {
     this.seal = seal;
     this.openid = openid;
     codes = new Codes(clock, random);
-    forms = new Forms(people, random);
+    forms = new Forms(people, random, Cookies.SECURE, "/");
   }
 
   Answer answer(Asked asked, Places places) {
@@ -57,12 +58,10 @@ final class Gate {
           .map(site -> judge(asked, site, places))
           // Caddy may go over to other names and rules a moment before they are known here.
           .orElseGet(() -> Pages.of(asked).says(503, "later"));
-    } else if (asked.path().equals("/.cloudy/style.css")) {
-      return Pages.file("login.css", "text/css");
-    } else if (asked.path().equals("/.cloudy/passkey.js")) {
-      return Pages.file("passkey.js", "text/javascript");
-    } else if (asked.path().equals("/.cloudy/show.js")) {
-      return Pages.file("show.js", "text/javascript");
+    }
+    Optional<Answer> asset = Pages.asset(asked.path());
+    if (asset.isPresent()) {
+      return asset.get();
     } else if (place.isPresent()) {
       return atSite(asked, place.get(), places);
     } else if (places.bases().contains(asked.host())) {
@@ -85,23 +84,33 @@ final class Gate {
             .flatMap(pass -> seal.open(pass, site.host()))
             .flatMap(people::visitor);
     if (visitor.isEmpty()) {
-      return DevicePassword.of(asked)
-          .flatMap(sent -> device(asked, site, sent))
-          .orElseGet(() -> invite(asked, site, places));
+      return device(people, asked, site).orElseGet(() -> invite(asked, site, places));
     }
-    Visitor who = visitor.get();
+    Supplier<String> other =
+        () ->
+            places.url(site.login().orElse(site.host()))
+                + "/.cloudy/login?again=yes&to="
+                + encoded(enter(asked, site, way(asked)));
+    return verdict(people, asked, visitor.get(), site, other);
+  }
+
+  /** Lets somebody pass, or offers the link {@code other} to a login with another account. */
+  static Answer verdict(
+      People people, Asked asked, Visitor who, Place site, Supplier<String> other) {
     if (!site.admits(who)) {
-      String other =
-          places.url(site.login().orElse(site.host()))
-              + "/.cloudy/login?again=yes&to="
-              + encoded(enter(asked, site, way(asked)));
-      return Pages.of(asked).leads(403, other, "refused", who.login(), site.title());
+      return Pages.of(asked).leads(403, other.get(), "refused", who.login(), site.title());
     }
+    people.openedApp(who);
     return passing(Answer.PASSES, who, site);
   }
 
   /** No note is left of a device: it is asked about each time, and so is out at once. */
-  private Optional<Answer> device(Asked asked, Place site, DevicePassword sent) {
+  static Optional<Answer> device(People people, Asked asked, Place site) {
+    return DevicePassword.of(asked).flatMap(sent -> device(people, asked, site, sent));
+  }
+
+  private static Optional<Answer> device(
+      People people, Asked asked, Place site, DevicePassword sent) {
     return people
         .device(sent.password())
         .map(
@@ -128,14 +137,24 @@ final class Gate {
               ? Pages.of(asked).says(401, "devices", site.title())
               : Pages.of(asked)
                   .leads(401, places.url(site.host()) + "/", "login.first", site.title());
-      // A browser would open a dialog over the page whose script has asked.
-      return asked.header("Sec-Fetch-Mode").isEmpty()
-          ? first.with("WWW-Authenticate", "Basic realm=\"Cloudy\", charset=\"UTF-8\"")
-          : first;
+      return challenging(asked, first);
     }
     String way = way(asked);
     return Answer.to(places.url(site.login().get()) + enter(asked, site, way))
         .setting(WAY, way, SOON);
+  }
+
+  /**
+   * Asks a program for a device password. A browser would open a dialog over the page whose script
+   * has asked; without HTTPS, only the Referer gives it away.
+   */
+  static Answer challenging(Asked asked, Answer refusal) {
+    boolean isBrowser =
+        !asked.header("Sec-Fetch-Mode").isEmpty()
+            || (!asked.header(Guard.HOME).isEmpty() && !asked.header("Referer").isEmpty());
+    return isBrowser
+        ? refusal
+        : refusal.with("WWW-Authenticate", "Basic realm=\"Cloudy\", charset=\"UTF-8\"");
   }
 
   /** Several pages may be on their way at once: what the browser has goes on. */
@@ -151,7 +170,7 @@ final class Gate {
         .formatted(site.host(), Opaque.hash(way), encoded(local(asked.header("X-Forwarded-Uri"))));
   }
 
-  private static String encoded(String text) {
+  static String encoded(String text) {
     return URLEncoder.encode(text, StandardCharsets.UTF_8);
   }
 

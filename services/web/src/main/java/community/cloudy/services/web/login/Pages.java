@@ -32,6 +32,7 @@ public record Pages(ResourceBundle words) {
       <h1>%2$s</h1>
       %s</main>
       """;
+  private static final String BUTTON = "<a class=\"button\" href=\"%s\">%s</a>";
   private static final String HIDDEN =
 """
 <form method="post" action="/.cloudy/login">
@@ -248,14 +249,44 @@ public record Pages(ResourceBundle words) {
    * @param link where it leads
    */
   Answer leads(int status, String link, String name, Object... values) {
-    String content = "<p>%s</p>\n<p><a class=\"button\" href=\"%s\">%s</a></p>\n";
+    String content = "<p>%s</p>\n<p>" + BUTTON + "</p>\n";
     return page(
         status,
         text(name + ".title"),
         content.formatted(text(name, values), escaped(link), text(name + ".link")));
   }
 
-  static Answer file(String name, String type) {
+  /** Returns the list of somebody's apps, from their titles by link. */
+  Answer apps(Map<String, String> links, Optional<String> login) {
+    StringBuilder content = new StringBuilder("<ul class=\"apps\">\n");
+    links.forEach(
+        (link, title) ->
+            content.append("<li>" + BUTTON.formatted(escaped(link), escaped(title)) + "</li>\n"));
+    content.append("</ul>\n");
+    if (login.isEmpty()) {
+      content.append("<p>" + text("apps.anonymous") + "</p>\n");
+      content.append("<p>" + BUTTON.formatted("/.cloudy/login", text("login.send")) + "</p>\n");
+    } else {
+      content.append(links.isEmpty() ? "<p>" + text("apps.none") + "</p>\n" : "");
+      content.append(
+          "<p>%s <a href=\"/.cloudy/logout\">%s</a></p>\n"
+              .formatted(text("apps.as", login.get()), text("logout.send")));
+    }
+    content.append("<p><a href=\"/?all\">" + text("apps.more") + "</a></p>\n");
+    return page(200, text("apps.title"), content.toString());
+  }
+
+  /** Returns the style sheet or script at a path. */
+  static Optional<Answer> asset(String path) {
+    return switch (path) {
+      case "/.cloudy/style.css" -> Optional.of(file("login.css", "text/css"));
+      case "/.cloudy/passkey.js" -> Optional.of(file("passkey.js", "text/javascript"));
+      case "/.cloudy/show.js" -> Optional.of(file("show.js", "text/javascript"));
+      default -> Optional.empty();
+    };
+  }
+
+  private static Answer file(String name, String type) {
     try (InputStream in = Pages.class.getResourceAsStream(name)) {
       if (in == null) {
         throw new IllegalStateException("this program lacks " + name);

@@ -112,8 +112,13 @@ public record WebSettings(
             value = "A publicly trusted certificate in the community's own domain",
             ca = "Un certificat de confiança pública al domini de la comunitat",
             es = "Un certificado de confianza pública en el dominio de la comunidad")
-        PublicCertificateSettings publicCertificate) {
-  /** Makes them without a public certificate. */
+        PublicCertificateSettings publicCertificate,
+    @Setting(
+            value = "Apps at this node's address, without DNS and HTTPS",
+            ca = "Aplicacions a l’adreça d’aquest node, sense DNS ni HTTPS",
+            es = "Aplicaciones en la dirección de este nodo, sin DNS ni HTTPS")
+        HomeSettings home) {
+  /** Makes them without a public certificate and home network access. */
   public WebSettings(
       DomainName zone,
       Optional<DomainName> domain,
@@ -144,7 +149,8 @@ public record WebSettings(
         program,
         image,
         user,
-        PublicCertificateSettings.OFF);
+        PublicCertificateSettings.OFF,
+        HomeSettings.OFF);
   }
 
   /** Checks how things go together. */
