@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -26,6 +27,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class GossipPort {
   private static final Logger log = LoggerFactory.getLogger(GossipPort.class);
+  private static final long POLL_NANOS = 100_000_000;
+  private static final int MOVE_POLLS = 150;
 
   private final Serf serf;
   private final Path file;
@@ -60,8 +63,19 @@ public final class GossipPort {
 
   /** Returns where others are told that it is. */
   public InetSocketAddress announced() {
-    Member self = serf.localMember();
-    return new InetSocketAddress(Community.addressOf(self), self.endpoint().port());
+    return endpointOf(serf.localMember());
+  }
+
+  /** Returns where a member says that it is. */
+  public static InetSocketAddress endpointOf(Member member) {
+    return new InetSocketAddress(Community.addressOf(member), member.endpoint().port());
+  }
+
+  /** Waits for {@link #announced} to show an endpoint: a move takes some rounds of gossip. */
+  public void awaitAnnounced(InetSocketAddress at) {
+    for (int i = 0; i < MOVE_POLLS && !at.equals(announced()); i++) {
+      LockSupport.parkNanos(POLL_NANOS);
+    }
   }
 
   /** Tells others that it is there. */

@@ -8,6 +8,7 @@ import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.util.Map;
+import java.util.Optional;
 
 /** Says at which address others are told that this node is, and why. */
 public record AddressCheck(Community community, GossipConfig config) {
@@ -48,6 +49,23 @@ public record AddressCheck(Community community, GossipConfig config) {
     } catch (SocketException e) {
       // Java also throws if no interface has an address.
       return false;
+    }
+  }
+
+  /** Returns a link that has an address but no connection, as when its cable is out. */
+  static Optional<String> deadLink() {
+    try {
+      for (NetworkInterface link : NetworkInterface.networkInterfaces().toList()) {
+        if (!link.isUp()
+            && !link.isLoopback()
+            && !HostAddress.isForContainers(link.getName())
+            && link.inetAddresses().findAny().isPresent()) {
+          return Optional.of(link.getName());
+        }
+      }
+      return Optional.empty();
+    } catch (SocketException e) {
+      return Optional.empty();
     }
   }
 

@@ -131,6 +131,16 @@ public final class HostPeers implements Peers {
     tls().connect(at, peer -> peer.key().equals(own), Duration.ofSeconds(5)).close();
   }
 
+  /** Tells whether the node with that key answers at {@code at}; blocks for some seconds. */
+  public boolean answersAt(InetSocketAddress at, NodeKey key) {
+    try {
+      tls().connect(at, peer -> peer.key().equals(key), Duration.ofSeconds(4)).close();
+      return true;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
   @Override
   public Optional<PeerConnection> connect(String node, Duration timeout) throws IOException {
     Optional<InetSocketAddress> own = ownPort;
@@ -230,6 +240,14 @@ public final class HostPeers implements Peers {
     }
     AddressFilter filter = filter();
     return all.stream().distinct().filter(it -> filter.allows(it.address())).toList();
+  }
+
+  @Override
+  public List<InetSocketAddress> otherPlaces(String node) {
+    return community.services().node(node).stream()
+        .flatMap(it -> otherAddresses(it).stream())
+        .map(NodeAddress::peer)
+        .toList();
   }
 
   /** Returns those of {@link #otherAddresses} that are in this node's subnet. */

@@ -53,7 +53,7 @@ final class GossipRedirects {
   }
 
   /** Tells whether a member is reached in this subnet instead of where it is announced. */
-  boolean has(String node) {
+  private boolean has(String node) {
     return redirects.containsKey(node);
   }
 

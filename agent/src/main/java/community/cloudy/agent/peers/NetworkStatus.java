@@ -39,7 +39,7 @@ public record NetworkStatus(
   /** A port on which this node listens. */
   public record CheckedPort(
       @Doc("Such as 7946/udp, or 7800-7807/tcp.") String port,
-      @Doc("A module, gossip, peers or tunnels.") String usedBy,
+      @Doc("A module, gossip, peers, invitations or tunnels.") String usedBy,
       PortState state) {}
 
   /** What is wrong, and what to do. */
@@ -49,6 +49,7 @@ public record NetworkStatus(
       Community community,
       Optional<ReachResult> result,
       Optional<TunnelClient.Route> tunnel,
+      boolean isTunnelClosed,
       boolean askRouter,
       List<Issue> issues) {
     List<CheckedPort> ports = new ArrayList<>();
@@ -60,13 +61,18 @@ public record NetworkStatus(
                     (port, owner) -> {
                       PortState state =
                           tunnel
-                              .map(it -> it.carries(port) ? PortState.TUNNEL : PortState.CLOSED)
+                              .map(
+                                  it ->
+                                      it.carries(port) && !isTunnelClosed
+                                          ? PortState.TUNNEL
+                                          : PortState.CLOSED)
                               .orElse(
                                   found.open().contains(port) ? PortState.OPEN : PortState.CLOSED);
                       ports.add(new CheckedPort(found.label(port), owner, state));
                     }));
+    Way byTunnel = isTunnelClosed ? Way.UNREACHABLE : Way.TUNNEL;
     return new NetworkStatus(
-        tunnel.isPresent() ? Way.TUNNEL : result.map(NetworkStatus::wayOf).orElse(Way.UNKNOWN),
+        tunnel.isPresent() ? byTunnel : result.map(NetworkStatus::wayOf).orElse(Way.UNKNOWN),
         community.listenAddress().getHostAddress(),
         community.localMember().endpoint().toString(),
         result.map(it -> it.at().getAddress().getHostAddress()),

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -46,9 +47,11 @@ public record NodePorts(Map<String, List<PortUse>> byModule) {
   }
 
   /** Returns what neighbours check beside gossip, each with who listens there. */
-  Map<NetworkPort, String> checked(int peerPort, Stream<NetworkPort> tunnels) {
+  Map<NetworkPort, String> checked(
+      int peerPort, OptionalInt invitations, Stream<NetworkPort> tunnels) {
     Map<NetworkPort, String> ports =
         new LinkedHashMap<>(Map.of(NetworkPort.tcp(peerPort), ReachResult.PEER));
+    invitations.ifPresent(it -> ports.put(NetworkPort.tcp(it), ReachResult.INVITATIONS));
     byModule.forEach(
         (id, uses) ->
             uses.stream()

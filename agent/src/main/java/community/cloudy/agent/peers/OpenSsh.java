@@ -33,6 +33,7 @@ import java.util.stream.Stream;
 final class OpenSsh implements AutoCloseable {
   private static final String SSH = "/usr/bin/ssh";
   private static final String SSHD = "/usr/sbin/sshd";
+  private static final String PERL = "/usr/bin/perl";
   private static final Pattern KEY = Pattern.compile("ssh-ed25519 [A-Za-z0-9+/]{68}");
 
   /** The guest may listen on its own ports, and do nothing else. */
@@ -76,6 +77,24 @@ final class OpenSsh implements AutoCloseable {
       ConnectionAttempts 5
       ServerAliveInterval 30
       LogLevel ERROR
+      """;
+
+  /**
+   * Gives sshd its listening socket as systemd would, with Nagle's algorithm off. It turns that off
+   * only for sessions, so each small write of a page would wait a round trip for the one before.
+   * Java cannot pass a socket on, and every Debian has Perl. An sshd that takes no socket closes it
+   * and makes its own.
+   */
+  private static final String LISTEN =
+      """
+      use IO::Socket::IP; use POSIX; use Socket qw(IPPROTO_TCP TCP_NODELAY);
+      $^F = 255;
+      my ($host, $port, @command) = @ARGV;
+      my $socket = IO::Socket::IP->new(
+        LocalHost => $host, LocalPort => $port, Listen => 128, ReuseAddr => 1) or die "$@\\n";
+      setsockopt($socket, IPPROTO_TCP, TCP_NODELAY, 1) and dup2(fileno($socket), 3) or die "$!\\n";
+      @ENV{"LISTEN_FDS", "LISTEN_PID"} = (1, $$);
+      exec(@command) or die "$!\\n";
       """;
 
   private final Path folder;
@@ -142,10 +161,13 @@ final class OpenSsh implements AutoCloseable {
             .collect(Collectors.joining(" "));
     String config =
         SERVER.formatted(folder, text(at), folder.toString().replace("%", "%%"), permitted, user());
-    runOnly(
-        config,
-        checkedKey(guestKey),
-        List.of(List.of(SSHD, "-D", "-e", "-f", folder.resolve("config").toString())));
+    List<String> command = new ArrayList<>();
+    if (Files.isExecutable(Path.of(PERL))) {
+      String host = at.getAddress().getHostAddress();
+      command.addAll(List.of(PERL, "-e", LISTEN, host, Integer.toString(at.getPort())));
+    }
+    command.addAll(List.of(SSHD, "-D", "-e", "-f", folder.resolve("config").toString()));
+    runOnly(config, checkedKey(guestKey), List.of(command));
   }
 
   /**

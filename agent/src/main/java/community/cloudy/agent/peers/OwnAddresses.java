@@ -77,6 +77,6 @@ public final class OwnAddresses {
     boolean isRouter =
         !community.address().equals(community.listenAddress())
             && at.host().equals(community.address().getHostAddress());
-    return isRouter ? router.outerPort(NetworkPort.tcp(port)) : port;
+    return isRouter ? router.outerPort(community.listenAddress(), NetworkPort.tcp(port)) : port;
   }
 }

@@ -9,6 +9,7 @@ import community.cloudy.agent.modules.ModuleHost;
 import community.cloudy.agent.peers.TunnelClient.Route;
 import community.cloudy.base.Message;
 import community.cloudy.gossip.discovery.PortExposure;
+import community.cloudy.gossip.serf.Member;
 import community.cloudy.gossip.serf.MemberStatus;
 import community.cloudy.gossip.serf.Networks;
 import community.cloudy.services.spi.Issue;
@@ -54,6 +55,7 @@ final class PeerNetwork implements AutoCloseable {
   private volatile OptionalInt port = OptionalInt.empty();
   private volatile List<Integer> carried = List.of();
   private volatile Optional<Route> tunnel = Optional.empty();
+  private volatile Optional<InetSocketAddress> chosen = Optional.empty();
   private List<Object> published = List.of();
   private boolean isWarm;
 
@@ -82,15 +84,14 @@ final class PeerNetwork implements AutoCloseable {
     ReachProtocol reach = new ReachProtocol(community, gossip, modules.peers());
     reachability =
         new Reachability(
-            new ReachCheck(
-                community,
-                gossip,
-                reach,
-                announcedCalls,
-                calls,
-                redirects,
-                this::outer,
-                node.clock()),
+            gossip,
+            hosts ->
+                new ReachCheck(
+                    Neighbourhood.of(community, gossip, modules.peers(), hosts),
+                    (to, probe) -> reach.ask(announcedCalls, to, probe),
+                    (to, probe) -> reach.ask(calls, to, probe),
+                    this::outer,
+                    node.clock()),
             router,
             fixed);
     clones = new CloneCheck(community, gossip, calls);
@@ -163,7 +164,7 @@ final class PeerNetwork implements AutoCloseable {
   /** While no neighbour answers, the last finding stays. */
   private void noteUnreachable() {
     tunnel
-        .map(any -> false)
+        .map(any -> closedEnd().isPresent())
         .or(
             () ->
                 result()
@@ -199,13 +200,51 @@ final class PeerNetwork implements AutoCloseable {
         node.modules().agreements().list(Agreement.TUNNEL, Agreement.Direction.OUTGOING).stream()
             .filter(it -> needsTunnel && it.granted())
             .toList();
-    tunnel = tunnels.keep(wanted);
+    tunnel =
+        tunnels
+            .keep(wanted, it -> closedEnd(it).isPresent())
+            .map(it -> it.withUdp(it.hasUdp() && reaches(it, ReachResult.GOSSIP)));
     gossip.yieldName(tunnel.isEmpty() && tunnels.heldAt().isPresent());
-    tunnel
-        .map(Route::gossip)
-        .or(() -> found.filter(it -> it.reaches(ReachResult.GOSSIP)).map(ReachResult::at))
-        .or(() -> Optional.of(gossip.local()).filter(any -> wasTunnel && wanted.isEmpty()))
-        .ifPresent(gossip::announce);
+    boolean isGone = wasTunnel ? wanted.isEmpty() : hasLostOuterPort(found);
+    chosen =
+        tunnel
+            .map(Route::gossip)
+            .or(() -> found.filter(it -> it.reaches(ReachResult.GOSSIP)).map(ReachResult::at))
+            .or(() -> Optional.of(gossip.local()).filter(any -> isGone));
+    chosen.ifPresent(gossip::announce);
+  }
+
+  /** The router's port may lead to another box by now, as after a change of leases. */
+  private boolean hasLostOuterPort(Optional<ReachResult> found) {
+    InetSocketAddress announced = gossip.announced();
+    return announced.getPort() != outer(NetworkPort.udp(gossip.local().getPort())).number()
+        || found.filter(it -> it.at().equals(announced)).flatMap(ReachResult::takenBy).isPresent();
+  }
+
+  /** Returns another member that announces the same outer endpoint as this node. */
+  private Optional<String> rival() {
+    Member self = node.community().localMember();
+    return gossip.announced().equals(gossip.local())
+        ? Optional.empty()
+        : node.community().members().stream()
+            .filter(
+                it -> it.status() == MemberStatus.ALIVE && it.endpoint().equals(self.endpoint()))
+            .map(Member::name)
+            .filter(it -> !it.equals(self.name()))
+            .findFirst();
+  }
+
+  private boolean reaches(Route route, String owner) {
+    return reachability.outerEnd(route).map(it -> it.reaches(owner)).orElse(true);
+  }
+
+  private Optional<ReachResult> closedEnd(Route route) {
+    return reachability.outerEnd(route).filter(it -> !it.reaches(ReachResult.PEER));
+  }
+
+  /** Returns the evidence that outsiders do not reach the tunnel in use. */
+  Optional<ReachResult> closedEnd() {
+    return tunnel.flatMap(this::closedEnd);
   }
 
   private boolean announcesTunnel() {
@@ -214,7 +253,7 @@ final class PeerNetwork implements AutoCloseable {
   }
 
   private NetworkPort outer(NetworkPort own) {
-    return new NetworkPort(router.outerPort(own), own.protocol());
+    return new NetworkPort(router.outerPort(gossip.local().getAddress(), own), own.protocol());
   }
 
   private void publish(NodePorts ports, int peerPort) {
@@ -254,11 +293,14 @@ final class PeerNetwork implements AutoCloseable {
   void checkReach(boolean now) {
     if (port.isPresent() && !gossip.local().getAddress().isLoopbackAddress()) {
       Map<NetworkPort, String> ports =
-          NodePorts.of(node.modules()).checked(port.getAsInt(), host.ports());
+          NodePorts.of(node.modules())
+              .checked(port.getAsInt(), node.invitations().port(), host.ports());
       if (now) {
-        reachability.check(ports);
+        reachability.check(ports, tunnels.routes());
+        step();
+        chosen.ifPresent(gossip::awaitAnnounced);
       } else {
-        reachability.checkIfDue(ports);
+        reachability.checkIfDue(ports, tunnels.routes(), rival());
       }
       step();
     }
@@ -305,16 +347,13 @@ final class PeerNetwork implements AutoCloseable {
                   now)
               .withFix(Message.of("peer-port-fix")));
     }
-    result()
-        .filter(any -> tunnel.isEmpty() && tunnels.heldAt().isEmpty())
-        .flatMap(ReachResult::issue)
-        .ifPresent(
-            closed -> {
-              issues.add(closed);
-              router
-                  .problem()
-                  .ifPresent(why -> issues.add(Issue.warning("router", why, closed.observed())));
-            });
+    if (tunnels.heldAt().isEmpty() || tunnel.isPresent()) {
+      ReachIssues reach = new ReachIssues(result(), now);
+      issues.addAll(
+          tunnel
+              .map(it -> reach.behind(it, closedEnd()))
+              .orElseGet(() -> reach.at(gossip.announced(), rival(), router.problem())));
+    }
     return issues;
   }
 

@@ -2,13 +2,15 @@ package community.cloudy.agent.peers;
 
 import community.cloudy.agent.community.Community;
 import community.cloudy.agent.config.AgentConfig;
+import community.cloudy.agent.events.EventData;
 import community.cloudy.agent.events.EventLog;
 import community.cloudy.agent.events.EventType;
+import community.cloudy.agent.invite.Invitations;
 import community.cloudy.agent.modules.ModuleHost;
 import community.cloudy.base.Message;
 import community.cloudy.gossip.serf.DaemonThreads;
 import community.cloudy.services.spi.Issue;
-import community.cloudy.services.spi.json.Json;
+import community.cloudy.services.spi.json.RecordJson;
 import community.cloudy.services.spi.peer.Agreement;
 import community.cloudy.services.spi.peer.PeerRoute;
 import java.nio.file.Path;
@@ -58,6 +60,7 @@ public final class PeerService implements AutoCloseable {
       AgentConfig config,
       Community community,
       ModuleHost modules,
+      Invitations invitations,
       EventLog events,
       InstantSource clock) {
     Path folder() {
@@ -143,7 +146,9 @@ public final class PeerService implements AutoCloseable {
       idleTicks = 0;
       node.events()
           .publishNewest(
-              EventType.RESOURCE, PeerServer.NODE, Json.object().put("name", PeerServer.NODE));
+              EventType.RESOURCE,
+              PeerServer.NODE,
+              RecordJson.of(new EventData.Name(PeerServer.NODE)));
     }
     shown = now;
   }
@@ -190,6 +195,7 @@ public final class PeerService implements AutoCloseable {
         node.community(),
         network.flatMap(PeerNetwork::result),
         network.flatMap(PeerNetwork::tunnel),
+        network.flatMap(PeerNetwork::closedEnd).isPresent(),
         router.isAllowed(),
         issues().stream().filter(it -> !it.code().equals("agreement-asked")).toList());
   }

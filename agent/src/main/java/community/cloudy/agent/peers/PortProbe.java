@@ -49,7 +49,7 @@ final class PortProbe {
                   open.add(port);
                 }
                 waiting.remove(port);
-                key.cancel();
+                close(key.channel());
               },
               250);
         }
@@ -81,6 +81,15 @@ final class PortProbe {
     } catch (IOException e) {
       log.debug("Could not probe to={} reason={}", to, e.getMessage());
       return false;
+    }
+  }
+
+  /** At once, because the port of invitations serves one caller at a time. */
+  private static void close(SelectableChannel channel) {
+    try {
+      channel.close();
+    } catch (IOException e) {
+      log.trace("Could not close a probe", e);
     }
   }
 

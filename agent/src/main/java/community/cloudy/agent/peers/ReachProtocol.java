@@ -5,9 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.agent.community.Community;
 import community.cloudy.agent.community.GossipPort;
-import community.cloudy.agent.community.NodeAddress;
 import community.cloudy.agent.modules.HostPeers;
-import community.cloudy.gossip.discovery.NodeRecord;
 import community.cloudy.gossip.discovery.witness.Addresses;
 import community.cloudy.gossip.serf.wire.Bytes;
 import community.cloudy.services.spi.json.Json;
@@ -21,9 +19,7 @@ import java.net.NetworkInterface;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -63,23 +59,23 @@ final class ReachProtocol {
         TOKEN, text -> Optional.ofNullable(expected.get(text)).ifPresent(it -> it.complete(true)));
   }
 
-  /** Has a neighbour probe the announced address, or else the one that it sees. */
-  Report ask(
-      NodeCalls calls,
-      String node,
-      boolean announced,
-      NetworkPort gossip,
-      int peerPort,
-      Set<NetworkPort> ports)
-      throws IOException {
+  /**
+   * What a neighbour is to try.
+   *
+   * @param address empty for the one that it sees
+   * @param peerPort counts as open only if this node's key answers there
+   */
+  record Probe(
+      Optional<InetAddress> address, NetworkPort gossip, int peerPort, Set<NetworkPort> ports) {}
+
+  Report ask(NodeCalls calls, String node, Probe probe) throws IOException {
+    NetworkPort gossip = probe.gossip();
     String token = UUID.randomUUID().toString();
     ObjectNode request = Json.object().put("token", token).put("gossip", gossip.number());
-    request.put("peer", peerPort);
-    if (announced) {
-      request.put("address", community.address().getHostAddress());
-    }
+    request.put("peer", probe.peerPort());
+    probe.address().ifPresent(it -> request.put("address", it.getHostAddress()));
     ArrayNode list = request.putArray("ports");
-    ports.stream().filter(it -> !it.equals(gossip)).forEach(it -> list.add(it.toString()));
+    probe.ports().stream().filter(it -> !it.equals(gossip)).forEach(it -> list.add(it.toString()));
     CompletableFuture<Boolean> arrived = new CompletableFuture<>();
     expected.put(TOKEN + token, arrived);
     try {
@@ -135,7 +131,6 @@ final class ReachProtocol {
     } else {
       ObjectNode report = Json.object().put("seen", seen.getHostAddress());
       Set<NetworkPort> open = new HashSet<>();
-      boolean isHousemate;
       try {
         // Two homes can have the same private address: this node must not answer for the other.
         boolean isOwn = !target.equals(seen) && NetworkInterface.getByInetAddress(target) != null;
@@ -146,38 +141,12 @@ final class ReachProtocol {
         open.removeIf(
             it ->
                 it.number() == peerPort
-                    && hasOtherListener(caller, new InetSocketAddress(target, peerPort)));
-        isHousemate = open.isEmpty() && !target.equals(seen) && isNearby(caller);
+                    && !peers.answersAt(new InetSocketAddress(target, peerPort), caller.key()));
       } finally {
         probing.remove(caller.name());
       }
-      if (isHousemate) {
-        exchange.answer(409, "this node is behind the same router");
-      } else {
-        open.stream().map(NetworkPort::toString).forEach(report.putArray("open")::add);
-        NodeCalls.answer(exchange, report);
-      }
-    }
-  }
-
-  private boolean hasOtherListener(Peer caller, InetSocketAddress at) {
-    try {
-      peers.tls().connect(at, it -> it.key().equals(caller.key()), Duration.ofSeconds(4)).close();
-      return false;
-    } catch (IOException e) {
-      return true;
-    }
-  }
-
-  /** Tells whether the caller answers in this subnet, and not where it is announced. */
-  private boolean isNearby(Peer caller) {
-    Optional<NodeRecord> known = community.services().node(caller.name());
-    List<NodeAddress> nearby = known.map(peers::nearbyAddresses).orElse(List.of());
-    try {
-      return !nearby.isEmpty()
-          && nearby.contains(peers.locate(known.orElseThrow(), nearby::contains));
-    } catch (IOException e) {
-      return false;
+      open.stream().map(NetworkPort::toString).forEach(report.putArray("open")::add);
+      NodeCalls.answer(exchange, report);
     }
   }
 

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  * @param at the gossip endpoint that they probed
  * @param ports the module that listens on each, or {@link #GOSSIP} or {@link #PEER}
  * @param open those that at least one of them reached
- * @param housemate the member to which the router forwards this node's gossip port
+ * @param takenBy the member to which the router forwards this node's gossip port
  */
 record ReachResult(
     InetSocketAddress at,
@@ -25,11 +25,12 @@ record ReachResult(
     List<String> neighbours,
     Map<NetworkPort, String> ports,
     Set<NetworkPort> open,
-    Optional<String> housemate,
+    Optional<String> takenBy,
     Instant observed) {
   static final String GOSSIP = "gossip";
   static final String PEER = "peers";
   static final String TUNNELS = "tunnels";
+  static final String INVITATIONS = "invitations";
 
   /** Returns a port as people read it; that of a tunnel as its range, such as 7800-7807/tcp. */
   String label(NetworkPort port) {
@@ -44,6 +45,10 @@ record ReachResult(
     return ports.keySet().stream().filter(it -> !open.contains(it)).toList();
   }
 
+  String closedText() {
+    return closed().stream().map(this::label).distinct().collect(Collectors.joining(", "));
+  }
+
   boolean reaches(String owner) {
     return closed().stream().noneMatch(it -> owner.equals(ports.get(it)));
   }
@@ -56,7 +61,7 @@ record ReachResult(
     if (closed().isEmpty()) {
       return Optional.empty();
     }
-    String list = closed().stream().map(this::label).distinct().collect(Collectors.joining(", "));
+    String list = closedText();
     String address = at.getAddress().getHostAddress();
     String who = String.join(", ", neighbours);
     Issue issue =
@@ -64,8 +69,8 @@ record ReachResult(
             ? Issue.warning(
                 "reachability", Message.of("ports-closed", list, address, who), observed)
             : Issue.failing("reachability", Message.of("node-unreachable", address, who), observed);
-    if (housemate.isPresent() && !reaches(GOSSIP)) {
-      return Optional.of(issue.withFix(Message.of("ports-shared", housemate.get())));
+    if (takenBy.isPresent() && !reaches(GOSSIP)) {
+      return Optional.of(issue.withFix(Message.of("ports-shared", takenBy.get())));
     }
     return Optional.of(
         issue.withFix(

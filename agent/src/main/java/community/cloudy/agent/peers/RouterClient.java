@@ -1,20 +1,21 @@
 package community.cloudy.agent.peers;
 
 import community.cloudy.base.Message;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Talks to one router by Debian's clients. Their exit codes do not tell a refusal, so their output
- * is read.
- *
- * @param programs runs a command, and returns its output
- * @param url the router's UPnP description; empty for NAT-PMP, which asks the default gateway
+ * is read. It reads the router's table once, so make one for each round of requests.
  */
-record RouterClient(Function<List<String>, String> programs, String url) {
+final class RouterClient {
   static final String NATPMPC = "/usr/bin/natpmpc";
   static final String UPNPC = "/usr/bin/upnpc";
 
@@ -22,6 +23,27 @@ record RouterClient(Function<List<String>, String> programs, String url) {
   private static final String LEASE_SECONDS = "3600";
 
   private static final String FAILURE = "AddPortMapping\\(.*\\) failed with code ";
+
+  private final Function<List<String>, String> programs;
+  private final String url;
+
+  /** From "TCP 7946" to "192.168.1.50:7946". */
+  private @Nullable Map<String, String> table;
+
+  /**
+   * Asks nothing yet.
+   *
+   * @param programs runs a command, and returns its output
+   * @param url the router's UPnP description; empty for NAT-PMP, which asks the default gateway
+   */
+  RouterClient(Function<List<String>, String> programs, String url) {
+    this.programs = programs;
+    this.url = url;
+  }
+
+  String url() {
+    return url;
+  }
 
   /** The router does not make a mapping. */
   static final class RefusedMappingException extends Exception {
@@ -45,9 +67,10 @@ record RouterClient(Function<List<String>, String> programs, String url) {
     return Pattern.compile("desc: (http://[0-9.:]+/\\S*)")
         .matcher(programs.apply(List.of(UPNPC, "-i", "-m", local, "-P")))
         .results()
-        .map(it -> new RouterClient(programs, it.group(1)))
+        .map(it -> it.group(1))
         .distinct()
         .limit(4)
+        .map(it -> new RouterClient(programs, it))
         .toList();
   }
 
@@ -86,6 +109,7 @@ record RouterClient(Function<List<String>, String> programs, String url) {
     if (failure.isPresent() || (target.isEmpty() && !said.contains("GetSpecificPortMapping"))) {
       throw refused(failure);
     }
+    table().put(key(port, outer), local + ":" + port.number());
     return outer;
   }
 
@@ -95,10 +119,13 @@ record RouterClient(Function<List<String>, String> programs, String url) {
       run("-a", 0, port.number(), port.protocol().name(), 0);
       return true; // At the latest when its lease is over.
     }
+    if (leadsElsewhere(local, port, outer)) {
+      return true;
+    }
+    table().remove(key(port, outer));
     // 714 is NoSuchEntryInArray.
-    return leadsElsewhere(local, port, outer)
-        || find("DeletePortMapping.* : (0|714)\\b", run("-d", outer, port.protocol().name()))
-            .isPresent();
+    return find("DeletePortMapping.* : (0|714)\\b", run("-d", outer, port.protocol().name()))
+        .isPresent();
   }
 
   private boolean leadsElsewhere(String local, NetworkPort port, int outer) {
@@ -115,7 +142,27 @@ record RouterClient(Function<List<String>, String> programs, String url) {
   }
 
   private Optional<String> listed(NetworkPort port, int outer) {
-    return find("\\d " + port.protocol().name() + " +" + outer + "->(\\S+)", run("-l"));
+    return Optional.ofNullable(table().get(key(port, outer)));
+  }
+
+  private static String key(NetworkPort port, int outer) {
+    return port.protocol().name() + " " + outer;
+  }
+
+  private Map<String, String> table() {
+    if (table == null) {
+      table =
+          Pattern.compile("\\d (TCP|UDP) +(\\d+)->(\\S+)")
+              .matcher(run("-l"))
+              .results()
+              .collect(
+                  Collectors.toMap(
+                      it -> it.group(1) + " " + it.group(2),
+                      it -> it.group(3),
+                      (first, later) -> first,
+                      HashMap::new));
+    }
+    return table;
   }
 
   private static RefusedMappingException refused(Optional<String> reason) {

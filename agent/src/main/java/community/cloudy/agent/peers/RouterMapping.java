@@ -8,6 +8,7 @@ import community.cloudy.base.state.StateFile;
 import community.cloudy.containers.process.Command;
 import community.cloudy.services.spi.ServiceException;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,12 +38,19 @@ final class RouterMapping {
   /** Added to a port that is taken, such as by a second box in the home. */
   private static final List<Integer> OFFSETS = List.of(0, 10, 20, 30, 40);
 
+  /** Browsers and resolvers look for a module at its own port only. */
+  private static final Set<String> MAY_MOVE =
+      Set.of(ReachResult.GOSSIP, ReachResult.PEER, ReachResult.INVITATIONS);
+
   private final Path consent;
   private final StateFile<Stored> file;
   private final Function<List<String>, String> programs;
   private final List<Mapping> mappings;
   private Set<NetworkPort> askedBefore = Set.of();
-  private volatile Map<NetworkPort, Integer> granted = Map.of();
+
+  /** The mappings after the last complete request, for those who must not wait for the router. */
+  private volatile List<Mapping> granted = List.of();
+
   private volatile Optional<Message> problem = Optional.empty();
 
   /** Stored, because a permanent mapping outlives the agent. */
@@ -61,18 +69,27 @@ final class RouterMapping {
     this.programs = programs;
     mappings = new ArrayList<>(file.get().mappings());
     if (isAllowed()) {
-      granted =
-          mappings.stream()
-              .collect(Collectors.toMap(Mapping::port, Mapping::outer, (old, last) -> last));
+      granted = List.copyOf(mappings);
     }
   }
 
+  List<Mapping> granted() {
+    return granted;
+  }
+
   /**
-   * Returns the router's port that was last granted for one of this box; else its own number.
+   * Returns the router's port that was last granted for one at this address; else its own number.
    * Gossip's TCP and UDP have the same. Never blocks.
    */
-  int outerPort(NetworkPort inner) {
-    return granted.getOrDefault(inner, inner.number());
+  int outerPort(InetAddress local, NetworkPort inner) {
+    return lastOuter(inner, it -> it.local().equals(local.getHostAddress()));
+  }
+
+  private int lastOuter(NetworkPort inner, Predicate<Mapping> which) {
+    return granted.stream()
+        .filter(it -> it.port().equals(inner) && which.test(it))
+        .map(Mapping::outer)
+        .reduce(inner.number(), (earlier, later) -> later);
   }
 
   boolean isAllowed() {
@@ -96,9 +113,9 @@ final class RouterMapping {
         SafeFile.write(consent, new byte[0], "rw-------");
       } else {
         Files.deleteIfExists(consent);
-        granted = Map.of();
+        granted = List.of();
         problem = Optional.empty();
-        release(any -> true);
+        release(new RouterClient(programs, ""), any -> true);
         if (!mappings.isEmpty()) {
           String left =
               NetworkPort.text(
@@ -138,7 +155,7 @@ final class RouterMapping {
                         .findFirst());
     Map<NetworkPort, String> ports = new LinkedHashMap<>(seen.ports());
     // Beforehand, so that a code can name it. Nothing listens there while no invitation is open.
-    ports.putIfAbsent(NetworkPort.tcp(InviteCode.PORT), ReachResult.PEER);
+    ports.putIfAbsent(NetworkPort.tcp(InviteCode.PORT), ReachResult.INVITATIONS);
     router.ifPresent(it -> mapAll(it, local, ports));
     return router.isPresent();
   }
@@ -152,13 +169,13 @@ final class RouterMapping {
                 : new Mapping(router.url(), it.local(), it.port(), it.outer()));
     // A port is missed twice before it goes, because a module that restarts does not listen.
     release(
+        router,
         it ->
             !it.local().equals(local)
                 || !(askedBefore.isEmpty()
                     || askedBefore.contains(it.port())
                     || ports.containsKey(it.port())));
     askedBefore = Set.copyOf(ports.keySet());
-    Map<NetworkPort, Integer> outer = new HashMap<>();
     List<NetworkPort> refused = new ArrayList<>();
     Optional<Message> reason = Optional.empty();
     for (List<NetworkPort> same :
@@ -168,26 +185,15 @@ final class RouterMapping {
             .values()) {
       String owner = ports.getOrDefault(same.get(0), "");
       try {
-        // Browsers and resolvers look for a module at its own port only.
-        int number =
-            mapAnywhere(
-                router,
-                local,
-                same,
-                owner.equals(ReachResult.GOSSIP) || owner.equals(ReachResult.PEER));
-        same.forEach(it -> outer.put(it, number));
+        mapAnywhere(router, local, same, MAY_MOVE.contains(owner));
       } catch (RefusedMappingException e) {
         reason = reason.or(() -> Optional.of(e.reason));
         if (reason.equals(Optional.of(e.reason))) {
           refused.addAll(same);
         }
-        // One lost answer does not end a lease.
-        mappings.stream()
-            .filter(it -> it.local().equals(local) && same.contains(it.port()))
-            .forEach(it -> outer.put(it.port(), it.outer()));
       }
     }
-    granted = outer;
+    granted = List.copyOf(mappings);
     problem =
         Optional.of(
             reason
@@ -195,13 +201,15 @@ final class RouterMapping {
                 .orElse(Message.of("router-refused")));
   }
 
-  /** Returns the one outer port that the protocols of a port have got. */
-  private int mapAnywhere(
+  /** Gets one outer port for all protocols of a port. */
+  private void mapAnywhere(
       RouterClient router, String local, List<NetworkPort> same, boolean mayMove)
       throws RefusedMappingException {
     NetworkPort first = same.get(0);
     List<Integer> candidates =
-        Stream.concat(Stream.of(outerPort(first)), OFFSETS.stream().map(it -> first.number() + it))
+        Stream.concat(
+                Stream.of(lastOuter(first, any -> true)),
+                OFFSETS.stream().map(it -> first.number() + it))
             .filter(it -> mayMove ? it <= 0xffff : it == first.number())
             .distinct()
             .toList();
@@ -213,14 +221,14 @@ final class RouterMapping {
           fits = fits && map(router, local, port, outer) == outer;
         }
         if (fits) {
-          return outer;
+          return;
         }
       } catch (RefusedMappingException e) {
         if (!e.isTaken) {
           throw e;
         }
       }
-      release(it -> same.contains(it.port()));
+      release(router, it -> same.contains(it.port()));
     }
     throw RefusedMappingException.taken();
   }
@@ -237,11 +245,13 @@ final class RouterMapping {
     return made.outer();
   }
 
-  private void release(Predicate<Mapping> which) {
+  private void release(RouterClient present, Predicate<Mapping> which) {
+    Map<String, RouterClient> routers = new HashMap<>(Map.of(present.url(), present));
     if (mappings.removeIf(
         it ->
             which.test(it)
-                && new RouterClient(programs, it.router())
+                && routers
+                    .computeIfAbsent(it.router(), url -> new RouterClient(programs, url))
                     .unmap(it.local(), it.port(), it.outer()))) {
       save();
     }

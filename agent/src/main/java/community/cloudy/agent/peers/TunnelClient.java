@@ -95,6 +95,10 @@ final class TunnelClient implements AutoCloseable {
           && (hasUdp || port.protocol() == PortUse.Protocol.TCP);
     }
 
+    Route withUdp(boolean arrives) {
+      return new Route(node, gossip, ports, inner, arrives);
+    }
+
     Stream<NodeAddress> addresses() {
       return Stream.of(gossip.getAddress(), inner)
           .map(it -> new NodeAddress(it, gossip.getPort(), gossip.getPort() + 1));
@@ -110,7 +114,7 @@ final class TunnelClient implements AutoCloseable {
   }
 
   Optional<Route> route() {
-    return route.map(it -> new Route(it.node(), it.gossip(), it.ports(), it.inner(), hasUdp));
+    return route.map(it -> it.withUdp(hasUdp));
   }
 
   Optional<String> problem() {

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** This node's tunnels. All are kept open, so that another takes over at once. Thread-safe. */
 final class Tunnels implements AutoCloseable {
@@ -26,8 +27,10 @@ final class Tunnels implements AutoCloseable {
   /**
    * Keeps these open and no others, and returns the one to use: the announced one as long as it
    * works.
+   *
+   * @param isClosed tells those that outsiders do not reach, which are used only if all are so
    */
-  synchronized Optional<Route> keep(List<Agreement> wanted) {
+  synchronized Optional<Route> keep(List<Agreement> wanted, Predicate<Route> isClosed) {
     clients.forEach(
         (agreement, client) -> {
           if (!wanted.contains(agreement)) {
@@ -38,7 +41,9 @@ final class Tunnels implements AutoCloseable {
     if (!closed) {
       wanted.forEach(one -> clients.computeIfAbsent(one, it -> new TunnelClient(it, setup)));
     }
-    List<Route> open = clients.values().stream().flatMap(it -> it.route().stream()).toList();
+    List<Route> all = routes();
+    List<Route> open =
+        all.stream().allMatch(isClosed) ? all : all.stream().filter(isClosed.negate()).toList();
     boolean areAllTried =
         clients.values().stream()
             .allMatch(it -> it.route().isPresent() || it.problem().isPresent());
@@ -46,6 +51,10 @@ final class Tunnels implements AutoCloseable {
         .filter(it -> it.gossip().equals(setup.gossip().announced()))
         .findFirst()
         .or(() -> open.stream().filter(any -> areAllTried).findFirst());
+  }
+
+  synchronized List<Route> routes() {
+    return clients.values().stream().flatMap(it -> it.route().stream()).toList();
   }
 
   /** Returns a neighbour at which another box with this node's key has the tunnel. */

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import community.cloudy.settings.Hosts;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -120,8 +122,27 @@ final class RouterMappingTest {
                 "TCP 7947",
                 BOX + ":7947"));
     assertThat(mapping.problem().orElseThrow().toString()).contains("8080/tcp: another device");
-    assertThat(new RouterMapping(folder, router::run).outerPort(NetworkPort.udp(7946)))
+    assertThat(
+            new RouterMapping(folder, router::run)
+                .outerPort(Hosts.address(BOX), NetworkPort.udp(7946)))
         .isEqualTo(7956);
+    assertThat(mapping.outerPort(Hosts.address("192.168.1.77"), NetworkPort.udp(7946)))
+        .as("a mapping leads to the address that it was made for")
+        .isEqualTo(7946);
+  }
+
+  @Test
+  void readsTheTableOnceForAllPorts() {
+    List<String> arguments = new ArrayList<>();
+    mapping =
+        new RouterMapping(
+            folder,
+            command -> {
+              arguments.addAll(command);
+              return router.run(command);
+            });
+    request(BOX, 8080);
+    assertThat(arguments).containsOnlyOnce("-l");
   }
 
   @Test
@@ -155,7 +176,7 @@ final class RouterMappingTest {
             });
     request(BOX, 8080);
 
-    assertThat(mapping.outerPort(NetworkPort.udp(7946))).isEqualTo(7948);
+    assertThat(mapping.outerPort(Hosts.address(BOX), NetworkPort.udp(7946))).isEqualTo(7948);
     assertThat(leases)
         .isEqualTo(Map.of("7946TCP", "3600", "7946UDP", "3600", "8080TCP", "0", "7947TCP", "3600"));
   }
