@@ -14,6 +14,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.UserPrincipal;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -47,6 +48,12 @@ public record NodeDropIn(ConfigFiles files) {
    * @throws ConfigException if the agent would not read them so; the file is as it was
    */
   public void set(Map<String, Object> values) {
+    synchronized (NodeDropIn.class) {
+      setChecked(values);
+    }
+  }
+
+  private void setChecked(Map<String, Object> values) {
     try {
       // An empty file would count as damaged.
       byte[] old =
@@ -70,14 +77,39 @@ public record NodeDropIn(ConfigFiles files) {
     }
   }
 
-  private ObjectNode with(Map<String, Object> values) {
-    ObjectNode all = JsonNodeFactory.instance.objectNode();
-    Map<String, Object> wanted = new TreeMap<>();
-    if (Files.exists(file())) {
-      flatten("", files.read(file()), wanted);
+  /** Lets the other files decide these keys again. Root may call it: the file keeps its owner. */
+  public void remove(Set<String> keys) throws IOException {
+    Map<String, Object> rest = written();
+    if (rest.keySet().removeAll(keys)) {
+      UserPrincipal owner = Files.getOwner(file());
+      SafeFile.write(file(), DropIns.text(tree(rest)), PERMISSIONS);
+      Files.setOwner(file(), owner);
     }
-    wanted.putAll(values);
+  }
 
+  /** Returns the node's name in a change that no agent has started with yet. */
+  public Optional<String> pendingName() {
+    return Files.exists(before())
+        ? Optional.ofNullable(written().get("node.name")).map(String::valueOf)
+        : Optional.empty();
+  }
+
+  private Map<String, Object> written() {
+    Map<String, Object> all = new TreeMap<>();
+    if (Files.exists(file())) {
+      flatten("", files.read(file()), all);
+    }
+    return all;
+  }
+
+  private ObjectNode with(Map<String, Object> values) {
+    Map<String, Object> wanted = written();
+    wanted.putAll(values);
+    return tree(wanted);
+  }
+
+  private static ObjectNode tree(Map<String, Object> wanted) {
+    ObjectNode all = JsonNodeFactory.instance.objectNode();
     wanted.forEach(
         (key, value) -> {
           JsonPointer at = JsonPointer.compile("/" + key.replace('.', '/'));

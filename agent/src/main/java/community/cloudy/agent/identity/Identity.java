@@ -22,7 +22,8 @@ import java.util.Base64;
 import java.util.Optional;
 
 /**
- * Who this node is: a name and an Ed25519 key pair, made at the first start and kept for good.
+ * Who this node is: a name and an Ed25519 key pair, made at the first start. Only a node without
+ * neighbours gets another name.
  *
  * @param name unique in the community
  * @param privateKey never leaves the node
@@ -58,6 +59,24 @@ public record Identity(String name, PrivateKey privateKey, PublicKey publicKey) 
           "Could not read or write the node's identity in %s: %s. Check the folder's owner."
               .formatted(folder, e.getMessage()),
           e);
+    }
+  }
+
+  /** Returns the same node under another name, which nothing stores yet. */
+  public Identity named(String other) {
+    return new Identity(other, privateKey, publicKey);
+  }
+
+  /**
+   * Stores the name, so that later starts expect it.
+   *
+   * @throws StateException if that fails
+   */
+  public void keepName(StateFolder state) {
+    try {
+      SafeFile.write(state.file("identity/node.name"), utf8(name + "\n"), "rw-r--r--");
+    } catch (IOException e) {
+      throw new StateException("Could not store the node's new name: " + e.getMessage(), e);
     }
   }
 

@@ -1,6 +1,7 @@
 package community.cloudy.agent.invite;
 
 import community.cloudy.agent.community.Dialler;
+import community.cloudy.base.Message;
 import community.cloudy.settings.HostPort;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -9,6 +10,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
 
 /** A new node with an invitation. */
 public final class Guest {
@@ -47,7 +49,7 @@ public final class Guest {
     try {
       return Welcome.parse(code.open(ask(door, KNOCK)));
     } catch (IllegalArgumentException e) {
-      throw new IOException("whoever answers at " + door + " did not make it", e);
+      throw new IOException(Message.of("invitation-not-theirs", door).toString(), e);
     }
   }
 
@@ -66,13 +68,10 @@ public final class Guest {
       if (length >= 0 && length <= MOST) {
         return in.readNBytes(length);
       }
-    } catch (SocketException | SocketTimeoutException | EOFException e) {
+    } catch (SocketException | UnknownHostException | SocketTimeoutException | EOFException e) {
       // The door is open only as long as somebody is expected.
-      throw new IOException(
-          "at %s nobody expects it: it is used or over, or that node is off, or its router does not forward that port (%s)"
-              .formatted(door, e.getMessage()),
-          e);
+      throw new IOException(Message.of("invitation-unanswered", door, e).toString(), e);
     }
-    throw new IOException("it is used or over, or was copied with a mistake");
+    throw new IOException(Message.of("invitation-spent").toString());
   }
 }

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -190,6 +191,18 @@ public final class Invitations implements AutoCloseable {
   public synchronized List<Invitation> list() {
     forgetOld();
     return open.stream().map(this::told).toList();
+  }
+
+  /** Tells whether a code is that of an open one. */
+  public synchronized boolean has(InviteCode code) {
+    return open.stream().anyMatch(one -> one.isProvedBy(code.proof(Guest.KNOCK), Guest.KNOCK));
+  }
+
+  /** Returns the port that listens while an invitation is open. */
+  public synchronized OptionalInt port() {
+    return door.filter(any -> !list().isEmpty()).stream()
+        .mapToInt(ServerSocket::getLocalPort)
+        .findFirst();
   }
 
   /** Withdraws one; tells whether there was such a one. */

@@ -9,6 +9,7 @@ import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.crypto.Cipher;
@@ -30,6 +31,9 @@ public record InviteCode(List<HostPort> doors, Secret secret) {
 
   // Crockford's base 32: no letter that looks like a digit.
   private static final String LETTERS = "0123456789abcdefghjkmnpqrstvwxyz";
+  private static final Pattern SHAPE =
+      Pattern.compile(
+          "(?i)--invitation|:\\d+/|^[0-9.]+/[-\\s0-9a-z]{20,}$|(^|/)[0-9a-z]{6}(-[0-9a-z]{6}){3}$");
   private static final int COUNT = 24;
   private static final int SECRET_BYTES = 15;
   private static final int NONCE = 12;
@@ -56,7 +60,8 @@ public record InviteCode(List<HostPort> doors, Secret secret) {
    */
   public static InviteCode parse(String written) {
     // People copy the whole line that they were shown.
-    String text = written.replaceFirst("(?is)^.*--invitation[\\s=]+", "").strip();
+    String text =
+        written.replaceFirst("(?is)^.*(--invitation[\\s=]|cloudy join\\s)\\s*", "").strip();
     int slash = text.indexOf('/');
     String letters =
         text.substring(slash + 1)
@@ -79,6 +84,11 @@ public record InviteCode(List<HostPort> doors, Secret secret) {
             .map(it -> HostPort.parse(it, PORT))
             .toList(),
         new Secret(secret));
+  }
+
+  /** Tells an invitation, also one with a mistake, from an address: no resolver may get it. */
+  public static boolean resembles(String text) {
+    return SHAPE.matcher(text.strip()).find();
   }
 
   /** Returns what shows, for one purpose, that somebody has the code. */

@@ -68,4 +68,24 @@ final class InviteCodeTest {
     assertThatThrownBy(() -> code.open(sealed)).isInstanceOf(IllegalArgumentException.class);
     assertThatThrownBy(() -> code.open(new byte[0])).isInstanceOf(IllegalArgumentException.class);
   }
+
+  @Test
+  void isToldFromAnAddressAlsoWithAMistake() {
+    assertThat(
+            List.of(
+                "10.1.2.3:7947/3k7qxm-2mfd4w-8hgt5r-p0zv6n",
+                "10.1.2.3:7947+[fd00::1]:7947/3k7qxm-2mf",
+                "10.1.2.3/3K7QXM2MFD4W8HGT5RP0ZV6N",
+                "3k7qxm-2mfd4w-8hgt5r-p0zv6n",
+                "cloudy setup --invitation 10.1"))
+        .allMatch(InviteCode::resembles);
+    assertThat(
+            List.of(
+                "10.1.2.3:7946",
+                "attic/10.1.2.3:7946",
+                "node01 node02 node03 node04",
+                "attic/[fd00::1]:7946",
+                "attic/a-long-name-of-one-host-here"))
+        .noneMatch(InviteCode::resembles);
+  }
 }

@@ -1,44 +1,39 @@
 package community.cloudy.agent.cli;
 
-import community.cloudy.agent.invite.Guest;
-import community.cloudy.agent.invite.InviteCode;
+import community.cloudy.agent.invite.Invited;
 import community.cloudy.agent.invite.TakenName;
 import community.cloudy.agent.invite.Welcome;
+import community.cloudy.services.spi.ServiceException;
+import community.cloudy.services.spi.ServiceException.Code;
 import community.cloudy.services.spi.cli.CliException;
 import community.cloudy.settings.TextFile;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/**
- * What an invitation answers of setup's questions.
- *
- * @param guest who has it
- * @param welcome what it brings
- */
-record Invited(Guest guest, Welcome welcome) {
+/** What an invitation answers of setup's questions. */
+record SetupInvitation(Invited invited) {
   private static final int MOST = 1024;
 
   /** Asks the inviting node. */
-  static Invited by(String code) {
+  static SetupInvitation by(String code) {
     try {
-      Guest guest = new Guest(InviteCode.parse(code.strip()));
-      return new Invited(guest, guest.welcome());
-    } catch (IllegalArgumentException e) {
-      throw new CliException(Cloudy.WRONG_USE, "--invitation " + e.getMessage() + ".");
-    } catch (IOException e) {
+      return new SetupInvitation(Invited.by(Invited.code(code)));
+    } catch (ServiceException e) {
       throw new CliException(
-          Cloudy.FAILED,
-          "The invitation lets nobody in: " + e.getMessage() + ". Ask for another one.");
+          e.code() == Code.INVALID ? Cloudy.WRONG_USE : Cloudy.FAILED, e.message().toString());
     }
+  }
+
+  Welcome welcome() {
+    return invited.welcome();
   }
 
   /** Tells whether the invitation brings a key that is not yet in {@code own}. */
   boolean bringsKey(Path own) {
-    return welcome.key().length() > 0
+    return welcome().key().length() > 0
         && !(Files.exists(own)
-            && TextFile.read(own, MOST).strip().equals(welcome.key().revealText()));
+            && TextFile.read(own, MOST).strip().equals(welcome().key().revealText()));
   }
 
   /**
@@ -48,7 +43,8 @@ record Invited(Guest guest, Welcome welcome) {
    * @param force whether the name of a node that is away may be taken, as after a reinstallation
    */
   String checked(String name, String fingerprint, boolean force) {
-    Optional<TakenName> other = welcome.clash(name, fingerprint).filter(it -> it.alive() || !force);
+    Optional<TakenName> other =
+        welcome().clash(name, fingerprint).filter(it -> it.alive() || !force);
     if (other.isPresent()) {
       throw new CliException(
           Cloudy.WRONG_USE,
@@ -69,10 +65,6 @@ record Invited(Guest guest, Welcome welcome) {
 
   /** Closes the invitation; if the node that made it cannot be reached now, it ends by itself. */
   void done(Cloudy cloudy) {
-    try {
-      guest.done();
-    } catch (IOException e) {
-      cloudy.err().println("The invitation stays open until its time is over: " + e.getMessage());
-    }
+    invited.done().ifPresent(cloudy.err()::println);
   }
 }
