@@ -3,6 +3,8 @@ package community.cloudy.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import community.cloudy.agent.cli.Shell;
+import community.cloudy.agent.setup.FirstConfig;
 import community.cloudy.containers.Privileges;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -11,15 +13,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two new boxes on one link, set up in a browser: the first begins a community, one is invited. */
+/** Two new boxes on one link, set up in a browser: one begins a community, the other joins it. */
 final class FirstStartIT {
   private static final String CLOUDY = Path.of("target/cloudy/bin/cloudy").toAbsolutePath() + "";
   private static final String PASSWORD = "a password of mine";
@@ -74,9 +75,9 @@ final class FirstStartIT {
     return run(command.toArray(String[]::new));
   }
 
-  private Path start(String box) throws Exception {
-    Path own = Files.createDirectories(folder.resolve(box));
-    Path config = Files.writeString(own.resolve("cloudy.yaml"), "# Nothing is set yet.\n");
+  private Path launch(String box, String name, String yaml) throws IOException {
+    Path own = Files.createDirectories(folder.resolve(name));
+    Path config = Files.writeString(own.resolve("cloudy.yaml"), yaml);
     agents.add(
         new ProcessBuilder(
                 "ip",
@@ -94,6 +95,11 @@ final class FirstStartIT {
             .redirectErrorStream(true)
             .redirectOutput(own.resolve("log").toFile())
             .start());
+    return own;
+  }
+
+  private Path start(String box) throws Exception {
+    Path own = launch(box, box, "# Nothing is set yet.\n");
     await("the log says where to set it up")
         .atMost(Duration.ofMinutes(2))
         .until(
@@ -145,12 +151,20 @@ final class FirstStartIT {
     Path first = start("a");
     assertThat(get("a", "http://10.77.0.1/")).contains("href=\"https://10.77.0.1:7000/\"");
     assertThat(send("a", "a guess", "name=attic", "how=new")).contains("role=\"alert\"");
+    assertThat(refusal("a", "rename", "attic")).contains("The setup comes first");
+    assertThat(refusal("a", "module", "enable", "web")).contains("The setup comes first");
     assertThat(first.resolve("conf.d")).doesNotExist();
 
-    assertThat(send("a", code(first), "name=attic", "how=new", "community=El poble", "guests=yes"))
+    assertThat(get("a", "https://10.77.0.1:7000/")).contains("name=\"name\" value=\"\"");
+    String typed = code(first).replace('-', ' ').toUpperCase(Locale.ROOT);
+    assertThat(send("a", typed, "name=debian", "how=new", "community=El poble", "guests=yes"))
         .contains("The box is set up");
     awaitDashboard("a");
-
+    cloudy("a", "rename", "attic");
+    awaitMembers("a", ".*attic .*");
+    assertThat(cloudy("a", "members")).doesNotContain("debian");
+    assertThat(get("b", "-H", "Host: attic.local", "https://10.77.0.1:7000/healthz"))
+        .contains("\"ok\"");
     String api = "unix:" + first.resolve("sock");
     String findings =
         run(
@@ -159,6 +173,8 @@ final class FirstStartIT {
             "--unix-socket",
             first.resolve("sock").toString(),
             "http://localhost/v1/doctor");
+    assertThat(run("curl", "-s", "--unix-socket", first + "/sock", "http://localhost/v1/guide"))
+        .contains("\"open\":true");
     assertThat(findings.contains("config-no-engine"))
         .as(findings)
         .isEqualTo(!Files.isWritable(Path.of("/var/run/docker.sock")));
@@ -184,16 +200,14 @@ final class FirstStartIT {
                 get("b", "http://10.77.0.1/?q=films")
                     .contains("<a href=\"http://10.77.0.1:8080\">Photos &amp; films</a>"));
 
-    Matcher invitation =
-        Pattern.compile("--invitation (\\S+)").matcher(run(CLOUDY, "invite", "--api", api));
-    assertThat(invitation.find()).isTrue();
+    aLoneBoxJoinsLater();
     Path second = start("b");
-    String invited = "invitation=" + invitation.group(1);
+    String invited = "invitation=" + invitation("a");
     assertThat(send("b", code(second), "name=attic", "how=join", invited))
         .contains("has this name");
     assertThat(send("b", code(second), "name=loft", "how=new", "community=Another", invited))
         .contains("role=\"alert\"");
-    assertThat(send("b", code(second), "name=Cal Joan", "how=new", invited))
+    assertThat(send("b", code(second).replace("-", ""), "name=Cal Joan", "how=new", invited))
         .contains("The box is set up");
     awaitDashboard("b");
 
@@ -204,5 +218,59 @@ final class FirstStartIT {
                 run(CLOUDY, "members", "--api", api, "--status", "alive")
                     .matches("(?s).*attic .*cal-joan .*"));
     assertThat(run(CLOUDY, "members", "--api", api, "-o", "json")).contains("Cal Joan");
+  }
+
+  private String refusal(String box, String... words) {
+    Shell shell = new Shell(folder.resolve(box).resolve("sock"));
+    assertThat(shell.run(words)).as(shell.out()).isNotZero();
+    return shell.err();
+  }
+
+  private String cloudy(String box, String... words) {
+    Shell shell = new Shell(folder.resolve(box).resolve("sock"));
+    assertThat(shell.run(words)).as(shell.err()).isZero();
+    return shell.out();
+  }
+
+  private String invitation(String box) {
+    return cloudy(box, "invite").replaceFirst("(?s).*--invitation (\\S+).*", "$1");
+  }
+
+  private void awaitMembers(String box, String pattern) {
+    await(box + " lists " + pattern)
+        .atMost(Duration.ofMinutes(2))
+        .ignoreExceptions()
+        .untilAsserted(
+            () ->
+                assertThat(cloudy(box, "members", "--status", "alive")).matches("(?s)" + pattern));
+  }
+
+  /** It has the inviter's name, and a key of its own. */
+  private void aLoneBoxJoinsLater() throws Exception {
+    Path key = Files.writeString(folder.resolve("lone.key"), FirstConfig.newKey());
+    Path own =
+        launch("b", "lone", "node: {name: attic}\ngossip: {encrypt_key_file: %s}\n".formatted(key));
+    awaitMembers("lone", ".*attic .*");
+    String identity = Files.readString(own.resolve("state/identity/node.key"));
+    String code = invitation("a");
+    assertThat(refusal("lone", "join", code.substring(0, code.length() - 3)))
+        .contains("no whole invitation");
+    assertThat(refusal("lone", "join", code.replaceFirst("/.*", "/" + "0".repeat(24))))
+        .contains("copied with a mistake");
+    assertThat(refusal("lone", "join", invitation("lone"))).contains("This box made that");
+    assertThat(refusal("lone", "join", code)).contains("is called attic", "--name");
+    assertThat(own.resolve("conf.d")).doesNotExist();
+
+    assertThat(cloudy("lone", "join", code, "--name", "Can Puig")).contains("El poble as can-puig");
+    awaitMembers("lone", ".*attic .*can-puig .*");
+    assertThat(own.resolve("state/identity/node.key")).hasContent(identity);
+    assertThat(own.resolve("state/identity/node.name")).hasContent("can-puig");
+    assertThat(cloudy("lone", "reload", "-o", "json")).doesNotContain("outranks");
+    assertThat(cloudy("a", "invite", "list")).doesNotContain("10.77.0.2");
+    assertThat(refusal("lone", "join", code)).contains("has neighbours already, such as attic");
+    assertThat(refusal("lone", "rename", "loft")).contains("keeps its name");
+    Process agent = agents.get(agents.size() - 1);
+    agent.destroy();
+    agent.waitFor();
   }
 }

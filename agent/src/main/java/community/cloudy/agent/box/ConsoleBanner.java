@@ -8,6 +8,7 @@ import community.cloudy.agent.timing.Recurring;
 import community.cloudy.base.SafeFile;
 import community.cloudy.gossip.serf.DaemonThreads;
 import community.cloudy.settings.HostPort;
+import io.nayuki.qrcodegen.QrCode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -29,6 +30,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ConsoleBanner implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(ConsoleBanner.class);
+  private static final int MARGIN = 2;
   private static final Duration PAUSE = Duration.ofSeconds(15);
 
   private final ScheduledExecutorService timer =
@@ -38,12 +40,19 @@ public final class ConsoleBanner implements AutoCloseable {
   private ConsoleBanner() {}
 
   /**
+   * Where a new node is set up.
+   *
+   * @param typed the URLs that people type
+   * @param forms those of the form itself, which saves who scans a press
+   */
+  public record SetupPages(Supplier<List<String>> typed, Supplier<List<String>> forms) {}
+
+  /**
    * Writes it now and when it changes, if the agent runs as the package's service.
    *
-   * @param setup the URLs of the setup page, on a node that is not set up yet
+   * @param setup the setup pages, on a node that is not set up yet
    */
-  public static ConsoleBanner start(
-      ApiConfig api, People people, Optional<Supplier<List<String>>> setup) {
+  public static ConsoleBanner start(ApiConfig api, People people, Optional<SetupPages> setup) {
     ConsoleBanner banner = new ConsoleBanner();
     if (setup.isEmpty()) {
       FirstAdmin.forgetSetupCode(people);
@@ -53,7 +62,12 @@ public final class ConsoleBanner implements AutoCloseable {
           () ->
               banner.write(
                   setup
-                      .map(urls -> beforeSetup(urls.get(), people))
+                      .map(
+                          pages ->
+                              beforeSetup(
+                                  pages.typed.get(),
+                                  pages.forms.get(),
+                                  FirstAdmin.setupCode(people)))
                       .orElseGet(() -> afterSetup(api)));
       refresh.run();
       var unused = Recurring.begin(banner.timer, PAUSE, PAUSE, refresh, log, "write the banner");
@@ -61,12 +75,34 @@ public final class ConsoleBanner implements AutoCloseable {
     return banner;
   }
 
-  private static String beforeSetup(List<String> urls, People people) {
-    return "Set up Cloudy in a browser, on a phone or computer in the same network:\n"
+  static String beforeSetup(List<String> urls, List<String> forms, Optional<String> code) {
+    String picture =
+        code.flatMap(it -> forms.stream().findFirst().map(url -> url + "#" + it.replace("-", "")))
+            .map(ConsoleBanner::squares)
+            .orElse("");
+    return picture
+        + "Set up Cloudy in a browser, on a phone or computer in the same network:\n"
         + lines(urls)
         + "  Setup code: "
-        + FirstAdmin.setupCode(people).orElse("the password of the user admin")
-        + "\n";
+        + code.orElse("the password of the user admin")
+        + "\n"
+        + (picture.isEmpty()
+            ? ""
+            : "Or scan the QR code. Your browser warns once: choose Advanced, then Continue.\n");
+  }
+
+  /** Returns a QR code in ASCII, which is all that root's script passes on; the script draws it. */
+  private static String squares(String url) {
+    QrCode code = QrCode.encodeText(url, QrCode.Ecc.LOW);
+    StringBuilder rows = new StringBuilder();
+    for (int y = -MARGIN; y < code.size + MARGIN; y++) {
+      rows.append("QR ");
+      for (int x = -MARGIN; x < code.size + MARGIN; x++) {
+        rows.append(code.getModule(x, y) ? '#' : '.');
+      }
+      rows.append('\n');
+    }
+    return rows.toString();
   }
 
   private static String afterSetup(ApiConfig api) {

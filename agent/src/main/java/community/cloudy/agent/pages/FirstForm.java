@@ -17,6 +17,12 @@ final class FirstForm {
       <h1>{title}</h1>
       <form method="post" action="/" autocomplete="off" novalidate>
       <label>{code}<small>{code.help}</small><input name="code" value="{=code}" required autocapitalize="none" spellcheck="false"></label>
+      <div class="fresh">
+      <label>{name}<small>{name.help}</small><input name="name" value="{=name}" required maxlength="63"></label>
+      <label>{password}<small>{password.help}</small><input name="password" type="password" minlength="10" required autocomplete="new-password" autocapitalize="none" spellcheck="false"></label>
+      <label class="choice"><input type="checkbox" id="show">{show}</label>
+      </div>
+      <details class="advanced"{open}><summary>{advanced}<small>{advanced.help}</small></summary>
       <fieldset><legend>{community}</legend>
       <div class="way"><label class="choice"><input type="radio" name="how" value="new"{checked.new}>{new}</label>
       <div class="more"><label>{new.name}<input name="community" value="{=community}" maxlength="128"></label></div></div>
@@ -32,13 +38,10 @@ final class FirstForm {
       <label class="choice"><input type="checkbox" name="off" value="yes">{sheet.off}</label></div></div>
       </fieldset>
       <div class="fresh">
-      <label>{name}<small>{name.help}</small><input name="name" value="{=name}" required maxlength="63"></label>
       <label>{display}<input name="display" value="{=display}" maxlength="128" autocomplete="name"></label>
       <label>{mail}<input name="mail" type="email" value="{=mail}" autocomplete="email"></label>
-      <label>{password}<small>{password.help}</small><input name="password" type="password" minlength="10" required autocomplete="new-password" autocapitalize="none" spellcheck="false"></label>
-      <label class="choice"><input type="checkbox" id="show">{show}</label>
       <label class="choice"><input type="checkbox" name="guests" value="yes"{checked.guests}>{guests}</label>
-      </div>
+      </div></details>
       <div id="problems" data-offline="{offline}">{problems}</div>
       <button>{send}</button>
       </form>
@@ -54,11 +57,8 @@ final class FirstForm {
    * @param sent what was sent before
    * @param problems in HTML
    */
-  static String page(Words words, Form sent, String node, List<String> problems) {
-    Form filled =
-        sent.fields().isEmpty()
-            ? new Form(Map.of("name", node, "how", "new", "guests", "yes"))
-            : sent;
+  static String page(Words words, Form sent, List<String> problems) {
+    Form filled = sent.fields().isEmpty() ? new Form(Map.of("how", "new", "guests", "yes")) : sent;
     return PLACE
             .matcher(FORM)
             .replaceAll(
@@ -76,6 +76,7 @@ final class FirstForm {
           problems.stream()
               .map(it -> "<p class=\"problem\" role=\"alert\">" + it + "</p>")
               .collect(Collectors.joining());
+      case "open" -> filled.text("how").equals("new") ? "" : " open";
       case "checked.guests" -> filled.isTicked("guests") ? " checked" : "";
       case "checked.new", "checked.join", "checked.restore" ->
           name.equals("checked." + filled.text("how")) ? " checked" : "";

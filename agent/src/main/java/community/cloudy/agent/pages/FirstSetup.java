@@ -5,21 +5,22 @@ import community.cloudy.agent.config.ConfigFiles;
 import community.cloudy.agent.config.NodeDropIn;
 import community.cloudy.agent.identity.Identity;
 import community.cloudy.agent.identity.StateFolder;
-import community.cloudy.agent.invite.Guest;
-import community.cloudy.agent.invite.InviteCode;
+import community.cloudy.agent.invite.Invited;
 import community.cloudy.agent.invite.Welcome;
 import community.cloudy.agent.people.FirstAdmin;
 import community.cloudy.agent.people.People;
 import community.cloudy.agent.setup.Answers;
+import community.cloudy.agent.setup.BoxName;
 import community.cloudy.agent.setup.FirstConfig;
-import community.cloudy.agent.setup.Trial;
+import community.cloudy.agent.setup.Guide;
+import community.cloudy.agent.text.Translation;
 import community.cloudy.auth.AuthException;
 import community.cloudy.auth.GuessablePasswords;
 import community.cloudy.auth.LoginResult;
 import community.cloudy.auth.Profiles;
 import community.cloudy.auth.Secret;
-import community.cloudy.base.Printable;
-import community.cloudy.settings.Identifiers;
+import community.cloudy.services.spi.ServiceException;
+import community.cloudy.services.spi.web.Html;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
@@ -42,27 +43,22 @@ public record FirstSetup(String node, People people, StateFolder state, ConfigFi
   private static final Logger log = LoggerFactory.getLogger(FirstSetup.class);
   private static final String ADMIN = "admin";
   private static final int SHORTEST_PASSWORD = 10;
-  private static final int MAX_TITLE = 40;
   private static final String BIND = "0.0.0.0:7946";
   private static final Path ENGINE = Path.of("/var/run/docker.sock");
-
-  /** What an invitation brings, and who must hear that it was used. */
-  private record Entry(Optional<Guest> guest, Welcome welcome) {}
 
   /** Tells whether the form has the setup code. Wrong ones are throttled as logins are. */
   boolean hasCode(Form form, InetAddress from) {
     LoginResult proof =
-        people
-            .login()
-            .attempt(
-                ADMIN, Secret.of(form.text("code").toLowerCase(Locale.ROOT)), Optional.of(from));
+        people.login().attempt(ADMIN, Secret.of(spelled(form.text("code"))), Optional.of(from));
     return proof instanceof LoginResult.Accepted;
   }
 
-  /** Returns the name in addresses: {@code cal-joan} for "Cal Joan". */
-  private static String name(Form form) {
-    String typed = form.text("name");
-    return typed.matches("[A-Za-z0-9][A-Za-z0-9._-]*") ? typed : Identifiers.of(typed, MAX_TITLE);
+  /** Returns a code as it was printed. Other text may be a password that root has set. */
+  static String spelled(String typed) {
+    String letters = typed.toLowerCase(Locale.ROOT).replaceAll("[\\p{Pd}\\h]", "");
+    return letters.matches("[a-hjkmnp-z2-9]{25}")
+        ? letters.replaceAll("(.{5})(?=.)", "$1-")
+        : typed;
   }
 
   /** Does all of it, or nothing: returns what is wrong, in HTML. */
@@ -71,21 +67,20 @@ public record FirstSetup(String node, People people, StateFolder state, ConfigFi
     if (!problems.isEmpty()) {
       return problems;
     }
+    BoxName name = BoxName.of(form.text("name")).orElseThrow();
     try {
-      Entry entry = entry(form);
-      if (entry
-          .welcome()
-          .clash(name(form), Identity.fingerprintIn(state.path()).orElse(""))
-          .isPresent()) {
+      Optional<Invited> invited = invitation(form);
+      Welcome welcome = invited.map(Invited::welcome).orElseGet(() -> alone(form));
+      if (welcome.clash(name.node(), Identity.fingerprintIn(state.path()).orElse("")).isPresent()) {
         return List.of(words.text("first.wrong.taken"));
       }
-      carryOut(form, entry.welcome());
-      entry.guest().ifPresent(FirstSetup::thank);
-      log.info("Set up in a browser from={} name={}", from.getHostAddress(), name(form));
+      carryOut(form, name, welcome);
+      invited.flatMap(Invited::done).ifPresent(why -> log.warn("{}", why));
+      log.info("Set up in a browser from={} name={}", from.getHostAddress(), name.node());
       return List.of();
-    } catch (IllegalArgumentException | IOException e) {
-      return List.of(words.text("first.wrong.invitation", String.valueOf(e.getMessage())));
-    } catch (ConfigException | AuthException e) {
+    } catch (ServiceException e) {
+      return List.of(Html.escaped(Translation.into(words.language()).of(e.message())));
+    } catch (ConfigException | AuthException | IOException e) {
       return List.of(words.text("first.failed", String.valueOf(e.getMessage())));
     }
   }
@@ -100,8 +95,7 @@ public record FirstSetup(String node, People people, StateFolder state, ConfigFi
     if (!form.text("how").equals("join") && invited(form) && !form.text("community").isEmpty()) {
       problems.add(words.text("first.wrong.both"));
     }
-    String name = name(form);
-    if (name.isEmpty() || !Trial.problems(Map.of("node.name", name)).isEmpty()) {
+    if (BoxName.of(form.text("name")).isEmpty()) {
       problems.add(words.text("first.wrong.name"));
     }
     try {
@@ -119,18 +113,19 @@ public record FirstSetup(String node, People people, StateFolder state, ConfigFi
   /**
    * Whoever fills in an invitation wants to join, also if the choice above still says otherwise.
    */
-  private static Entry entry(Form form) throws IOException {
-    if (!form.text("how").equals("join") && !invited(form)) {
-      Secret key = Secret.of(FirstConfig.newKey());
-      return new Entry(
-          Optional.empty(),
-          new Welcome(form.text("community"), List.of(), "lan", "", key, List.of(), ""));
-    }
-    Guest guest = new Guest(InviteCode.parse(form.text("invitation")));
-    return new Entry(Optional.of(guest), guest.welcome());
+  private static Optional<Invited> invitation(Form form) {
+    return form.text("how").equals("join") || invited(form)
+        ? Optional.of(Invited.by(Invited.code(form.text("invitation"))))
+        : Optional.empty();
   }
 
-  private void carryOut(Form form, Welcome welcome) throws IOException {
+  private static Welcome alone(Form form) {
+    Secret key = Secret.of(FirstConfig.newKey());
+    return new Welcome(form.text("community"), List.of(), "lan", "", key, List.of(), "");
+  }
+
+  private void carryOut(Form form, BoxName name, Welcome welcome) throws IOException {
+    new Guide(state.path()).setOpen(true);
     FirstConfig config = FirstConfig.ofAgent(files.main());
     boolean encrypted = welcome.key().length() > 0;
     Files.createDirectories(config.path().getParent());
@@ -139,7 +134,7 @@ public record FirstSetup(String node, People people, StateFolder state, ConfigFi
     }
     Answers answers =
         new Answers(
-            name(form),
+            name.node(),
             welcome.community(),
             BIND,
             welcome.join(),
@@ -150,7 +145,7 @@ public record FirstSetup(String node, People people, StateFolder state, ConfigFi
             welcome.ldap(),
             welcome.ldapBase(),
             Optional.of(ENGINE).filter(Files::isWritable));
-    config.write(answers.yaml(welcome.shared()) + doors(form));
+    config.write(answers.yaml(welcome.shared()) + doors(form, name.node()));
     try {
       people.users().passwd(ADMIN, Secret.of(form.raw("password")));
     } catch (AuthException e) {
@@ -159,22 +154,17 @@ public record FirstSetup(String node, People people, StateFolder state, ConfigFi
     }
     FirstAdmin.forget(people, ADMIN);
     people.accounts().profiles().begin(ADMIN, form.text("display"), form.text("mail"));
-    if (!name(form).equals(form.text("name"))) {
-      new NodeDropIn(files)
-          .set(
-              Map.of(
-                  "gossip.tags.cloudy-title",
-                  Printable.cut(Printable.of(form.text("name")), MAX_TITLE)));
+    if (!name.title().isEmpty()) {
+      new NodeDropIn(files).set(Map.of(BoxName.TITLE_KEY, name.title()));
     }
-    if (!name(form).equals(node)) {
+    if (!name.node().equals(node)) {
       Files.deleteIfExists(state.file("identity/node.name"));
     }
   }
 
   /** Returns where the node shows itself to browsers. */
-  private String doors(Form form) {
+  private String doors(Form form, String name) {
     SelfSignedCertificate own = new SelfSignedCertificate(state.file("tls"));
-    String name = name(form);
     String all =
         """
 
@@ -199,13 +189,5 @@ public record FirstSetup(String node, People people, StateFolder state, ConfigFi
 
   private static String quoted(Path path) {
     return path.toString().replace("'", "''");
-  }
-
-  private static void thank(Guest guest) {
-    try {
-      guest.done();
-    } catch (IOException e) {
-      log.warn("The invitation stays open until its time is over: {}", e.getMessage());
-    }
   }
 }

@@ -112,6 +112,11 @@ public final class FirstStart implements AutoCloseable {
         .toList();
   }
 
+  /** Returns where the form itself is. */
+  public List<String> formUrls() {
+    return addresses().stream().map(this::secure).toList();
+  }
+
   private String secure(InetAddress address) {
     return url("https", address, ports.dashboard, 443);
   }
@@ -158,9 +163,7 @@ public final class FirstStart implements AutoCloseable {
   }
 
   private String current(Words words, Form form, List<String> problems) {
-    return restore.isRunning()
-        ? FirstForm.restoring(words)
-        : FirstForm.page(words, form, setup.node(), problems);
+    return restore.isRunning() ? FirstForm.restoring(words) : FirstForm.page(words, form, problems);
   }
 
   private synchronized void submit(Exchange exchange, Words words, Form form) throws IOException {

@@ -69,6 +69,9 @@ public record SelfSignedCertificate(Path folder) {
     keytool(
         List.of(
             Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
+            // It ends before the optimizing compiler would pay.
+            "-J-XX:TieredStopAtLevel=1",
+            "-J-XX:+UseSerialGC",
             "-genkeypair",
             "-alias",
             ALIAS,

@@ -52,7 +52,7 @@ public record Answers(
     # cloudy config check && systemctl restart cloudy
 
     node:
-      # Unique in the community; fixed at the first start.
+      # Unique in the community. Change it only with cloudy rename.
       name: %s
       # Shown to people, and what nodes on the same link must share to find each other.
       community: %s

@@ -8,8 +8,8 @@ async function post(path, body, more = {}) {
 }
 
 async function signIn(password) {
-  // The dashboard looks for a session, and links to the guide, only where these are set.
-  for (const key of ['cloudy.signed-in', 'cloudy.guide']) localStorage.setItem(key, 'yes');
+  // The dashboard looks for a session only where this is set.
+  localStorage.setItem('cloudy.signed-in', 'yes');
   const { csrf } = await post('/v1/login', { login: 'admin', password });
   // The guide shows it, or else offers to create one.
   const { code } = await post('/v1/recovery-code', { password }, { 'X-Cloudy-Csrf': csrf });
@@ -58,7 +58,17 @@ async function readSheet({ target: { files } }) {
   form.elements.sheet.value = new TextDecoder(encoding).decode(bytes);
 }
 
+/** The QR code has the setup code in the fragment, which no server and no Referer gets. */
+function takeCode() {
+  if (!/^#[a-z0-9-]+$/.test(location.hash)) return;
+  form.elements.code.value = location.hash.slice(1);
+  history.replaceState(null, '', '/');
+  form.elements.name.focus();
+}
+
 if (form) {
+  takeCode();
+  onhashchange = takeCode;
   form.onsubmit = send;
   form.elements.show.onchange = ({ target }) => (form.elements.password.type = target.checked ? 'text' : 'password');
   form.querySelector('[type=file]').onchange = readSheet;
