@@ -15,9 +15,9 @@ service, disks, address, managers = (importlib.import_module(f"cloudy_box.{name}
                                      for name in ("service", "disks", "address", "network_managers"))
 GOOD = {"tenant": "1", "mebibytes": "64", "container": "a" * 64,
         "module": "web", "enabled": True, "disk": "sdx", "identity": "0123abcd", "address": "192.0.2.7",
-        "neighbour": "cellar", "at": "192.0.2.8:7047", "key": "abcde-" * 6}
+        "neighbour": "cellar", "at": "192.0.2.8:7047", "key": "abcde-" * 6, "zone": "Europe/Madrid"}
 WRONG: list[object] = [None, 1, "", [], {}, "-y", "web bind", "web\n", "/dev/sdx", "../web", "wéb", "a" * 99,
-                       "rclone:22", "/mnt:22"]
+                       "rclone:22", "/mnt:22", "Europe/../../../../etc/shadow"]
 
 
 class BoxCareTest(unittest.TestCase):
@@ -38,6 +38,33 @@ class BoxCareTest(unittest.TestCase):
             Path(folder, "conf.d").mkdir()
             Path(folder, "conf.d/00-setup.yaml").write_text("node: {name: attic}")
             self.assertRaises(service.Refused, restore.from_neighbour, "cellar", "192.0.2.8:7047", "key")
+
+    def test_the_box_is_switched_off_after_the_answer(self) -> None:
+        calls = mock.Mock()
+        with mock.patch.multiple(service, run=calls.run, answer=calls.answer, time=mock.Mock(),
+                                 load=lambda _: {}):
+            service.perform(None, "poweroff", [])
+        self.assertEqual(calls.mock_calls,
+                         [mock.call.answer(None, {}), mock.call.run("systemctl", "poweroff")])
+
+    def test_only_a_zone_that_the_box_has_becomes_its_own(self) -> None:
+        clock = service.clock
+        with tempfile.TemporaryDirectory() as folder:
+            etc, zones = Path(folder), Path(folder, "zones")
+            (zones / "Europe").mkdir(parents=True)
+            (zones / "Europe/Madrid").write_bytes(b"TZif2")
+            (zones / "SECURITY").write_text("no zone")
+            (etc / "localtime").write_bytes(b"TZif of UTC")
+            with mock.patch.multiple(clock, ETC=etc, ZONES=zones):
+                for wrong in ("Europe", "Europe/Atlantis", "SECURITY"):
+                    self.assertRaisesRegex(service.Refused, "no-zone", clock.set_zone, wrong)
+                self.assertEqual((etc / "localtime").read_bytes(), b"TZif of UTC")
+                clock.set_zone("Europe/Madrid")
+                self.assertEqual((etc / "localtime").readlink(), zones / "Europe/Madrid")
+                self.assertFalse((etc / "timezone").exists())
+                (etc / "timezone").write_text("Etc/UTC\n")
+                clock.set_zone("Europe/Madrid")
+                self.assertEqual((etc / "timezone").read_text(), "Europe/Madrid\n")
 
     def test_a_box_that_cannot_enforce_a_limit_hosts_nobody(self) -> None:
         tenants = service.tenants

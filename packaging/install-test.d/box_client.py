@@ -17,6 +17,7 @@ def actions(disk: str, identity: str, address: str) -> list[tuple[str, str, Fiel
     return [("install", "packages/relay", {"module": "relay"}), ("grant-docker", "docker", {}),
             ("restart-docker", "docker/restart", {}), ("update", "updates", {}), ("upgrade", "upgrade", {}),
             ("auto-update", "updates/automatic", {"enabled": False}), ("reboot", "reboot", {}),
+            ("poweroff", "poweroff", {}), ("time-zone", "time-zone", {"zone": "Asia/Tokyo"}),
             ("erase", f"disks/{disk}/erase", {"disk": disk, "identity": identity}),
             ("check-disks", "disks/check", {}), ("fix-address", "address", {"address": address}),
             ("confirm-address", "address/confirm", {}), ("auto-address", "address/automatic", {})]
@@ -49,6 +50,7 @@ def arguments(*given: str) -> None:
         for name in good:
             expect("bad-request", {"action": action, **good, name: "../packages/relay"})
     expect("set-up", RESTORE)
+    expect("no-zone", {"action": "time-zone", "zone": "Europe/Atlantis"})
     expect("bad-request", {**RESTORE, "at": "/mnt"})
     expect("undeclared", {"action": "install", "module": "haproxy"})
     expect("bad-request", {"action": "complete"})

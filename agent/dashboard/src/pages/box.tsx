@@ -1,4 +1,4 @@
-/** Box care: updates, the address, disks and restarts of the machine. */
+/** Box care: updates, the address, disks, time zone and power of the machine. */
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { call, path } from '../api';
@@ -46,6 +46,7 @@ export function BoxPage() {
                       ))}
                     </ul>
                   </Card>
+                  <TimeZone box={box} reload={live.reload} />
                   <Restarts box={box} />
                 </div>
               </fieldset>
@@ -81,7 +82,7 @@ function Line({
   );
 }
 
-/** A button that asks first. `away` is for actions that cut this page off. */
+/** A button that asks first. `away` is told after an action that cuts this page off. */
 function Sure({
   word,
   loses,
@@ -91,12 +92,12 @@ function Sure({
   word: string;
   loses: string;
   action: string;
-  away?: boolean;
+  away?: string;
 }) {
   const press = async () => {
     if (!(await ask(word, loses, word))) return;
     await care(action);
-    if (away) toast(words().comeBack);
+    if (away) toast(away);
   };
   return <Button onClick={press}>{word}</Button>;
 }
@@ -117,7 +118,9 @@ function Updates({ box }: { box: Box }) {
           </Button>
         </Line>
         <Line name="Cloudy" detail={box.newer ? t.newer(box.newer) : source}>
-          {box.repository && <Sure word={t.upgrade} loses={t.upgradeLoses} action="upgrade" away />}
+          {box.repository && (
+            <Sure word={t.upgrade} loses={t.upgradeLoses} action="upgrade" away={t.comeBack} />
+          )}
         </Line>
       </ul>
     </Card>
@@ -200,6 +203,33 @@ function Disk({ disk }: { disk: BoxDisk }) {
   );
 }
 
+function TimeZone({ box, reload }: { box: Box; reload: () => Promise<void> }) {
+  const t = words();
+  const here = Intl.DateTimeFormat().resolvedOptions().timeZone;
+  const bare = (zone: string) => zone.replace('Etc/', '');
+  const set = (zone: string) => care('time-zone', { zone }).then(reload);
+  return (
+    <Card title={t.zone} wide>
+      <ul class="list">
+        <Line name={box.time_zone} detail={t.zoneIs}>
+          {bare(here) !== bare(box.time_zone) && (
+            <Button onClick={() => set(here)}>{t.useZone(here)}</Button>
+          )}
+        </Line>
+      </ul>
+      <details>
+        <summary>{t.otherZone}</summary>
+        <Ask
+          label={t.zone}
+          hint="Europe/Madrid, Atlantic/Canary, America/Bogota…"
+          word={t.setZone}
+          send={set}
+        />
+      </details>
+    </Card>
+  );
+}
+
 function Restarts({ box }: { box: Box }) {
   const t = words();
   return (
@@ -211,13 +241,14 @@ function Restarts({ box }: { box: Box }) {
             box.reboot_needed ? <State state="warning" word={t.rebootNeeded} /> : t.rebootNotNeeded
           }
         >
-          <Sure word={t.reboot} loses={t.rebootLoses} action="reboot" away />
+          <Sure word={t.reboot} loses={t.rebootLoses} action="reboot" away={t.comeBack} />
+          <Sure word={t.powerOff} loses={t.powerOffLoses} action="poweroff" away={t.poweredOff} />
         </Line>
         <Line name="Docker" detail={box.docker_granted ? t.docker : t.noDocker}>
           {box.docker_granted ? (
             <Sure word={t.restartDocker} loses={t.restartDockerLoses} action="docker/restart" />
           ) : (
-            <Sure word={t.grant} loses={t.grantLoses} action="docker" away />
+            <Sure word={t.grant} loses={t.grantLoses} action="docker" away={t.comeBack} />
           )}
         </Line>
       </ul>

@@ -1,10 +1,11 @@
 """The commands that systemd and root run. The agent reaches only `serve`."""
+import json
 import socket
 import sys
 from collections.abc import Callable
 from pathlib import Path
 
-from . import address, disks, packages, service
+from . import address, disks, packages, sandbox, service
 from .system import Refused, load, run
 
 CONSOLE = Path("/etc/issue.d/cloudy.issue")
@@ -43,14 +44,24 @@ def revert() -> None:
                 service.audit("reverted", address=trial["address"])
 
 
-COMMANDS: dict[str, Callable[[], None]] = {
+COMMANDS: dict[str, Callable[[], object]] = {
     "enable": enable, "disable": disable, "complete": complete, "revert": revert,
     "check": lambda: disks.check_health(wake=False),
-    "serve": lambda: service.serve(socket.socket(fileno=0))}
+    "serve": lambda: service.serve(socket.socket(fileno=0)),
+    "paths": sandbox.listing, "paths-apply": sandbox.apply, "paths-watch": sandbox.watch,
+    "paths-suspend": sandbox.suspend, "paths-resume": sandbox.resume}
+WITH_PATH: dict[str, Callable[[str], object]] = {
+    "paths-write": lambda path: sandbox.open_path(path, "write"),
+    "paths-read": lambda path: sandbox.open_path(path, "read"), "paths-close": sandbox.close_path}
 
-if len(sys.argv) != 2 or sys.argv[1] not in COMMANDS:
-    sys.exit("Say one of: " + ", ".join(COMMANDS))
 try:
-    COMMANDS[sys.argv[1]]()
-except Refused as refusal:
+    if len(sys.argv) == 2 and sys.argv[1] in COMMANDS:
+        result = COMMANDS[sys.argv[1]]()
+    elif len(sys.argv) == 3 and sys.argv[1] in WITH_PATH:
+        result = WITH_PATH[sys.argv[1]](sys.argv[2])
+    else:
+        sys.exit("Say one of: " + ", ".join([*COMMANDS, *(f"{name} PATH" for name in WITH_PATH)]))
+except (Refused, OSError) as refusal:
     sys.exit(f"cloudy: {refusal}")
+if result is not None:
+    print(json.dumps(result))

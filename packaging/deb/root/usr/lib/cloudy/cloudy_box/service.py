@@ -10,7 +10,7 @@ import time
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
-from . import address, disks, packages, restore, tenants
+from . import address, clock, disks, packages, restore, tenants
 from .system import STATE, Deferred, Json, Refused, load, read, run, save, unit_property
 
 AGENT_PID = Path("/run/cloudy-agent.pid")
@@ -18,6 +18,7 @@ START_SECONDS = 60
 MAX_REQUEST = 1024
 NAME = r"[a-z][a-z0-9-]{0,31}"
 NUMBER = r"[0-9]{1,8}"
+ZONE = r"[A-Z][A-Za-z0-9_+-]{0,31}(/[A-Za-z0-9_+-]{1,32}){0,2}"
 # `cloudy restore` would also take a folder or an rclone remote.
 HOST_AND_PORT = r"(?!rclone:)([A-Za-z0-9.-]{1,253}|\[[0-9a-fA-F:]{2,45}\]):[0-9]{1,5}"
 
@@ -30,6 +31,8 @@ ACTIONS: dict[str, tuple[Callable[..., Deferred | None], dict[str, str | type[bo
     "auto-update": (packages.automatic_updates, {"enabled": bool}),
     "upgrade": (packages.upgrade_cloudy, {}),
     "reboot": (lambda: lambda: run("systemctl", "reboot"), {}),
+    "poweroff": (lambda: lambda: run("systemctl", "poweroff"), {}),
+    "time-zone": (clock.set_zone, {"zone": ZONE}),
     "check-disks": (disks.check_now, {}),
     "erase": (disks.erase, {"disk": NAME, "identity": r"[0-9a-f]{8}"}),
     "fix-address": (address.fix, {"address": r"[0-9.]{7,15}"}),

@@ -108,6 +108,7 @@ public record RootService(Path root) {
       case "no-limits" -> Message.of("box-no-limits", detail);
       case "no-space" -> Message.of("box-no-space", detail);
       case "no-repository" -> Message.of("box-no-repository");
+      case "no-zone" -> Message.of("box-no-zone", detail);
       case "not-fixed" -> Message.of("box-not-fixed");
       case "other-disk" -> Message.of("box-other-disk", detail);
       case "other-network" -> Message.of("box-other-network", detail);

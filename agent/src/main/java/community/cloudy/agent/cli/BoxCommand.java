@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import community.cloudy.base.Message;
 import community.cloudy.services.spi.cli.CliException;
 import community.cloudy.services.spi.cli.FollowedJob;
+import community.cloudy.services.spi.cli.Questions;
 import community.cloudy.services.spi.cli.RequestPath;
 import community.cloudy.services.spi.cli.Table;
 import community.cloudy.services.spi.json.Json;
@@ -12,15 +13,18 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Box care: asks the agent for the root service's actions. */
 @Command(
     name = "box",
-    description = "Cares for the machine: packages, updates, disks, address, reboot.")
+    description = "Cares for the machine: packages, updates, disks, address, time zone, power.")
 final class BoxCommand implements Runnable {
   private static final String SCRIPT = "/usr/lib/cloudy/box";
 
@@ -45,6 +49,7 @@ final class BoxCommand implements Runnable {
     cloudy.say("Docker: " + (box.path("docker_granted").asBoolean() ? "granted" : "not granted"));
     cloudy.say(
         "Security updates: " + (box.path("automatic_updates").asBoolean() ? "daily" : "manual"));
+    cloudy.say("Time zone: " + box.path("time_zone").asText());
     cloudy.say("Reboot: " + (box.path("reboot_needed").asBoolean() ? "needed" : "not needed"));
     cloudy.say(
         "Repository: "
@@ -75,12 +80,40 @@ final class BoxCommand implements Runnable {
     cloudy.print(Json.object(), "Box care is off.");
   }
 
+  @Command(
+      name = "open",
+      description =
+          "Lets the agent use a folder or a camera, and restarts it. Run it as root on the box.")
+  void open(
+      @Parameters(paramLabel = "PATH", description = "Such as /mnt/disk/backups or /dev/video0.")
+          Path path,
+      @Option(names = "--read-only", description = "Allows no writing.") boolean readOnly)
+      throws IOException, InterruptedException {
+    printPaths(
+        readOnly ? "paths-read" : "paths-write", path.toAbsolutePath().normalize().toString());
+  }
+
+  @Command(
+      name = "close",
+      description = "Takes an open path back, and restarts the agent. Run it as root on the box.")
+  void close(@Parameters(paramLabel = "PATH", description = "One of cloudy box paths.") Path path)
+      throws IOException, InterruptedException {
+    printPaths("paths-close", path.toAbsolutePath().normalize().toString());
+  }
+
+  @Command(name = "paths", description = "Lists the open paths. Run it as root on the box.")
+  void paths() throws IOException, InterruptedException {
+    printPaths("paths");
+  }
+
+  private void printPaths(String... command) throws IOException, InterruptedException {
+    OpenPaths.of(Json.read(asRoot(command).getBytes(StandardCharsets.UTF_8))).print(cloudy);
+  }
+
   @Command(name = "install", description = "Installs the Debian packages that a module needs.")
-  void install(
-      @Parameters(paramLabel = "MODULE", description = "The module, such as squid.")
-          String module) {
+  void install(@Mixin ModuleArgument module) {
     act(
-        new RequestPath("packages").at(module).toString(),
+        new RequestPath("packages").at(module.id(cloudy)).toString(),
         Json.object(),
         "Its packages are installed.");
   }
@@ -121,6 +154,27 @@ final class BoxCommand implements Runnable {
   @Command(name = "reboot", description = "Reboots the machine.")
   void reboot() {
     act("reboot", Json.object(), "The box reboots now.");
+  }
+
+  @Command(
+      name = "poweroff",
+      aliases = "shutdown",
+      description = "Switches the machine off; somebody must switch it on by hand.")
+  void powerOff(@Option(names = "--yes", description = "Does not ask.") boolean yes) {
+    String question = "Somebody must switch the box on again by hand. Switch it off?";
+    if (!yes && !new Questions(cloudy, false).agree("--yes", question, false)) {
+      throw new CliException(Cloudy.FAILED, "The box stays on.");
+    }
+    act("poweroff", Json.object(), "The box switches off now.");
+  }
+
+  @Command(
+      name = "time-zone",
+      aliases = "timezone",
+      description = "Sets the time zone of the machine, its schedules and its apps.")
+  void timeZone(
+      @Parameters(paramLabel = "ZONE", description = "Such as Europe/Madrid.") String zone) {
+    act("time-zone", Json.object().put("zone", zone), "The time zone is " + zone + ".");
   }
 
   @Command(name = "check-disks", description = "Reads the SMART health of all disks now.")
@@ -175,16 +229,18 @@ final class BoxCommand implements Runnable {
         new FollowedJob(cloudy).await(cloudy.client().post("/v1/box/" + path, body)), done);
   }
 
-  private static void asRoot(String command) throws IOException, InterruptedException {
+  private static String asRoot(String... command) throws IOException, InterruptedException {
     if (!Files.exists(Path.of(SCRIPT))) {
       throw new CliException(
           Cloudy.FAILED, "Box care needs Cloudy's Debian package. Install that first.");
     }
-    Process script =
-        new ProcessBuilder("/bin/sh", SCRIPT, command).redirectErrorStream(true).start();
+    List<String> argv = new ArrayList<>(List.of("/bin/sh", SCRIPT));
+    argv.addAll(List.of(command));
+    Process script = new ProcessBuilder(argv).redirectErrorStream(true).start();
     String said = new String(script.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     if (script.waitFor() != 0) {
       throw new CliException(Cloudy.FAILED, said.strip());
     }
+    return said;
   }
 }

@@ -6,6 +6,7 @@ import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
 
 /** Completes commands and options in fish(1), which picocli does not know. */
 final class Fish {
@@ -49,6 +50,12 @@ final class Fish {
   }
 
   private void options(CommandSpec spec, String when) {
+    for (PositionalParamSpec parameter : spec.positionalParameters()) {
+      if (parameter.completionCandidates() != null) {
+        String words = String.join(" ", parameter.completionCandidates());
+        complete(when, "-f -a " + quoted(words), parameter.paramLabel());
+      }
+    }
     for (OptionSpec option : spec.options()) {
       if (!option.hidden() && (!option.inherited() || spec.parent() == null)) {
         StringBuilder how = new StringBuilder(option.arity().max() == 0 ? "" : "-r ");

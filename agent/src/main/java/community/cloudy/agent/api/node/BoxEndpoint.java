@@ -18,14 +18,17 @@ import community.cloudy.agent.box.BoxIssues;
 import community.cloudy.agent.box.DeclaredPackages;
 import community.cloudy.agent.box.RootService;
 import community.cloudy.base.Message;
+import community.cloudy.base.Printable;
 import community.cloudy.services.spi.json.Doc;
 import community.cloudy.services.spi.json.Json;
 import community.cloudy.services.spi.json.RecordJson;
 import community.cloudy.services.spi.peer.Agreement;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
+import java.util.TimeZone;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -46,6 +49,8 @@ public final class BoxEndpoint {
   record AutomaticUpdates(Boolean enabled) {}
 
   record DiskErasure(@Doc("The disk's identity in GET /v1/box.") String identity) {}
+
+  record NewTimeZone(@Doc("Its name in the IANA database, such as Europe/Madrid.") String zone) {}
 
   record FixedAddress(
       @Doc("An unused IPv4 address of the box's network, or its own.") String address) {}
@@ -80,6 +85,8 @@ public final class BoxEndpoint {
                     () -> {})),
         plain("upgradeCloudy", "upgrade", "box.upgrade"),
         plain("reboot", "reboot", "box.reboot"),
+        plain("powerOff", "poweroff", "box.poweroff"),
+        post("setTimeZone", "time-zone", new Deed("box.time-zone", "zone"), this::setTimeZone),
         plain("checkDisks", "disks/check", "box.check-disks"),
         post("eraseDisk", "disks/{disk}/erase", Deed.of("box.erase"), this::erase),
         post("fixAddress", "address", new Deed("box.fix-address", "address"), this::fixAddress),
@@ -95,23 +102,46 @@ public final class BoxEndpoint {
     api.tells("box", "Tells the state of the machine: updates, disks and address.", BoxJson.class);
     api.tells(
         "modulePackages", "Lists the Debian packages that a module lacks.", ModulePackages.class);
-    api.does("installPackages", "Installs the Debian packages that a module declares.");
     api.does(
-        "grantDocker", "Installs Docker, lets the agent use it, and restarts the agent if needed.");
-    api.does("restartDocker", "Restarts Docker, and with it all apps.");
-    api.does("installUpdates", "Installs Debian's security updates now.");
-    api.does("automateUpdates", "Turns daily security updates on or off.")
+        "installPackages",
+        "Installs the Debian packages that a module declares.",
+        Doc.Nothing.class);
+    api.does(
+        "grantDocker",
+        "Installs Docker, lets the agent use it, and restarts the agent if needed.",
+        Doc.Nothing.class);
+    api.does("restartDocker", "Restarts Docker, and with it all apps.", Doc.Nothing.class);
+    api.does("installUpdates", "Installs Debian's security updates now.", Doc.Nothing.class);
+    api.does("automateUpdates", "Turns daily security updates on or off.", Doc.Nothing.class)
         .asks(AutomaticUpdates.class);
-    api.does("upgradeCloudy", "Upgrades Cloudy from its signed apt repository.").more(later);
-    api.does("reboot", "Reboots the machine.").more(later);
-    api.does("checkDisks", "Reads the SMART health of all disks now.");
-    api.does("eraseDisk", "Erases a disk that nothing uses, and mounts it for apps and backups.")
+    api.does("upgradeCloudy", "Upgrades Cloudy from its signed apt repository.", Doc.Nothing.class)
+        .more(later);
+    api.does("reboot", "Reboots the machine.", Doc.Nothing.class).more(later);
+    api.does(
+            "powerOff",
+            "Switches the machine off, until somebody switches it on by hand.",
+            Doc.Nothing.class)
+        .more(later);
+    api.does(
+            "setTimeZone",
+            "Sets the time zone of the machine, its schedules and its apps.",
+            Doc.Nothing.class)
+        .asks(NewTimeZone.class);
+    api.does("checkDisks", "Reads the SMART health of all disks now.", Doc.Nothing.class);
+    api.does(
+            "eraseDisk",
+            "Erases a disk that nothing uses, and mounts it for apps and backups.",
+            Doc.Nothing.class)
         .asks(DiskErasure.class);
-    api.does("fixAddress", "Sets a fixed address, which reverts unless confirmed in five minutes.")
+    api.does(
+            "fixAddress",
+            "Sets a fixed address, which reverts unless confirmed in five minutes.",
+            Doc.Nothing.class)
         .asks(FixedAddress.class)
         .more(later);
-    api.does("confirmAddress", "Keeps the fixed address.");
-    api.does("automateAddress", "Goes back from a fixed address to DHCP.").more(later);
+    api.does("confirmAddress", "Keeps the fixed address.", Doc.Nothing.class);
+    api.does("automateAddress", "Goes back from a fixed address to DHCP.", Doc.Nothing.class)
+        .more(later);
     api.tells("acceptAddress", "Ends the warning about a changed address.", Doc.Nothing.class);
   }
 
@@ -216,6 +246,17 @@ public final class BoxEndpoint {
   private CompletableFuture<Reply> fixAddress(Call call) {
     String address = call.body().as(FixedAddress.class).address().strip();
     return start(call, "box.fix-address", address, Json.object().put("address", address), () -> {});
+  }
+
+  private CompletableFuture<Reply> setTimeZone(Call call) {
+    String zone = call.body().as(NewTimeZone.class).zone().strip();
+    if (!ZoneId.getAvailableZoneIds().contains(zone)) {
+      throw new ApiException(
+          ProblemCode.BAD_REQUEST, Message.of("box-no-zone", Printable.of(zone)));
+    }
+    // Java reads the machine's zone only at its start.
+    Runnable follow = () -> TimeZone.setDefault(TimeZone.getTimeZone(ZoneId.of(zone)));
+    return start(call, "box.time-zone", zone, Json.object().put("zone", zone), follow);
   }
 
   private CompletableFuture<Reply> acceptAddress(Call call) {

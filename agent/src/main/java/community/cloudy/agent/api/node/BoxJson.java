@@ -3,6 +3,7 @@ package community.cloudy.agent.api.node;
 import com.fasterxml.jackson.databind.JsonNode;
 import community.cloudy.base.Printable;
 import community.cloudy.services.spi.json.Doc;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,7 +20,8 @@ record BoxJson(
     @Doc("automatic (DHCP), trial (reverts unless confirmed), fixed, or unmanaged.")
         String addressMode,
     @Doc("The address before a change that nobody has accepted.") Optional<String> formerAddress,
-    List<BoxDisk> disks) {
+    List<BoxDisk> disks,
+    @Doc("The time zone of the agent's schedules, such as Europe/Madrid.") String timeZone) {
 
   record BoxDisk(
       @Doc("The kernel's name, such as sdb.") String name,
@@ -42,7 +44,7 @@ record BoxJson(
   }
 
   static final BoxJson OFF =
-      new BoxJson(false, false, false, false, "", "", "", "", Optional.empty(), List.of());
+      new BoxJson(false, false, false, false, "", "", "", "", Optional.empty(), List.of(), "");
 
   /** Takes the root service's answer to {@code status}. */
   static BoxJson of(
@@ -57,6 +59,7 @@ record BoxJson(
         status.at("/network/address").asText(),
         status.at("/network/mode").asText(),
         former,
-        status.path("disks").valueStream().map(BoxDisk::of).toList());
+        status.path("disks").valueStream().map(BoxDisk::of).toList(),
+        ZoneId.systemDefault().getId());
   }
 }
