@@ -17,10 +17,41 @@ export interface Account {
   excluded: boolean;
   /** Whether it has the right to be hosted. */
   tenant: boolean;
+  /** Whether the account has ever opened an app. */
+  opened_app: boolean;
 }
 
 export interface AccountList {
   accounts: Account[];
+  /** With a cursor: that of the next page, unless this is the last. */
+  next_cursor?: string;
+}
+
+export interface AdoptedStack {
+  /** The stack's name. */
+  name: string;
+  /** Whether this node keeps it; others made the rest. */
+  managed: boolean;
+  desired: 'up' | 'down';
+  state: 'ok' | 'starting' | 'saving' | 'failing' | 'stopped' | 'down' | 'unknown';
+  /** Whether its first start failed, so that it has never run. */
+  install_failed: boolean;
+  /** The version that was applied last; 0 for none. */
+  version: number;
+  /** Whether its files are not those that were applied. */
+  changed: boolean;
+  /** Whether it runs on all nodes of the Swarm that this one manages. */
+  swarm: boolean;
+  /** Where its files are. */
+  folder?: string;
+  /** Why the last change did not succeed; of one in a Swarm also what does not run now, and why. */
+  problem?: string;
+  problem_said?: Said;
+  services: StackService[];
+  app?: StackApp;
+  /** What applying its files will change. */
+  notes: string[];
+  notes_said?: SaidValue[];
 }
 
 export interface Agent {
@@ -105,6 +136,10 @@ export interface App {
   notes: string[];
   /** Whether people can open it by the node's front door alone now. */
   door: boolean;
+  /** Whether they can open it there on the home network, without HTTPS. */
+  home: boolean;
+  /** Whether its pages work only with HTTPS. */
+  needs_https: boolean;
   /** Whether people will log in with their account of this node, or need one of the app's own; there only if the app could ask the node. */
   node_login?: boolean;
   warnings: AppWarning[];
@@ -239,6 +274,8 @@ export interface Apps {
 export interface AuditEntries {
   /** The newest first. */
   entries: AuditEntry[];
+  /** With a cursor: that of the next page, unless this is the last. */
+  next_cursor?: string;
 }
 
 export interface AuditEntry {
@@ -411,6 +448,8 @@ export interface BackupVolume {
 
 export interface Backups {
   backups: Backup[];
+  /** With a cursor: that of the next page, unless this is the last. */
+  next_cursor?: string;
 }
 
 export interface Box {
@@ -432,6 +471,8 @@ export interface Box {
   /** The address before a change that nobody has accepted. */
   former_address?: string;
   disks: BoxDisk[];
+  /** The time zone of the agent's schedules, such as Europe/Madrid. */
+  time_zone: string;
 }
 
 export interface BoxDisk {
@@ -490,7 +531,7 @@ export interface Check {
 export interface CheckedPort {
   /** Such as 7946/udp, or 7800-7807/tcp. */
   port: string;
-  /** A module, gossip, peers or tunnels. */
+  /** A module, gossip, peers, invitations or tunnels. */
   used_by: string;
   state: 'open' | 'tunnel' | 'closed';
 }
@@ -605,6 +646,8 @@ export interface ContainerStats {
 
 export interface Containers {
   containers: Container[];
+  /** With a cursor: that of the next page, unless this is the last. */
+  next_cursor?: string;
 }
 
 export interface DeviceAdded {
@@ -616,6 +659,8 @@ export interface DeviceAdded {
 
 export interface DeviceList {
   devices: DeviceLogin[];
+  /** With a cursor: that of the next page, unless this is the last. */
+  next_cursor?: string;
 }
 
 export interface DeviceLogin {
@@ -711,6 +756,11 @@ export interface Fault {
   detail_said?: Said;
 }
 
+export interface GuideState {
+  /** Whether Home offers to continue the setup. */
+  open: boolean;
+}
+
 export interface Health {
   state: 'ok' | 'failing' | 'unknown';
   evidence: string;
@@ -741,6 +791,8 @@ export interface Image {
 
 export interface Images {
   images: Image[];
+  /** With a cursor: that of the next page, unless this is the last. */
+  next_cursor?: string;
 }
 
 export interface Installed {
@@ -754,6 +806,8 @@ export interface InstalledStack {
   managed: boolean;
   desired: 'up' | 'down';
   state: 'ok' | 'starting' | 'saving' | 'failing' | 'stopped' | 'down' | 'unknown';
+  /** Whether its first start failed, so that it has never run. */
+  install_failed: boolean;
   /** Why the last change did not succeed; of one in a Swarm also what does not run now, and why. */
   problem?: string;
   problem_said?: Said;
@@ -768,6 +822,10 @@ export interface InstalledStack {
   url?: string;
   /** Where a browser finds it by name, if it can look up the names of this node's front door. */
   by_name?: string;
+  /** Where it opens on the home network, without HTTPS. */
+  home?: string;
+  /** The link to that for the calling device, if it is on that network; needs no login there. */
+  home_link?: string;
   /** Where other programs find it, if browsers do not: `udp://HOST:PORT`. */
   address?: string;
   /** The id under which it is announced, or would be. */
@@ -784,7 +842,7 @@ export interface Invited {
   expires: string;
   /** The address of who has asked what it brings; since then it is good for nobody else. */
   guest?: string;
-  /** For cloudy setup --invitation. */
+  /** For cloudy setup --invitation, cloudy join, or the dashboard. */
   code: string;
 }
 
@@ -808,7 +866,7 @@ export interface Job {
   ready: boolean;
   begun: string;
   ended?: string;
-  /** What it brought, once it is done. */
+  /** What it brought, once it is done; the operation that began it has its schema. */
   result?: Record<string, unknown>;
   problem?: Problem;
   /** What it could not undo if it failed; empty if nothing. */
@@ -821,6 +879,25 @@ export type JobState = 'waiting' | 'running' | 'done' | 'failed' | 'cancelled';
 export interface Jobs {
   /** The newest first. */
   jobs: Job[];
+  /** With a cursor: that of the next page, unless this is the last. */
+  next_cursor?: string;
+}
+
+export interface KeyReport {
+  /** Whether every node has done it. */
+  complete: boolean;
+  /** How many were asked. */
+  nodes: number;
+  /** How many answered. */
+  responses: number;
+  /** How many of those failed. */
+  errors: number;
+  /** Whether this node writes its keys to a keyring file, and so has them after a restart. */
+  kept: boolean;
+  /** What nodes had to say, by name. */
+  messages: Record<string, string>;
+  /** Members that have failed or left, and so were not asked. */
+  away: string[];
 }
 
 export interface LastResult {
@@ -868,10 +945,14 @@ export interface Members {
   /** From where round trips are told. */
   near: string;
   members: Member[];
+  /** With a cursor: that of the next page, unless this is the last. */
+  next_cursor?: string;
 }
 
 export interface Module {
   id: string;
+  /** What people type for it; the command line takes the id too. */
+  name: string;
   /** By language. */
   title: Record<string, string>;
   /** By language. */
@@ -1012,6 +1093,8 @@ export interface OwnFactors {
 
 export interface OwnSites {
   sites: SiteLink[];
+  /** Whether the account has ever opened an app. */
+  opened_app: boolean;
 }
 
 /** RFC 9457. */
@@ -1024,6 +1107,15 @@ export interface Problem {
   detail?: string;
   detail_said?: Said;
   errors?: Fault[];
+  report?: KeyReport;
+  /** Why a login could not be checked. */
+  reason?: string;
+  /** What to do about that. */
+  remedy?: string;
+  /** Of a login that needs a second factor. */
+  ticket?: string;
+  /** The factors that would do. */
+  kinds?: ('code' | 'passkey')[];
 }
 
 export interface PublishedPort {
@@ -1192,6 +1284,8 @@ export interface Services {
   incomplete?: string;
   incomplete_said?: Said;
   services: Service[];
+  /** With a cursor: that of the next page, unless this is the last. */
+  next_cursor?: string;
 }
 
 export interface Session {
@@ -1207,11 +1301,15 @@ export interface Session {
 export interface Sessions {
   /** The oldest first. */
   sessions: Session[];
+  /** With a cursor: that of the next page, unless this is the last. */
+  next_cursor?: string;
 }
 
 export interface SiteLink {
   title: string;
   url: string;
+  /** Where the calling device opens it without DNS and a certificate. */
+  direct?: string;
   /** Whether the app has accounts of its own, and does not take those of the node. */
   own_account: boolean;
 }
@@ -1245,6 +1343,8 @@ export interface Stack {
   managed: boolean;
   desired: 'up' | 'down';
   state: 'ok' | 'starting' | 'saving' | 'failing' | 'stopped' | 'down' | 'unknown';
+  /** Whether its first start failed, so that it has never run. */
+  install_failed: boolean;
   /** The version that was applied last; 0 for none. */
   version: number;
   /** Whether its files are not those that were applied. */
@@ -1341,6 +1441,8 @@ export interface StackVersions {
 
 export interface Stacks {
   stacks: Stack[];
+  /** With a cursor: that of the next page, unless this is the last. */
+  next_cursor?: string;
 }
 
 export interface TenantStatus {
@@ -1381,6 +1483,8 @@ export interface Token {
 
 export interface Tokens {
   tokens: Token[];
+  /** With a cursor: that of the next page, unless this is the last. */
+  next_cursor?: string;
 }
 
 export interface Trial {
@@ -1398,6 +1502,9 @@ export interface TriedAlert {
   sent: boolean;
   /** Why it was not. */
   reason?: string;
+  reason_said?: Said;
+  /** The page on which to correct that. */
+  link?: string;
   /** The server that took it, and what it answered. */
   answer?: string;
   /** What the message says, for whoever looks whether it has come. */
@@ -1482,6 +1589,8 @@ export interface UserRemoved {
 
 export interface Users {
   users: User[];
+  /** With a cursor: that of the next page, unless this is the last. */
+  next_cursor?: string;
 }
 
 export interface Volume {
@@ -1493,6 +1602,8 @@ export interface Volume {
 
 export interface Volumes {
   volumes: Volume[];
+  /** With a cursor: that of the next page, unless this is the last. */
+  next_cursor?: string;
 }
 
 export interface Witnesses {

@@ -2,7 +2,9 @@
 
 export type {
   Account,
+  AdoptedStack,
   Agent,
+  GuideState,
   HostingStatus,
   OfferedApps,
   OfferedHosts,

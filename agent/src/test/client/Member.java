@@ -19,14 +19,11 @@ public final class Member {
   public static void main(String[] args) throws Exception {
     ApiClient client = new ApiClient();
     client.setHttpClientBuilder(
-        HttpClient.newBuilder()
-            .cookieHandler(new CookieManager(null, CookiePolicy.ACCEPT_ALL)));
+        HttpClient.newBuilder().cookieHandler(new CookieManager(null, CookiePolicy.ACCEPT_ALL)));
     client.updateBaseUri(args[0]);
-    Person person =
-        new DefaultApi(client).login(new Login().login(args[1]).password(args[2]));
+    Person person = new DefaultApi(client).login(new Login().login(args[1]).password(args[2]));
     System.out.println("login " + person.getLogin() + " " + person.getRole());
-    client.setRequestInterceptor(
-        request -> request.header("X-Cloudy-Csrf", person.getCsrf()));
+    client.setRequestInterceptor(request -> request.header("X-Cloudy-Csrf", person.getCsrf()));
     DefaultApi api = new DefaultApi(client);
     Announcement said =
         api.announce(
@@ -38,7 +35,7 @@ public final class Member {
     System.out.println("announced " + said.getId());
     Services found =
         api.services(
-            List.of("web"), null, null, null, null, null, null, null, null, null, null);
+            null, List.of("web"), null, null, null, null, null, null, null, null, null, null);
     found.getServices().forEach(service -> System.out.println("found " + service.getName()));
   }
 }

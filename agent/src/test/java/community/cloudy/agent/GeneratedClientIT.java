@@ -2,6 +2,8 @@ package community.cloudy.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import community.cloudy.services.spi.json.Json;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A client that OpenAPI Generator made from the published description, against a real agent. */
+/** Clients that generators make from the published description. */
 @Timeout(600)
 final class GeneratedClientIT {
   private static final Path SOURCES = Path.of("target/generated-client/src/main/java");
@@ -23,7 +25,11 @@ final class GeneratedClientIT {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", tool).toString());
     command.addAll(arguments);
-    Path output = Files.createTempFile(folder, tool, "");
+    return run(command);
+  }
+
+  private String run(List<String> command) throws Exception {
+    Path output = Files.createTempFile(folder, "output", "");
     Process process =
         new ProcessBuilder(command)
             .redirectErrorStream(true)
@@ -49,7 +55,7 @@ final class GeneratedClientIT {
           .forEach(file -> compile.add(file.toString()));
     }
     java("javac", compile);
-    try (RunningAgent agent = RunningAgent.start(folder)) {
+    try (RunningAgent agent = RunningAgent.embedded(folder)) {
       String said =
           java(
               "java",
@@ -67,5 +73,38 @@ final class GeneratedClientIT {
               "announced web-from-a-generated-client",
               "found From a generated client");
     }
+  }
+
+  @Test
+  void aTypeScriptClientOfEachModuleCompilesInStrictMode() throws Exception {
+    Path document = Path.of("target/openapi.json");
+    Path tools =
+        Files.createSymbolicLink(
+            folder.resolve("node_modules"), Path.of("dashboard/node_modules").toAbsolutePath());
+    Path client = Files.copy(Path.of("src/test/client/modules.mts"), folder.resolve("modules.mts"));
+    for (JsonNode module :
+        Json.read(Files.readAllBytes(document)).path("paths").findValues("tags")) {
+      assertThat(client).content().contains("'/v1/modules/" + module.path(0).asText() + "/");
+    }
+
+    run(
+        List.of(
+            tools + "/.bin/openapi-typescript",
+            document.toString(),
+            "--default-non-nullable=false",
+            "-o",
+            folder + "/api.mts"));
+
+    assertThat(
+            run(
+                List.of(
+                    tools + "/.bin/tsc",
+                    "--strict",
+                    "--noEmit",
+                    "--module",
+                    "nodenext",
+                    "--skipLibCheck",
+                    client.toString())))
+        .isEmpty();
   }
 }

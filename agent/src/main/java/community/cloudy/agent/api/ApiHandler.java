@@ -219,7 +219,10 @@ final class ApiHandler extends Handler.Abstract {
         Optional.ofNullable(headers.get(HttpHeader.IF_NONE_MATCH)),
         !request.getMethod().equals("HEAD") && EventStream.isWanted(headers),
         Optional.ofNullable(headers.get("Last-Event-ID")),
-        Optional.ofNullable(headers.get(HttpHeader.ACCEPT_LANGUAGE)));
+        Optional.ofNullable(headers.get(HttpHeader.ACCEPT_LANGUAGE)),
+        Call.Rest.of(
+            Objects.toString(headers.get(HttpHeader.RANGE), ""),
+            Objects.toString(headers.get(HttpHeader.IF_RANGE), "")));
   }
 
   private static Map<String, List<String>> parameters(Request request) {

@@ -8,6 +8,7 @@ import community.cloudy.agent.api.call.Problem;
 import community.cloudy.agent.api.call.ProblemCode;
 import community.cloudy.agent.api.call.Reply;
 import community.cloudy.agent.api.call.Route;
+import community.cloudy.agent.invite.InviteCode;
 import community.cloudy.auth.AuditEntry.Outcome;
 import community.cloudy.auth.AuditLog;
 import community.cloudy.auth.Person;
@@ -48,7 +49,7 @@ final class Audit {
       Body body,
       Optional<Answer> answer,
       Optional<Problem> failure) {
-    String object = found.route().deed().map(deed -> body.peek(deed.field())).orElse("");
+    String object = found.route().deed().map(deed -> object(deed, body)).orElse("");
     if (failure.isPresent()) {
       ProblemCode code = failure.get().code();
       boolean refused = code.status() == 401 || code.status() == 403;
@@ -63,6 +64,12 @@ final class Audit {
     boolean failed =
         answer.filter(sent -> sent instanceof Reply reply && reply.status() >= 400).isPresent();
     write(found, caller, object, failed ? Outcome.FAILED : Outcome.DONE, "");
+  }
+
+  private static String object(Route.Deed deed, Body body) {
+    String text = body.peek(deed.field());
+    // An invitation that was pasted in place of an address is still a secret.
+    return deed.field().equals("addresses") && InviteCode.resembles(text) ? "" : text;
   }
 
   private void write(

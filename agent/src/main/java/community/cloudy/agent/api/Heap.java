@@ -15,7 +15,9 @@ final class Heap {
   private final LongSupplier left;
   private final Runnable collect;
   private final long enough;
-  private Instant collectedAt = Instant.MIN;
+
+  /** When a collection last freed too little to be worth another soon. */
+  private Instant triedAt = Instant.MIN;
 
   /**
    * Watches what {@code left} tells.
@@ -48,10 +50,11 @@ final class Heap {
     }
     synchronized (this) {
       Instant now = clock.instant();
-      if (collectedAt.equals(Instant.MIN)
-          || Duration.between(collectedAt, now).abs().compareTo(AGAIN) >= 0) {
+      boolean isDue =
+          triedAt.equals(Instant.MIN) || Duration.between(triedAt, now).abs().compareTo(AGAIN) >= 0;
+      if (isDue && left.getAsLong() < enough) {
         collect.run();
-        collectedAt = now;
+        triedAt = left.getAsLong() < 2 * enough ? now : Instant.MIN;
       }
       return left.getAsLong() < enough;
     }

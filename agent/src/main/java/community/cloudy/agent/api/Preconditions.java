@@ -69,7 +69,8 @@ final class Preconditions {
         Optional.empty(),
         false,
         Optional.empty(),
-        call.language());
+        call.language(),
+        Optional.empty());
   }
 
   private static void demand(Answer answer, String wanted) {

@@ -103,7 +103,8 @@ final class Routes {
       Blocking engine,
       Blocking modules,
       Jobs jobs) {
-    Routes table = new Routes(new TenantGuard(node, engine, jobs)::guarded);
+    TenantGuard tenants = new TenantGuard(node, engine, jobs);
+    Routes table = new Routes(route -> PagedLists.of(tenants.guarded(route)));
     List<ConfigValue> atStart = node.dropIns().values();
     table.parts.add(table.new Part("/healthz", () -> List.of(NodeRoutes.health(node))));
     table.parts.add(table.new Part("/", () -> own(node, issues, waiting, blocking, engine, jobs)));

@@ -1,8 +1,10 @@
 package community.cloudy.agent.api;
 
 import community.cloudy.agent.config.ApiConfig;
+import community.cloudy.base.SafeFile;
+import community.cloudy.settings.CertificateFile;
+import community.cloudy.settings.TextFile;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -12,7 +14,6 @@ import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.Signature;
 import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
 import java.util.regex.Matcher;
@@ -100,13 +101,7 @@ final class TlsFiles {
   }
 
   private KeyStore read() throws IOException, GeneralSecurityException {
-    Certificate[] chain;
-    try (var in = Files.newInputStream(files.certificate())) {
-      chain =
-          CertificateFactory.getInstance("X.509")
-              .generateCertificates(in)
-              .toArray(Certificate[]::new);
-    }
+    Certificate[] chain = CertificateFile.read(files.certificate()).toArray(Certificate[]::new);
     if (chain.length == 0) {
       throw new GeneralSecurityException("there is no certificate in " + files.certificate());
     }
@@ -119,11 +114,7 @@ final class TlsFiles {
   }
 
   private PrivateKey key(String algorithm) throws IOException, GeneralSecurityException {
-    byte[] pem;
-    try (var in = Files.newInputStream(files.key())) {
-      pem = in.readNBytes(MAX_BYTES);
-    }
-    Matcher matcher = KEY.matcher(new String(pem, StandardCharsets.ISO_8859_1));
+    Matcher matcher = KEY.matcher(TextFile.decode(SafeFile.read(files.key(), MAX_BYTES)));
     if (!matcher.find()) {
       throw new GeneralSecurityException(
           "%s holds no PKCS#8 key; make one of it with openssl pkcs8 -topk8 -nocrypt"

@@ -1,8 +1,10 @@
 package community.cloudy.agent.events;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.services.spi.json.Doc;
 import community.cloudy.services.spi.json.Json;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 
 /**
@@ -20,6 +22,16 @@ public record Event(EventId id, EventType type, String json) {
       @Doc("When this node learnt of it.") Instant time,
       EventType type,
       @Doc("The details, by its type.") ObjectNode data) {}
+
+  /** Returns it as a record. */
+  public Told told() {
+    JsonNode all = Json.read(json.getBytes(StandardCharsets.UTF_8));
+    return new Told(
+        id.toString(),
+        Instant.parse(all.path("time").asText()),
+        type,
+        (ObjectNode) all.path("data"));
+  }
 
   /** Returns what {@link Told} says, without the means that reading records takes. */
   static ObjectNode told(EventId id, Instant time, EventType type, ObjectNode data) {

@@ -2,6 +2,7 @@ package community.cloudy.agent.events;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.services.spi.json.Json;
+import community.cloudy.services.spi.json.RecordJson;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -84,6 +85,11 @@ public final class EventLog {
       add(type, data);
     }
     listeners.forEach(Runnable::run);
+  }
+
+  /** Adds an event whose details are one of {@link EventData}. */
+  public void publish(EventType type, Record data) {
+    publish(type, RecordJson.of(data));
   }
 
   /**

@@ -4,6 +4,7 @@ import static community.cloudy.agent.Reference.head;
 import static community.cloudy.agent.Reference.row;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.agent.api.call.ProblemCode;
 import java.util.ArrayList;
 import java.util.List;
@@ -192,8 +193,15 @@ final class ApiPage {
       return "[%s](#%s)".formatted(name, anchor("Schema " + name));
     } else if (schema.has("allOf")) {
       List<String> all = new ArrayList<>();
-      schema.path("allOf").forEach(part -> all.add(type(part)));
+      for (JsonNode part : schema.path("allOf")) {
+        all.add(
+            part.has("$ref") ? type(part) : "the `result` " + type(part.at("/properties/result")));
+      }
       return String.join(" with ", all);
+    } else if (schema.has("anyOf")) {
+      return String.join(" or ", schema.path("anyOf").valueStream().map(ApiPage::type).toList());
+    } else if (schema.path("type").isArray()) {
+      return type(schema.<ObjectNode>deepCopy().set("type", schema.at("/type/0"))) + " or null";
     } else if (schema.has("const")) {
       return "`" + schema.path("const").asText() + "`";
     } else if (schema.has("enum")) {
@@ -217,7 +225,8 @@ final class ApiPage {
   private static String fields(JsonNode schema) {
     List<String> names = new ArrayList<>();
     schema.path("properties").fieldNames().forEachRemaining(name -> names.add("`" + name + "`"));
-    return names.isEmpty() ? "map" : "{" + String.join(", ", names) + "}";
+    boolean isClosed = schema.has("properties");
+    return names.isEmpty() && !isClosed ? "map" : "{" + String.join(", ", names) + "}";
   }
 
   private static String number(JsonNode schema) {

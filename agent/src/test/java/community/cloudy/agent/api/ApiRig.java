@@ -23,6 +23,7 @@ import community.cloudy.agent.modules.HostMessenger;
 import community.cloudy.agent.modules.ModuleEvents;
 import community.cloudy.agent.modules.ModuleHost;
 import community.cloudy.agent.people.People;
+import community.cloudy.agent.people.QuickPeople;
 import community.cloudy.agent.updates.Updates;
 import community.cloudy.auth.Person;
 import community.cloudy.auth.Role;
@@ -46,6 +47,8 @@ import java.util.Optional;
 
 /** An API on a socket in a folder, and on a port, that answers for a fake community. */
 public final class ApiRig implements AutoCloseable {
+  static final String FINGERPRINT = "f00d".repeat(16);
+
   private final Path folder;
   private final Changes changes = new Changes();
   private final FakeCommunity community = new FakeCommunity("attic", changes);
@@ -111,7 +114,7 @@ public final class ApiRig implements AutoCloseable {
 
   /** Opens the people of a node whose state is in {@code folder}. */
   public static People people(AgentConfig config, Path folder, InstantSource clock) {
-    return People.open(config.auth(), folder.resolve("auth"), clock, new SecureRandom());
+    return QuickPeople.open(config.auth(), folder.resolve("auth"), clock);
   }
 
   /** Returns a node with its state in {@code folder}, for which it is always 1970. */
@@ -122,7 +125,7 @@ public final class ApiRig implements AutoCloseable {
     return new Node(
         "1",
         config,
-        "",
+        FINGERPRINT,
         community,
         changes,
         community.events(),
@@ -211,7 +214,7 @@ public final class ApiRig implements AutoCloseable {
     return new Node(
         "1",
         config,
-        "",
+        FINGERPRINT,
         community,
         changes,
         community.events(),

@@ -71,7 +71,7 @@ final class ApiServerTest {
     return new Node(
         "1.2",
         config,
-        "f00d",
+        ApiRig.FINGERPRINT,
         community,
         changes,
         community.events(),
@@ -97,7 +97,9 @@ final class ApiServerTest {
     assertThat(agent.toString())
         .isEqualTo(
             "{\"name\":\"attic\",\"title\":\"attic\",\"version\":\"1.2\",\"community\":\"guifi\","
-                + "\"key_fingerprint\":\"f00d\",\"uptime_seconds\":90,"
+                + "\"key_fingerprint\":\""
+                + ApiRig.FINGERPRINT
+                + "\",\"uptime_seconds\":90,"
                 + "\"gossip_address\":\"10.0.0.1:7946\",\"status\":\"alive\",\"profile\":\"lan\","
                 + "\"encrypted\":false,"
                 + "\"members\":{\"alive\":1,\"leaving\":0,\"left\":0,\"failed\":1}}");
@@ -239,7 +241,7 @@ final class ApiServerTest {
 
     community.keyWrong(true);
 
-    assertThat(unix.get("/v1/doctor").body()).contains("gossip-key");
+    assertThat(unix.get("/v1/doctor").body()).contains("gossip-key", "under This box, Health");
   }
 
   @Test
@@ -323,5 +325,18 @@ final class ApiServerTest {
             "process_start_time_seconds " + STARTED.getEpochSecond())
         .allMatch(
             line -> line.matches("# (HELP|TYPE) .+|[a-z_]+(\\{([a-z]+=\"[^\"]*\",?)+})? [0-9.]+"));
+  }
+
+  @Test
+  void anInvitationGivenAsAnAddressIsNeitherDialledNorLogged() throws Exception {
+    String code = "10.1.2.3:7947/3k7qxm-2mfd4w-8hgt5r-p0zv6n";
+    RawHttp.Answer answer = unix.post("/v1/join", "{\"addresses\":[\"" + code + "\"]}");
+    unix.post("/v1/images", "{\"image\":\"10.1.2.3:5000/site:1\"}");
+
+    assertThat(answer.status()).isEqualTo(400);
+    assertThat(answer.json().path("detail").asText()).contains("is an invitation");
+    assertThat(unix.get("/v1/audit").json().toString())
+        .contains("community.join", "10.1.2.3:5000/site:1")
+        .doesNotContain("3k7qxm");
   }
 }

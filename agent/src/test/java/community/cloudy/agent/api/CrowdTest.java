@@ -193,6 +193,16 @@ final class CrowdTest {
   }
 
   @Test
+  void garbageIsNoReasonToRefuseHoweverSoonItComesAgain() {
+    AtomicLong left = new AtomicLong();
+    Heap heap = new Heap(new ManualClock(), left::get, () -> left.set(100), 50);
+
+    assertThat(heap.isShort()).isFalse();
+    left.set(40);
+    assertThat(heap.isShort()).isFalse();
+  }
+
+  @Test
   void tellsWhoIsRefusedWhenToComeBack() {
     assertThat(Problem.of(ProblemCode.BUSY, "Too many.").reply().headers())
         .containsEntry("Retry-After", "5");

@@ -7,6 +7,7 @@ import community.cloudy.agent.PeerCaller;
 import community.cloudy.agent.RunningAgent;
 import community.cloudy.services.spi.Ports;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -105,9 +106,14 @@ final class LargeRequestsIT {
       }
     }
     assertThat(routes).isGreaterThan(100);
-    assertThat(http.post("/v1/stacks", large.get(0)).status())
-        .as("the room is free again")
-        .isEqualTo(400);
+    // After a collection in the midst of a burst, the agent waits some seconds before the next.
+    RawHttp.Answer last =
+        await()
+            .atMost(Duration.ofMinutes(1))
+            .until(
+                () -> http.post("/v1/stacks", large.get(0)),
+                it -> !it.body().contains("node-short-of-memory"));
+    assertThat(last.status()).as("the room is free again: %s", last.body()).isEqualTo(400);
     thePeerPortRefusesToo();
   }
 

@@ -107,7 +107,7 @@ final class LoginApiTest {
   void goesOnBesideTheCookieOfAnotherNodeOfThatHost() throws IOException {
     RawHttp.Answer login = login("maria", PASSWORD);
     String id = cookie(login).replace("Cookie: cloudy_session=", "");
-    String own = Caller.COOKIE + "_=" + id;
+    String own = Caller.COOKIE + "_f00df00d=" + id;
 
     assertThat(login.head()).contains("Set-Cookie: " + own + "; Path=/; HttpOnly; SameSite=Strict");
     String both = "Cookie: cloudy_session=of-another-node; " + own;

@@ -10,6 +10,7 @@ import community.cloudy.services.spi.json.Json;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -21,6 +22,18 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Holds the published description and the route table to each other. */
 final class OpenApiTest {
+  /** Where the document cannot name fields, and why. */
+  private static final Map<String, String> FREE_FORM =
+      Map.of(
+          "GET /openapi.json 200", "an OpenAPI document",
+          "GET /v1/modules/{module}/schema 200", "a JSON Schema",
+          "GET /v1/modules/{module}/config 200", "of any module, whose /schema describes it",
+          "PUT /v1/modules/{module}/config request", "of any module, whose /schema describes it",
+          "PUT /v1/modules/{module}/config 200", "of any module, whose /schema describes it",
+          "ContainerDetail.host_config.*", "the engine's own keys, which differ by its version",
+          "SupportBundle.config", "for people to read, with the settings of any module",
+          "Job.result", "typed by the operation that began the job");
+
   @TempDir private Path folder;
   private ApiRig rig;
   private Routes routes;
@@ -101,6 +114,14 @@ final class OpenApiTest {
 
   private static String method(Route route) {
     return route.method().toLowerCase(Locale.ROOT);
+  }
+
+  @Test
+  void typesEveryBodyAndAnswer() throws Exception {
+    assertThat(Untyped.in(document()))
+        // This module of the tests is untyped, as a third party's may be.
+        .filteredOn(place -> !place.contains(" /v1/modules/echo/"))
+        .containsExactlyInAnyOrderElementsOf(FREE_FORM.keySet());
   }
 
   @Test

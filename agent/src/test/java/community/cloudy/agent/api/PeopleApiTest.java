@@ -5,11 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import community.cloudy.auth.Role;
 import community.cloudy.auth.Secret;
+import community.cloudy.gossip.discovery.Discovery;
+import community.cloudy.gossip.discovery.NodeKey;
+import community.cloudy.gossip.serf.wire.Bytes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Locale;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -325,12 +329,37 @@ final class PeopleApiTest {
     assertThat(checks.findValuesAsText("name"))
         .contains("clock", "disk", "memory", "gossip", "config", "permissions");
     assertThat(check(checks, "permissions").path("state").asText()).isEqualTo("failing");
-    assertThat(check(checks, "gossip").path("state").asText()).isEqualTo("unknown");
+    assertThat(check(checks, "gossip").path("state").asText()).isEqualTo("ok");
     assertThat(check(checks, "address").at("/seen/address").asText()).isEqualTo("10.0.0.1");
     assertThat(check(checks, "disk").path("evidence").asText()).contains("MiB are free");
     assertThat(check(checks, "disk").path("code").asText()).startsWith("disk-");
     assertThat(check(checks, "disk").at("/seen/folder").asText()).isEqualTo(folder.toString());
     assertThat(check(checks, "memory").path("evidence").asText()).contains("MiB are available");
+  }
+
+  @Test
+  void tellsALoneBoxFromOneThatLostItsNeighbours() throws IOException {
+    assertThat(check(doctor(), "gossip").path("code").asText()).isEqualTo("gossip-alone");
+
+    rig.community()
+        .services()
+        .pin(
+            new Discovery.Pin(
+                "roof", new NodeKey(Bytes.wrap(new byte[32])), false, Optional.empty()));
+
+    assertThat(check(doctor(), "gossip").path("code").asText()).isEqualTo("gossip-lost");
+    assertThat(check(doctor(), "gossip").path("state").asText()).isNotEqualTo("ok");
+  }
+
+  @Test
+  void remembersWhetherTheGuideIsOpen() throws IOException {
+    assertThat(rig.unix().get("/v1/guide").body()).contains("false");
+
+    rig.unix().send("PUT", "/v1/guide", "{\"open\": true}", "Content-Type: application/json");
+    assertThat(rig.unix().get("/v1/guide").body()).contains("true");
+
+    rig.unix().send("PUT", "/v1/guide", "{\"open\": false}", "Content-Type: application/json");
+    assertThat(rig.unix().get("/v1/guide").body()).contains("false");
   }
 
   @Test

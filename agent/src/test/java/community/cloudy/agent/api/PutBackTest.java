@@ -68,6 +68,7 @@ final class PutBackTest {
             "/v1/agent/tags",
             "/v1/alerts",
             "/v1/announcements/{id}",
+            "/v1/guide",
             "/v1/modules/{module}/config",
             "/v1/users/{name}/profile",
             "/v1/whoami/profile");
@@ -89,6 +90,13 @@ final class PutBackTest {
     assertThat(put("/v1/alerts", "{\"to\": [\"ana@example.org\"], \"confirmed\": true}").body())
         .contains("ana@example.org", "\"confirmed\":false");
     putBack("/v1/alerts");
+  }
+
+  @Test
+  void guide() throws IOException {
+    putBack("/v1/guide");
+    assertThat(put("/v1/guide", "{\"open\": true}").status()).isEqualTo(200);
+    putBack("/v1/guide");
   }
 
   @Test

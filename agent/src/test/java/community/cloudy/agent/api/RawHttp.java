@@ -28,7 +28,8 @@ public final class RawHttp {
     return new RawHttp(address, always + header + "\r\n");
   }
 
-  static RawHttp unix(Path socket) {
+  /** Returns one that calls an agent's socket. */
+  public static RawHttp unix(Path socket) {
     return new RawHttp(UnixDomainSocketAddress.of(socket), "");
   }
 
@@ -37,7 +38,8 @@ public final class RawHttp {
     return new RawHttp(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), "");
   }
 
-  Answer get(String path, String... headers) throws IOException {
+  /** Reads a path. */
+  public Answer get(String path, String... headers) throws IOException {
     return send("GET", path, "", headers);
   }
 
@@ -53,8 +55,24 @@ public final class RawHttp {
             .formatted(method, path, host, extra, body.length(), body));
   }
 
-  /** Sends just this. */
+  /** Sends just this, and holds the answer to the API's document. */
   public Answer raw(String request) throws IOException {
+    Answer answer = unchecked(request);
+    String[] line = request.split(" ", 3);
+    if (line.length == 3) {
+      boolean isPlain =
+          (answer.header("Content-Encoding") + answer.header("Transfer-Encoding")).isEmpty();
+      Conformance.check(
+          line[0],
+          line[1],
+          answer.status(),
+          answer.header("Content-Type"),
+          isPlain ? answer.body() : "");
+    }
+    return answer;
+  }
+
+  Answer unchecked(String request) throws IOException {
     try (SocketChannel channel = SocketChannel.open(address)) {
       channel.write(ByteBuffer.wrap(request.getBytes(StandardCharsets.UTF_8)));
       String text =

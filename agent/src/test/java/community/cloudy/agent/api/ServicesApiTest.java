@@ -99,6 +99,20 @@ final class ServicesApiTest {
     services.add(service("gone", "old", "website", State.UNKNOWN, Trust.UNVERIFIED, true));
   }
 
+  @Test
+  void pagesByNodeAndIdAndCountsAll() throws IOException {
+    fill();
+    JsonNode first = rig.unix().get("/v1/services?cursor=start&limit=2").json();
+    services.add(service("attic", "new", "website", State.OK, Trust.OWN, false));
+    JsonNode second =
+        rig.unix().get("/v1/services?limit=2&cursor=" + first.path("next_cursor").asText()).json();
+
+    assertThat(first.findValuesAsText("id")).containsExactly("sync", "proxy");
+    assertThat(second.findValuesAsText("id")).containsExactly("web");
+    assertThat(second.path("total").asInt()).isEqualTo(4);
+    assertThat(second.has("next_cursor")).isFalse();
+  }
+
   @ParameterizedTest
   @CsvSource({
     "'',                          proxy sync web",

@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import community.cloudy.agent.config.ApiConfig;
 import community.cloudy.auth.Role;
 import community.cloudy.auth.Secret;
+import community.cloudy.settings.CertificateFile;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -108,6 +111,23 @@ final class TlsTest {
         .contains("Location: https://localhost:7000/\r\n");
     assertThat(plain("/healthz")).isEmpty();
     assertThat(plain("https://localhost:7000/healthz")).isEmpty();
+  }
+
+  @Test
+  void readsFilesAsAnEditorSavedThem() throws Exception {
+    for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
+      second.write(certificateFile, keyFile);
+      for (Path file : List.of(certificateFile, keyFile)) {
+        Files.writeString(file, "\ufeff" + Files.readString(file).replace("\n", "\r\n"), charset);
+      }
+
+      KeyStore read =
+          TlsFiles.open(new ApiConfig.Tls(certificateFile, keyFile)).factory().getKeyStore();
+
+      assertThat(read.getCertificate("api")).isEqualTo(second.certificate());
+    }
+    Files.write(certificateFile, second.certificate().getEncoded());
+    assertThat(CertificateFile.read(certificateFile)).containsExactly(second.certificate());
   }
 
   @Test

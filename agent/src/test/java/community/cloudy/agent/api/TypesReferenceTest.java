@@ -26,6 +26,7 @@ final class TypesReferenceTest {
   private static final List<String> READ =
       List.of(
           "AccountList",
+          "AdoptedStack",
           "Agent",
           "AgreementList",
           "AlertRecipients",
@@ -55,6 +56,7 @@ final class TypesReferenceTest {
           "Engine",
           "EngineUsage",
           "FactorOffer",
+          "GuideState",
           "HostingStatus",
           "OfferedApps",
           "OfferedHosts",

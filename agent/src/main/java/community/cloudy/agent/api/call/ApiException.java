@@ -4,10 +4,13 @@ import community.cloudy.agent.config.ConfigException;
 import community.cloudy.base.Message;
 import community.cloudy.base.Printable;
 import community.cloudy.base.RefusedException;
+import community.cloudy.containers.FileTrouble;
+import community.cloudy.containers.PathTrouble;
 import community.cloudy.containers.apps.AppException;
 import community.cloudy.containers.policy.PolicyException;
 import community.cloudy.gossip.serf.SerfException;
 import community.cloudy.services.spi.settings.SettingsException;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 
@@ -74,6 +77,12 @@ public final class ApiException extends RuntimeException implements Message.Sour
     if (cause instanceof ConfigException refused) {
       return Problem.of(ProblemCode.CONFLICT, Message.from(refused).mapValues(Printable::of));
     }
+    if (cause instanceof UncheckedIOException unchecked && unchecked.getCause() != null) {
+      Message why = FileTrouble.message(unchecked.getCause());
+      if (PathTrouble.isIn(why)) {
+        return Problem.of(ProblemCode.CONFLICT, Message.of("it-failed", why));
+      }
+    }
     return Problem.of(ProblemCode.FAILED, Message.of("see-log-of-node"));
   }
 
@@ -90,7 +99,8 @@ public final class ApiException extends RuntimeException implements Message.Sour
           case STACK_BUSY -> ProblemCode.STACK_BUSY;
           case UNAVAILABLE -> ProblemCode.UNAVAILABLE;
           case UNREACHABLE -> ProblemCode.UNREACHABLE;
-          case STORAGE, FAILED -> ProblemCode.FAILED;
+          case STORAGE, FAILED ->
+              PathTrouble.isIn(failure.message()) ? ProblemCode.CONFLICT : ProblemCode.FAILED;
         };
     List<Problem.Fault> faults =
         failure instanceof AppException app

@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param wantsStream whether the caller asks for server-sent events
  * @param lastEventId the last event that a returning caller has heard of
  * @param language in which the caller would like to be answered, as {@code Accept-Language} has it
+ * @param rest the part of a download that a returning browser asks for
  */
 public record Call(
     Caller caller,
@@ -24,7 +25,18 @@ public record Call(
     Optional<String> knownEtag,
     boolean wantsStream,
     Optional<String> lastEventId,
-    Optional<String> language) {
+    Optional<String> language,
+    Optional<Rest> rest) {
+  /** The content from an offset to its end, if it still has that tag (RFC 9110, If-Range). */
+  public record Rest(long from, String etag) {
+    /** Reads the two header fields. Any other range gets the whole content. */
+    public static Optional<Rest> of(String range, String ifRange) {
+      return Optional.of(range)
+          .filter(it -> it.matches("bytes=[1-9][0-9]{0,17}-"))
+          .map(it -> new Rest(Long.parseLong(it.replaceAll("\\D", "")), ifRange));
+    }
+  }
+
   public Call {
     path = Map.copyOf(path);
   }
@@ -32,5 +44,10 @@ public record Call(
   /** Returns the value at one of the places of the route's path. */
   public String at(String place) {
     return Objects.requireNonNull(path.get(place), place);
+  }
+
+  /** Returns the same with other parameters. */
+  public Call with(Query other) {
+    return new Call(caller, path, other, body, knownEtag, wantsStream, lastEventId, language, rest);
   }
 }

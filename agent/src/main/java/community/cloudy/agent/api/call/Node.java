@@ -94,6 +94,7 @@ public record Node(
         started,
         stop,
         again,
-        new PeerService(new PeerService.Parts(config, community, modules, events, clock)));
+        new PeerService(
+            new PeerService.Parts(config, community, modules, invitations, events, clock)));
   }
 }

@@ -3,6 +3,7 @@ package community.cloudy.agent.api.call;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.base.InvalidValueException;
 import community.cloudy.base.Message;
+import community.cloudy.services.spi.Page;
 import community.cloudy.services.spi.json.Field;
 import community.cloudy.services.spi.json.Json;
 import community.cloudy.settings.Spelling;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
@@ -72,6 +74,30 @@ public final class Query {
       }
     }
     return Reading.of(type, given, true);
+  }
+
+  /**
+   * Returns the page that is asked for; empty without a cursor, where a limit is the list's own.
+   *
+   * @param excluded parameters that would change the order
+   */
+  public Optional<Page> page(String list, String... excluded) {
+    if (!values.containsKey("cursor")) {
+      return Optional.empty();
+    }
+    for (String name : excluded) {
+      if (values.containsKey(name)) {
+        throw refusal(name, Message.of("cursor-own-order"));
+      }
+    }
+    return Page.of(list, each(Page.PARAMETERS));
+  }
+
+  /** Returns the other parameters. */
+  public Query without(Set<String> names) {
+    Map<String, List<String>> rest = new HashMap<>(values);
+    rest.keySet().removeAll(names);
+    return new Query(rest, rest.keySet());
   }
 
   private String one(String name) {

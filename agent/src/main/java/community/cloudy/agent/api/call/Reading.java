@@ -90,7 +90,10 @@ public final class Reading {
         .fieldNames()
         .forEachRemaining(
             name -> {
-              if (!known.contains(name)) {
+              // Guessing what was meant is slow, so it stops once the list is full and this is
+              // refused.
+              boolean counts = refusals < Body.MAX_FAULTS || refusals == before;
+              if (counts && !known.contains(name)) {
                 refuse(at + "/" + escaped(name), Spelling.unknownKey(name, known));
               }
             });

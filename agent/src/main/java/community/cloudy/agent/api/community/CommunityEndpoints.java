@@ -3,6 +3,7 @@ package community.cloudy.agent.api.community;
 import community.cloudy.agent.api.call.Call;
 import community.cloudy.agent.api.call.Node;
 import community.cloudy.agent.api.call.Reply;
+import community.cloudy.agent.invite.Invited;
 import community.cloudy.services.spi.json.Doc;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -30,6 +31,7 @@ final class CommunityEndpoints {
 
   CompletableFuture<Reply> join(Call call) {
     Join asked = call.body().as(Join.class);
+    Invited.refuseAmong(asked.addresses());
     return node.community()
         .join(asked.addresses(), asked.ignoreOldEvents())
         .thenApply(joined -> Reply.json(new Joined(joined)));

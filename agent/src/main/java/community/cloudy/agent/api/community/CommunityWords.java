@@ -1,14 +1,38 @@
 package community.cloudy.agent.api.community;
 
+import community.cloudy.agent.api.call.Problem;
 import community.cloudy.agent.api.document.Document;
+import community.cloudy.agent.api.jobs.Job;
+import community.cloudy.agent.community.CommunityJson;
+import community.cloudy.agent.events.Event;
+import community.cloudy.agent.events.EventData;
 import community.cloudy.agent.revocation.RevocationPlan;
 import community.cloudy.agent.revocation.RevocationStatus;
+import java.util.LinkedHashMap;
+import java.util.Map;
 
 /** What the API's document says of the community, its services and events, and of jobs. */
 public final class CommunityWords {
   private CommunityWords() {}
 
+  private static Map<Class<?>, String> eventData() {
+    Map<Class<?>, String> data = new LinkedHashMap<>();
+    data.put(CommunityJson.About.class, "Of member-join, -leave, -failed, -update and -reap.");
+    data.put(EventData.User.class, "Of user.");
+    data.put(EventData.Query.class, "Of query.");
+    data.put(EventData.Name.class, "Of name-lost and resource.");
+    data.put(EventData.Service.class, "Of service-announce, -change and -withdraw.");
+    data.put(EventData.KeyAlarm.class, "Of key-alarm.");
+    data.put(Job.class, "Of job.");
+    data.put(EventData.Container.class, "Of container.");
+    data.put(EventData.Engine.class, "Of engine.");
+    data.put(EventData.ModulePhase.class, "Of module.");
+    return data;
+  }
+
   public static void describe(Document api) {
+    api.varies(Event.Told.class, "data", eventData());
+    api.adds(Problem.ProblemJson.class, KeysEndpoint.Incomplete.class);
     api.tells("tags", "Tells this node's tags.", TagsEndpoint.Tags.class);
     api.tells("changeTags", "Changes this node's tags, until it restarts.", TagsEndpoint.Tags.class)
         .asks(TagsEndpoint.TagsChange.class);
@@ -150,7 +174,8 @@ public final class CommunityWords {
         .asks(RevocationsEndpoint.RevokeNode.class);
     api.does(
             "revokeNodeBySheet",
-            "Revokes a node as its owner, with the key in its off-site backup.")
+            "Revokes a node as its owner, with the key in its off-site backup.",
+            RevocationStatus.class)
         .asks(RevocationsEndpoint.RevokeBySheet.class);
   }
 }

@@ -14,6 +14,7 @@ import community.cloudy.agent.events.Event;
 import community.cloudy.agent.events.EventId;
 import community.cloudy.agent.events.EventLog;
 import community.cloudy.agent.events.EventType;
+import community.cloudy.services.spi.Page;
 import community.cloudy.services.spi.json.Doc;
 import community.cloudy.services.spi.json.Flat;
 import java.nio.charset.StandardCharsets;
@@ -27,7 +28,7 @@ import java.util.stream.Collectors;
 
 /** Tells what happens, as it happens or afterwards, and sends user events. */
 final class EventsEndpoint {
-  static final Set<String> PARAMETERS = Set.of("after", "type", "limit", "last", "wait");
+  static final Set<String> PARAMETERS = Set.of("after", "type", "limit", "last", "cursor", "wait");
 
   /** Characters of events that take some time and memory to put together. */
   private static final int LONG = 64 * 1024;
@@ -85,24 +86,33 @@ final class EventsEndpoint {
     Asked asked = call.query().as(Asked.class);
     Set<EventType> types = Set.copyOf(asked.type());
     Predicate<Event> shown = TenantView.events(node, call.caller());
+    Optional<Page> page = call.query().page("events", "after", "last");
+    Optional<EventId> after = page.flatMap(it -> it.after(EventId::parse)).or(asked::after);
     if (call.wantsStream()) {
       EventId place =
-          call.lastEventId().map(EventsEndpoint::heard).or(asked::after).orElse(log.last());
+          call.lastEventId().map(EventsEndpoint::heard).or(() -> after).orElse(log.last());
       return CompletableFuture.completedFuture(
           waiting
               .streams()
               .admit(new EventFeed(log, place, types, Redaction.of(call.caller()), shown)));
     }
-    EventId place = asked.after().orElse(log.first());
+    EventId place = after.orElse(log.first());
+    int limit = page.map(Page::limit).orElse(asked.limit());
     return waiting
         .events()
         .until(
-            () -> CompletableFuture.completedFuture(log.after(place, types, asked.limit())),
+            () -> CompletableFuture.completedFuture(log.after(place, types, limit)),
             batch -> batch.gap() || !batch.events().isEmpty(),
             batch -> batch,
             asked.patience())
-        .thenApply(batch -> batch.only(shown).last(asked.last()))
-        .thenCompose(this::answer);
+        .thenCompose(batch -> answer(batch.only(shown).last(asked.last()), more(page, batch)));
+  }
+
+  private Page.More more(Optional<Page> page, EventLog.Batch batch) {
+    return page.filter(
+            it -> batch.events().size() == it.limit() && !batch.next().equals(log.last()))
+        .map(it -> it.more(batch.next().toString()))
+        .orElse(Page.More.NONE);
   }
 
   /** A browser sends what it was sent, however long ago, and gives up if it is refused. */
@@ -114,17 +124,19 @@ final class EventsEndpoint {
     }
   }
 
-  private CompletableFuture<Reply> answer(EventLog.Batch batch) {
+  private CompletableFuture<Reply> answer(EventLog.Batch batch, Page.More more) {
     int length = batch.events().stream().mapToInt(event -> event.json().length()).sum();
     return length < LONG
-        ? CompletableFuture.completedFuture(render(batch))
-        : waiting.lists().make(() -> render(batch));
+        ? CompletableFuture.completedFuture(render(batch, more))
+        : waiting.lists().make(() -> render(batch, more));
   }
 
-  private static Reply render(EventLog.Batch batch) {
+  private static Reply render(EventLog.Batch batch, Page.More more) {
     String events = batch.events().stream().map(Event::json).collect(Collectors.joining(","));
     String json =
-        Listed.opened(new Events(batch.gap(), batch.next().toString(), List.of())) + events + "]}";
+        Listed.opened(new Events(batch.gap(), batch.next().toString(), List.of()), more)
+            + events
+            + "]}";
     return new Reply(200, "application/json", json.getBytes(StandardCharsets.UTF_8));
   }
 

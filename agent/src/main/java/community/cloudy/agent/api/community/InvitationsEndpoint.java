@@ -59,7 +59,8 @@ final class InvitationsEndpoint {
           Optional<String> guest) {}
 
   record Invited(
-      @Flat InvitationJson invitation, @Doc("For cloudy setup --invitation.") String code) {}
+      @Flat InvitationJson invitation,
+      @Doc("For cloudy setup --invitation, cloudy join, or the dashboard.") String code) {}
 
   @Doc(name = "Invitations")
   record InvitationList(List<InvitationJson> invitations) {}

@@ -63,7 +63,7 @@ final class KeysEndpoint {
     }
   }
 
-  private record Incomplete(KeyReportJson report) {}
+  record Incomplete(@Doc("Of keys-incomplete.") KeyReportJson report) {}
 
   CompletableFuture<Reply> list(Call call) {
     return community

@@ -12,6 +12,7 @@ import community.cloudy.agent.community.Coordinates;
 import community.cloudy.base.Message;
 import community.cloudy.gossip.serf.Member;
 import community.cloudy.gossip.serf.MemberStatus;
+import community.cloudy.services.spi.Page;
 import community.cloudy.services.spi.json.Doc;
 import community.cloudy.services.spi.json.Flat;
 import java.time.Duration;
@@ -27,7 +28,7 @@ import java.util.function.Supplier;
 /** Answers who the members are. */
 final class MembersEndpoint {
   static final Set<String> PARAMETERS =
-      Set.of("status", "name", "tag", "near", "sort", "limit", "wait");
+      Set.of("status", "name", "tag", "near", "sort", "limit", "cursor", "wait");
 
   static final int MAX_LIMIT = 100_000;
   private static final Comparator<Seen> BY_NAME = Comparator.comparing(seen -> seen.member.name());
@@ -101,9 +102,14 @@ final class MembersEndpoint {
     Predicate<Member> filter = filter(asked);
     String near = asked.near().map(this::member).orElseGet(() -> community.localMember().name());
     Comparator<Seen> order = Query.made("sort", () -> order(asked.sort()));
+    Optional<Page> page = call.query().page("members", "sort");
+    Supplier<Listed<Seen>> list =
+        () ->
+            page.map(it -> new Listed<Seen>(it, seen -> seen.member.name()))
+                .orElseGet(() -> new Listed<>(order, asked.limit()));
     return lists.answer(
         List.of("members", call.query().asked(), near),
-        () -> render(filter, near, order, asked.limit()),
+        () -> render(filter, near, list.get()),
         call.knownEtag(),
         asked.patience());
   }
@@ -144,9 +150,9 @@ final class MembersEndpoint {
     return (field.equals("rtt") ? UNKNOWN_LAST.thenComparing(order) : order).thenComparing(BY_NAME);
   }
 
-  private Reply render(Predicate<Member> filter, String near, Comparator<Seen> order, int limit) {
+  private Reply render(Predicate<Member> filter, String near, Listed<Seen> list) {
     Coordinates coordinates = community.coordinates();
-    Listed<Seen> list = new Listed<>(order, limit);
+
     community.members().stream()
         .filter(filter)
         .map(member -> new Seen(member, coordinates.roundTrip(near, member.name())))

@@ -112,10 +112,11 @@ public record PeerEndpoint(Node node, Blocking blocking, Jobs jobs) {
         .asks(EndAgreements.class);
     api.tells(
         "network", "Tells how neighbours reach this node and its ports.", NetworkStatus.class);
-    api.does("checkNetwork", "Has neighbours check this node's ports now.");
+    api.does("checkNetwork", "Has neighbours check this node's ports now.", NetworkStatus.class);
     api.does(
             "askRouter",
-            "Allows or forbids asking the router for port mappings, and checks the ports.")
+            "Allows or forbids asking the router for port mappings, and checks the ports.",
+            NetworkStatus.class)
         .asks(AskRouter.class);
   }
 

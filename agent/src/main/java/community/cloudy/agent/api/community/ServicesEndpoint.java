@@ -16,6 +16,7 @@ import community.cloudy.gossip.discovery.Health;
 import community.cloudy.gossip.discovery.Service;
 import community.cloudy.gossip.discovery.catalogue.Bookkeeping;
 import community.cloudy.gossip.discovery.witness.History;
+import community.cloudy.services.spi.Page;
 import community.cloudy.services.spi.json.Doc;
 import community.cloudy.services.spi.json.Sentence;
 import java.time.Duration;
@@ -35,7 +36,9 @@ import java.util.stream.Stream;
 /** Answers what the community offers, nearest first. */
 final class ServicesEndpoint {
   static final Set<String> PARAMETERS =
-      Set.of("type", "node", "text", "health", "trust", "hidden", "near", "sort", "limit", "wait");
+      Set.of(
+          "type", "node", "text", "health", "trust", "hidden", "near", "sort", "limit", "cursor",
+          "wait");
 
   static final int MAX_LIMIT = 100_000;
 
@@ -121,9 +124,14 @@ final class ServicesEndpoint {
     Predicate<Service> filter = filter(asked);
     String near = asked.near().orElseGet(() -> community.localMember().name());
     Comparator<Seen> order = Query.made("sort", () -> order(asked.sort()));
+    Optional<Page> page = call.query().page("services", "sort");
+    Supplier<Listed<Seen>> list =
+        () ->
+            page.map(it -> new Listed<Seen>(it, seen -> Page.key(seen.node, seen.id)))
+                .orElseGet(() -> new Listed<>(order, asked.limit()));
     return lists.answer(
         List.of("services", call.query().asked(), near),
-        () -> render(candidates(asked).filter(filter), near, order, asked),
+        () -> render(candidates(asked).filter(filter), near, list.get(), asked),
         call.knownEtag(),
         asked.patience());
   }
@@ -181,7 +189,7 @@ final class ServicesEndpoint {
     return (descending ? order.reversed() : order).thenComparing(BY_NAME);
   }
 
-  private Reply render(Stream<Service> services, String near, Comparator<Seen> order, Asked asked) {
+  private Reply render(Stream<Service> services, String near, Listed<Seen> list, Asked asked) {
     Optional<Message> incomplete =
         community
             .services()
@@ -193,7 +201,7 @@ final class ServicesEndpoint {
                         : it.unanswered(asked.node()));
     Map<String, String> named = sites.get();
     Coordinates coordinates = community.coordinates();
-    Listed<Seen> list = new Listed<>(order, asked.limit());
+
     Map<Health.State, Integer> states = new EnumMap<>(Health.State.class);
     for (Health.State state : Health.State.values()) {
       states.put(state, 0);

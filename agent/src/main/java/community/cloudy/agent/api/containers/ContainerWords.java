@@ -15,7 +15,10 @@ public final class ContainerWords {
             "Lists the containers, stopped ones too.",
             ContainersEndpoint.Containers.class)
         .asks(ContainersEndpoint.Asked.class);
-    api.does("runContainer", "Makes a container and starts it, under this node's policy.")
+    api.does(
+            "runContainer",
+            "Makes a container and starts it, under this node's policy.",
+            RunEndpoint.Run.class)
         .asks(RunBody.class)
         .more(
             "Its image is got first if it is not here. The policy judges what is asked and what the"
@@ -53,13 +56,17 @@ public final class ContainerWords {
         .streams()
         .more("As server-sent events, tells it about each second.");
     api.tells("images", "Lists the images that are here.", ImagesEndpoint.Images.class);
-    api.does("pullImage", "Gets an image from its registry.").asks(ImagesEndpoint.ImagePull.class);
+    api.does("pullImage", "Gets an image from its registry.", ImagesEndpoint.ImageJson.class)
+        .asks(ImagesEndpoint.ImagePull.class);
     api.tells(
             "removeImage",
             "Takes a name away from an image, and the image if it was the last.",
             EngineEndpoint.Removed.class)
         .asks(ImagesEndpoint.ImageRemove.class);
-    api.does("pruneImages", "Removes images from registries that nothing uses; never a volume.")
+    api.does(
+            "pruneImages",
+            "Removes images from registries that nothing uses; never a volume.",
+            ImagesEndpoint.PrunedJson.class)
         .asks(ImagesEndpoint.ImagePrune.class);
     api.tells("volumes", "Lists the volumes.", EngineEndpoint.Volumes.class);
     api.tells(

@@ -46,7 +46,8 @@ final class ImagesEndpoint {
       @Doc(value = "Days that nothing must have used it.", min = 0, max = 3650, fallback = "30")
           int unusedFor) {}
 
-  private record PrunedJson(long bytes, List<String> images) {}
+  @Doc(name = "PrunedImages")
+  record PrunedJson(long bytes, List<String> images) {}
 
   CompletableFuture<Reply> list(Call call) {
     return engine.answer(

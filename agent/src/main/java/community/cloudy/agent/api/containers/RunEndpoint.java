@@ -6,6 +6,7 @@ import community.cloudy.agent.api.jobs.Jobs;
 import community.cloudy.agent.containers.ContainerHost;
 import community.cloudy.containers.engine.ContainerRequest;
 import community.cloudy.containers.policy.Exceptions;
+import community.cloudy.services.spi.json.Doc;
 import java.util.concurrent.CompletableFuture;
 
 /** Makes single containers, under the policy stacks have. */
@@ -18,7 +19,8 @@ final class RunEndpoint {
     this.jobs = jobs;
   }
 
-  private record Run(String id, String name) {}
+  @Doc(name = "RunContainerResult")
+  record Run(String id, String name) {}
 
   /** Gets the image if it is not here, makes the container and starts it: a job. */
   CompletableFuture<Reply> run(Call call) {

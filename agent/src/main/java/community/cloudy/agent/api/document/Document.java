@@ -1,12 +1,16 @@
 package community.cloudy.agent.api.document;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.agent.api.call.Route;
-import community.cloudy.agent.api.jobs.Job;
 import community.cloudy.services.spi.Resource;
 import community.cloudy.services.spi.ServiceModule;
+import community.cloudy.services.spi.json.Doc;
+import community.cloudy.services.spi.json.Field;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** The API's document while it is written: of routes, and of what modules answer. */
@@ -30,12 +34,32 @@ public final class Document {
 
   /** Describes an operation that answers with a record, or with JSON that has no record. */
   public Operation tells(String id, String summary, Class<?> answer) {
-    return operation(id, summary, 200).answers("application/json", answer);
+    Operation operation = operation(id, summary, 200).answers("application/json", answer);
+    if (route(id).parameters().contains("cursor")) {
+      operation.paged(answer);
+    }
+    return operation;
   }
 
-  /** Describes one that takes long and answers with a job. */
-  public Operation does(String id, String summary) {
-    return operation(id, summary, 202).answers("application/json", Job.class);
+  /** Describes one that takes long and answers with a job, which ends with {@code result}. */
+  public Operation does(String id, String summary, Class<?> result) {
+    return operation(id, summary, 202).begins(Optional.of(result));
+  }
+
+  /** Says that a field of {@code type} holds one of these records, each with when it does. */
+  public void varies(Class<?> type, String field, Map<Class<?>, String> records) {
+    ObjectNode schema = schemas.properties(type).withObjectProperty(field);
+    schema.remove("type");
+    ArrayNode choices = schema.putArray("anyOf");
+    records.forEach(
+        (record, when) ->
+            choices.add(
+                schemas.of(record, Field.doc(Doc.Nothing.class), false).put("description", when)));
+  }
+
+  /** Adds the fields of {@code more} to {@code type}, whose answers have them only at times. */
+  public void adds(Class<?> type, Class<?> more) {
+    schemas.add(type, more);
   }
 
   /** Describes one whose answer is no JSON. */
@@ -43,8 +67,12 @@ public final class Document {
     return operation(id, summary, 200).answers(kind, String.class);
   }
 
+  private Route route(String id) {
+    return routes.stream().filter(one -> one.id().equals(id)).findFirst().orElseThrow();
+  }
+
   private Operation operation(String id, String summary, int status) {
-    Route route = routes.stream().filter(one -> one.id().equals(id)).findFirst().orElseThrow();
+    Route route = route(id);
     Operation operation = new Operation(route, summary, status, schemas);
     put(route.path().text(), route.method(), operation.json());
     return operation;
@@ -76,10 +104,12 @@ public final class Document {
       resource.body().ifPresentOrElse(operation::asks, () -> operation.asks(resource.fields()));
     }
     if (begins) {
-      operation.begins();
+      operation.begins(resource.result());
     } else {
       resource.answer().ifPresent(type -> operation.answers("application/json", type));
     }
+    resource.answer().filter(any -> resource.isPaged()).ifPresent(operation::paged);
+    resource.mediaTypes().forEach(kind -> operation.answers(kind, String.class));
     ObjectNode json = operation.json();
     json.putArray("tags").add(id);
     return json;

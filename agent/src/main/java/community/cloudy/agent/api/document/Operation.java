@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.agent.api.call.Route;
 import community.cloudy.agent.api.tenants.TenantRules;
+import community.cloudy.services.spi.Page;
 import community.cloudy.services.spi.json.Doc;
 import community.cloudy.services.spi.json.Field;
 import community.cloudy.services.spi.json.Json;
@@ -91,6 +92,13 @@ public final class Operation {
     parameter(name, "query", text());
   }
 
+  /** Says that it takes a cursor, and that its answer has the next. */
+  void paged(Class<?> type) {
+    Field.of(Page.Asked.class)
+        .forEach(field -> parameter(field.name(), "query", schemas.of(field, true)));
+    schemas.add(type, Page.More.class);
+  }
+
   /** Names a header that it heeds. */
   public Operation header(String name, String description) {
     parameter(name, "header", text()).put("description", description);
@@ -106,19 +114,28 @@ public final class Operation {
     return this;
   }
 
+  /** Says that a download can be resumed. */
+  public Operation resumable() {
+    header("Range", "The rest from an offset, as bytes=N-; any other range gets the whole.");
+    header("If-Range", "The ETag of the first answer, which holds until the agent restarts.");
+    json.withObjectProperty("responses")
+        .set("206", answer.deepCopy().put("description", "The rest."));
+    return this;
+  }
+
   /** Adds a kind of answer. */
   public Operation answers(String kind, Type type) {
     content(answer, kind, type, false);
     return this;
   }
 
-  /** Says that it answers with a job, whose schema is the node's own. */
-  void begins() {
+  /** Says that it answers with a job, and with what that ends if it is known. */
+  Operation begins(Optional<? extends Class<?>> result) {
     answer
         .withObjectProperty("content")
         .putObject("application/json")
-        .putObject("schema")
-        .put("$ref", "#/components/schemas/Job");
+        .set("schema", result.map(schemas::job).orElseGet(() -> Schemas.reference("Job")));
+    return this;
   }
 
   /** Says that it can be followed as server-sent events. */
@@ -133,6 +150,9 @@ public final class Operation {
   }
 
   private ObjectNode parameter(String name, String in, ObjectNode schema) {
+    // What is said later replaces what was said of it.
+    parameters()
+        .removeIf(it -> it.path("name").asText().equals(name) && it.path("in").asText().equals(in));
     ObjectNode parameter = parameters().addObject().put("name", name).put("in", in);
     if (in.equals("path")) {
       parameter.put("required", true);

@@ -3,6 +3,7 @@ package community.cloudy.agent.api.document;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.agent.api.call.Reading;
 import community.cloudy.agent.events.EventType;
@@ -27,6 +28,8 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -86,6 +89,32 @@ public final class Schemas {
     return byName;
   }
 
+  /** Returns a reference to the schema of a job that ends with a record of that type. */
+  ObjectNode job(Class<?> result) {
+    String name = named(result, false) + "Job";
+    ArrayNode both = byName.computeIfAbsent(name, made -> Json.object()).putArray("allOf");
+    both.add(reference("Job"));
+    both.addObject()
+        .put("type", "object")
+        .putObject("properties")
+        .set("result", reference(name(result)));
+    return reference(name);
+  }
+
+  /** Returns the properties of a record's schema, to add what the record cannot say. */
+  ObjectNode properties(Class<?> type) {
+    return Objects.requireNonNull(byName.get(named(type, false))).withObjectProperty("properties");
+  }
+
+  /** Adds the fields of {@code more} to the schema of a record, as optional ones. */
+  void add(Class<?> type, Class<?> more) {
+    Field.flat(more).forEach(field -> properties(type).set(field.name(), of(field, false)));
+  }
+
+  static ObjectNode reference(String name) {
+    return Json.object().put("$ref", "#/components/schemas/" + name);
+  }
+
   /** Tells whether a request must hold one that is described already. */
   public boolean isRequired(Class<?> type) {
     return !type.isRecord()
@@ -108,12 +137,28 @@ public final class Schemas {
         return map((Class<?>) of[0], of[1], doc, isAsked);
       } else if (Collection.class.isAssignableFrom(raw)) {
         ObjectNode list = kind("array", doc, "Items");
-        list.set("items", of(of[0], Field.doc(Doc.Nothing.class), isAsked));
+        list.set("items", item(of[0], Field.doc(Doc.Nothing.class), isAsked));
         return list;
       }
-      return of(of[0], doc, isAsked);
+      return item(of[0], doc, isAsked);
     }
     return single((Class<?>) type, doc, isAsked);
+  }
+
+  /** What is optional within a list or another optional cannot be left out, so it is null. */
+  private ObjectNode item(Type type, Doc doc, boolean isAsked) {
+    ObjectNode schema = of(type, doc, isAsked);
+    return type instanceof ParameterizedType it && it.getRawType() == Optional.class
+        ? nullable(schema)
+        : schema;
+  }
+
+  private static ObjectNode nullable(ObjectNode schema) {
+    if (schema.has("type")) {
+      String type = schema.path("type").asText();
+      schema.putArray("type").add(type).add("null");
+    }
+    return schema;
   }
 
   /** A map by the constants of an enumeration has all of them. */
@@ -139,7 +184,7 @@ public final class Schemas {
     if ((type.isRecord() && !Reading.isText(type))
         || NAMES.containsKey(type)
         || (type.isEnum() && !Field.doc(type).name().isEmpty())) {
-      return Json.object().put("$ref", "#/components/schemas/" + named(type, isAsked));
+      return reference(named(type, isAsked));
     } else if (JsonNode.class.isAssignableFrom(type) || type == Object.class) {
       return type == ObjectNode.class ? kind("object", doc, "") : described(Json.object(), doc);
     } else if (KINDS.containsKey(type)) {
@@ -219,14 +264,21 @@ public final class Schemas {
     ObjectNode properties = schema.putObject("properties");
     schema.putArray("required");
     fields(schema, type, isAsked, true);
-    Field.flat(Field.doc(type).told()).stream()
-        .flatMap(told -> told.names().stream())
-        .filter(name -> !properties.has(name))
-        .forEach(
-            name -> properties.putObject(name).put("description", "Told by GET; changes nothing."));
+    for (Field told : Field.flat(Field.doc(type).told())) {
+      ObjectNode both = Json.object().set(told.name(), of(told, false));
+      told.said().ifPresent(name -> both.set(name, said(told)));
+      both.properties().forEach(it -> properties.putIfAbsent(it.getKey(), ignored(it.getValue())));
+    }
+
     if (isAsked) {
       schema.put("additionalProperties", false);
     }
+  }
+
+  private static ObjectNode ignored(JsonNode schema) {
+    return ((ObjectNode) schema)
+        .put("description", "Told by GET; changes nothing.")
+        .put("readOnly", true);
   }
 
   private void fields(ObjectNode schema, Class<?> type, boolean isAsked, boolean isThere) {
@@ -262,7 +314,7 @@ public final class Schemas {
     if (isAsked && hasRequests && fallback.length > 0 && !fallback[0].isEmpty()) {
       schema.set("default", fallback(schema, fallback[0]));
     }
-    return schema;
+    return field.isNullable() ? nullable(schema) : schema;
   }
 
   private static JsonNode fallback(ObjectNode property, String text) {
@@ -273,7 +325,7 @@ public final class Schemas {
   private static boolean isRequired(Field field, boolean isAsked) {
     Class<?> type = field.component().getType();
     boolean isEmptyAtMost = type == boolean.class || type == Map.class || type == List.class;
-    return !field.isOptional()
+    return (!field.isOptional() || field.isNullable())
         && !(isAsked
             && (field.doc().fallback().length > 0 || (isEmptyAtMost && field.doc().min() < 1)));
   }

@@ -147,7 +147,10 @@ public record HostingEndpoint(Node node, Blocking blocking, Jobs jobs) {
             "Gives a tenant their quota and prefix now, and not with their first app.",
             HostingStatus.class)
         .more("For other roles it changes nothing, and lists no tenants.");
-    api.does("changeTenant", "Suspends or resumes a tenant, gives notice, or changes their quota.")
+    api.does(
+            "changeTenant",
+            "Suspends or resumes a tenant, gives notice, or changes their quota.",
+            Doc.Nothing.class)
         .asks(TenantTerms.TenantChange.class);
     api.tells(
             "hostingApps",
@@ -159,11 +162,15 @@ public record HostingEndpoint(Node node, Blocking blocking, Jobs jobs) {
             "Gives up the caller's place, once they have removed their apps.",
             HostingStatus.class)
         .asks(TenantLeave.class);
-    api.does("handOverTenant", "Gives a tenant's apps, backups and quota to another account.")
+    api.does(
+            "handOverTenant",
+            "Gives a tenant's apps, backups and quota to another account.",
+            Doc.Nothing.class)
         .asks(TenantHandOver.class);
     api.does(
         "removeTenant",
-        "Deletes a tenant's stacks, backups and disk, from the day of their notice.");
+        "Deletes a tenant's stacks, backups and disk, from the day of their notice.",
+        Doc.Nothing.class);
   }
 
   private Hosting hosting() {

@@ -40,7 +40,8 @@ public record Job(
         boolean ready,
     Instant begun,
     Optional<Instant> ended,
-    @Doc("What it brought, once it is done.") Optional<ObjectNode> result,
+    @Doc("What it brought, once it is done; the operation that began it has its schema.")
+        Optional<ObjectNode> result,
     Optional<Problem.ProblemJson> problem,
     @Doc("What it could not undo if it failed; empty if nothing.") @Sentence Message warning) {
   /** How far a job is. */

@@ -4,6 +4,7 @@ import community.cloudy.agent.api.call.Blocking;
 import community.cloudy.agent.api.call.Call;
 import community.cloudy.agent.api.call.Node;
 import community.cloudy.agent.api.call.Reply;
+import community.cloudy.agent.config.ConfigFiles;
 import community.cloudy.agent.config.ConfigValue;
 import community.cloudy.base.Message;
 import community.cloudy.services.spi.json.Doc;
@@ -56,9 +57,10 @@ final class ConfigEndpoint {
 
   private Configuration read() {
     Map<String, String> inUse = inUse();
+    ConfigFiles.Next next = node.dropIns().next();
     return new Configuration(
-        node.dropIns().values().stream().map(value -> json(value, inUse)).toList(),
-        node.people().lockouts(node.dropIns().auth()));
+        next.values().stream().map(value -> json(value, inUse)).toList(),
+        node.people().lockouts(next.config().auth()));
   }
 
   private Value json(ConfigValue value, Map<String, String> inUse) {

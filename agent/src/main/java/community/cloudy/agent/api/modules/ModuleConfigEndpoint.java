@@ -1,14 +1,20 @@
 package community.cloudy.agent.api.modules;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import community.cloudy.agent.api.call.ApiException;
 import community.cloudy.agent.api.call.Blocking;
 import community.cloudy.agent.api.call.Call;
 import community.cloudy.agent.api.call.Node;
+import community.cloudy.agent.api.call.ProblemCode;
 import community.cloudy.agent.api.call.Reply;
 import community.cloudy.agent.config.AgentConfig;
 import community.cloudy.agent.config.ModulesConfig;
+import community.cloudy.agent.config.ModulesConfig.ModuleConfig;
 import community.cloudy.agent.log.Logging;
 import community.cloudy.agent.modules.ModuleHost;
+import community.cloudy.agent.setup.FirstConfig;
+import community.cloudy.base.Message;
+import community.cloudy.services.spi.ServiceModule;
 import community.cloudy.services.spi.json.Doc;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +26,8 @@ import java.util.concurrent.CompletableFuture;
  * down. If either fails, both are as they were.
  */
 final class ModuleConfigEndpoint {
+  private static final int HTTP = 80;
+
   private final Node node;
   private final ModuleHost modules;
   private final Blocking blocking;
@@ -41,7 +49,24 @@ final class ModuleConfigEndpoint {
   CompletableFuture<Reply> put(Call call) {
     ObjectNode section = call.body().whole();
     String id = call.at("module");
-    return blocking.run(() -> Reply.json(modules.replaceSettings(id, section).json()));
+    return blocking.run(() -> replace(id, section));
+  }
+
+  private Reply replace(String id, ObjectNode section) {
+    ServiceModule<?, ?> module = modules.module(id);
+    // Until the setup, its page has the port of HTTP.
+    if (new FirstConfig(node.dropIns().node().files().main()).isFirst()
+        && needsHttpPort(module, ModulesConfig.read(module, section))) {
+      throw new ApiException(ProblemCode.CONFLICT, Message.of("setup-comes-first"));
+    }
+    return Reply.json(modules.replaceSettings(id, section).json());
+  }
+
+  private static <C extends Record> boolean needsHttpPort(
+      ServiceModule<C, ?> module, ModuleConfig wanted) {
+    return wanted.enabled()
+        && module.ports(module.settings().cast(wanted.settings())).stream()
+            .anyMatch(it -> it.port() == HTTP);
   }
 
   /** Reads again how one module is set. */
@@ -52,7 +77,7 @@ final class ModuleConfigEndpoint {
         () -> {
           ModulesConfig read = node.dropIns().read().modules();
           modules.apply(id, Optional.ofNullable(read.settings().get(id)));
-          return Reply.json(ModuleJson.of(modules.state(id)));
+          return Reply.json(ModuleJson.of(modules.state(id), modules.plugins()));
         });
   }
 

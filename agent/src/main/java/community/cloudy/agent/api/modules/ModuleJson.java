@@ -2,6 +2,7 @@ package community.cloudy.agent.api.modules;
 
 import community.cloudy.agent.config.ModulesConfig.ModuleConfig;
 import community.cloudy.agent.modules.ModuleState;
+import community.cloudy.agent.plugins.Plugins;
 import community.cloudy.base.Message;
 import community.cloudy.base.Printable;
 import community.cloudy.gossip.discovery.Health;
@@ -21,6 +22,7 @@ import java.util.TreeMap;
 /** A module as the API tells of it. */
 record ModuleJson(
     String id,
+    @Doc("What people type for it; the command line takes the id too.") String name,
     @Doc("By language.") Map<String, String> title,
     @Doc("By language.") Map<String, String> summary,
     List<RunMode> modes,
@@ -35,13 +37,14 @@ record ModuleJson(
     @Doc("The ids of what it announces.") List<String> services,
     Map<String, String> facts,
     Map<String, Double> metrics) {
-  static ModuleJson of(ModuleState state) {
+  static ModuleJson of(ModuleState state, Plugins plugins) {
     Descriptor descriptor = state.descriptor();
     Status status = state.status();
     Map<String, String> facts = new TreeMap<>(status.facts());
     facts.replaceAll((name, fact) -> Printable.of(fact));
     return new ModuleJson(
         descriptor.id(),
+        plugins.name(descriptor.id()),
         new TreeMap<>(descriptor.titles()),
         new TreeMap<>(descriptor.summaries()),
         descriptor.modes().stream().sorted().toList(),

@@ -68,7 +68,7 @@ final class ModulesEndpoint {
     return json(
         () ->
             new Modules(
-                modules.states().stream().map(ModuleJson::of).toList(),
+                modules.states().stream().map(it -> ModuleJson.of(it, modules.plugins())).toList(),
                 modules.plugins().folder().map(Path::toString),
                 modules.plugins().refused().entrySet().stream()
                     .map(refused -> new RefusedPlugin(refused.getKey(), refused.getValue()))
@@ -80,7 +80,7 @@ final class ModulesEndpoint {
   }
 
   private ModuleJson one(String id) {
-    return ModuleJson.of(modules.state(id));
+    return ModuleJson.of(modules.state(id), modules.plugins());
   }
 
   CompletableFuture<Reply> schema(Call call) {

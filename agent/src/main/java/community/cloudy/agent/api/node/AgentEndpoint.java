@@ -12,13 +12,9 @@ import community.cloudy.services.spi.json.Doc;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
-import java.util.Optional;
 
 /** Answers what this node is and whether it is well. */
 final class AgentEndpoint {
-  /** The tag that says what people call a box. */
-  static final String TITLE = "cloudy-title";
-
   private AgentEndpoint() {}
 
   record AgentJson(
@@ -39,7 +35,7 @@ final class AgentEndpoint {
     Member self = node.community().localMember();
     return new AgentJson(
         self.name(),
-        Optional.ofNullable(self.tags().get(TITLE)).filter(it -> !it.isBlank()).orElse(self.name()),
+        node.community().title(),
         node.version(),
         node.config().node().community(),
         node.fingerprint(),

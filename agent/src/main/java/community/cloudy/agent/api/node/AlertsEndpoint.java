@@ -15,6 +15,7 @@ import community.cloudy.base.Message;
 import community.cloudy.base.Printable;
 import community.cloudy.containers.apps.Language;
 import community.cloudy.services.spi.json.Doc;
+import community.cloudy.services.spi.json.Sentence;
 import community.cloudy.services.spi.settings.AlertAddress;
 import java.io.IOException;
 import java.net.URI;
@@ -36,7 +37,8 @@ final class AlertsEndpoint {
       String to,
       @Doc("Whether a server took it. One for mail passes it on, and may still fail to.")
           boolean sent,
-      @Doc("Why it was not.") Optional<String> reason,
+      @Doc("Why it was not.") @Sentence Optional<String> reason,
+      @Doc("The page on which to correct that.") Optional<String> link,
       @Doc("The server that took it, and what it answered.") Optional<String> answer,
       @Doc("What the message says, for whoever looks whether it has come.") String code) {}
 
@@ -124,14 +126,17 @@ final class AlertsEndpoint {
                 new TreeMap<>(Map.of("test", Message.of("alert-test", code))),
                 new TreeSet<>(),
                 new TreeSet<>())
-            .forOwner(courier.config().language(), DashboardUrl.forOwner(node));
+            .forOwner(
+                node.community().title(), courier.config().language(), DashboardUrl.forOwner(node));
     String to = Printable.of(place.toString());
     try {
       String answer = Printable.of(courier.send(place, alert));
-      return new TriedAlert(to, true, Optional.empty(), Optional.of(answer), code);
+      return new TriedAlert(
+          to, true, Optional.empty(), Optional.empty(), Optional.of(answer), code);
     } catch (IOException e) {
       String reason = Printable.of(String.valueOf(e.getMessage()));
-      return new TriedAlert(to, false, Optional.of(reason), Optional.empty(), code);
+      Optional<String> link = DashboardUrl.forOwner(node).map(url -> url + "#/settings");
+      return new TriedAlert(to, false, Optional.of(reason), link, Optional.empty(), code);
     }
   }
 }

@@ -37,6 +37,8 @@ public final class NodeRoutes {
     UpdatesEndpoint updates = new UpdatesEndpoint(node, blocking);
     JobsEndpoint work = new JobsEndpoint(jobs, waiting.jobs());
     SettingsEndpoint settings = new SettingsEndpoint(node, blocking);
+    LoneBoxEndpoint lone = new LoneBoxEndpoint(node, blocking);
+    GuideEndpoint guide = new GuideEndpoint(node, blocking);
     AlertsEndpoint alerts = new AlertsEndpoint(node, blocking);
     return List.of(
         Route.get("agent", VIEWER, "/v1/agent", call -> Reply.now(AgentEndpoint.answer(node))),
@@ -57,6 +59,8 @@ public final class NodeRoutes {
             "/v1/alerts/confirm",
             Deed.of("alerts.confirm"),
             alerts::confirm),
+        Route.get("guide", ADMIN, "/v1/guide", guide::show),
+        Route.put("changeGuide", ADMIN, "/v1/guide", Deed.of("node.configure"), guide::change),
         Route.get("updates", VIEWER, "/v1/updates", updates::list),
         Route.put(
             "chooseUpdates",
@@ -75,6 +79,10 @@ public final class NodeRoutes {
             "changeNode", ADMIN, "/v1/agent/settings", Deed.of("node.configure"), settings::change),
         Route.post(
             "restartAgent", ADMIN, "/v1/agent/restart", Deed.of("node.restart"), settings::restart),
+        Route.post(
+            "joinByInvitation", ADMIN, "/v1/agent/join", Deed.of("community.join"), lone::join),
+        Route.post(
+            "renameNode", ADMIN, "/v1/agent/rename", new Deed("node.rename", "name"), lone::rename),
         Route.post(
             "closeSecrets",
             ADMIN,

@@ -46,6 +46,13 @@ public final class NodeWords {
             AlertsEndpoint.AlertRecipients.class)
         .asks(AlertsEndpoint.AlertConfirmation.class);
     api.tells(
+        "guide", "Tells whether the guide for a new box is open.", GuideEndpoint.GuideState.class);
+    api.tells(
+            "changeGuide",
+            "Opens or dismisses the guide for a new box.",
+            GuideEndpoint.GuideState.class)
+        .asks(GuideEndpoint.GuideChange.class);
+    api.tells(
         "updates",
         "Lists the versions of Cloudy and of installed apps, with what neighbours have found of the newest.",
         UpdatesEndpoint.UpdateList.class);
@@ -74,6 +81,18 @@ public final class NodeWords {
         "restartAgent",
         "Has the agent start anew, unless its configuration has a mistake; apps and modules go on.",
         Doc.Nothing.class);
+    api.tells(
+            "joinByInvitation",
+            "Joins a community by an invitation, and restarts the agent.",
+            LoneBoxEndpoint.Restarting.class)
+        .asks(LoneBoxEndpoint.JoinByInvitation.class)
+        .more(
+            "Only for a node without neighbours. If its name is taken, the problem is exists, and the invitation stays good.");
+    api.tells(
+            "renameNode",
+            "Renames a node without neighbours, and restarts the agent.",
+            LoneBoxEndpoint.Restarting.class)
+        .asks(LoneBoxEndpoint.NewName.class);
     api.tells(
         "closeSecrets",
         "Takes from other users what they may do with the agent's secrets, and looks again.",

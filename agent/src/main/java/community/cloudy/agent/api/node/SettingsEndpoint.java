@@ -6,8 +6,10 @@ import community.cloudy.agent.api.call.Call;
 import community.cloudy.agent.api.call.Node;
 import community.cloudy.agent.api.call.ProblemCode;
 import community.cloudy.agent.api.call.Reply;
+import community.cloudy.agent.community.Community;
 import community.cloudy.agent.config.AgentConfig;
 import community.cloudy.agent.config.NodeDropIn;
+import community.cloudy.agent.invite.Invited;
 import community.cloudy.agent.pages.SelfSignedCertificate;
 import community.cloudy.auth.LdapConfig;
 import community.cloudy.auth.Lockouts;
@@ -64,8 +66,8 @@ final class SettingsEndpoint {
         .ifPresent(
             title -> {
               // First, for that finds out whether there is room among the tags.
-              node.community().updateTags(Map.of(AgentEndpoint.TITLE, title), Set.of()).join();
-              keys.put("gossip.tags." + AgentEndpoint.TITLE, title);
+              node.community().updateTags(Map.of(Community.TITLE, title), Set.of()).join();
+              keys.put("gossip.tags." + Community.TITLE, title);
             });
     file.set(keys);
     return new NodeChanged(restart);
@@ -73,6 +75,7 @@ final class SettingsEndpoint {
 
   private Map<String, Object> keys(NodeChange asked, NodeDropIn file) {
     Map<String, Object> keys = new TreeMap<>();
+    asked.join().ifPresent(Invited::refuseAmong);
     asked.join().ifPresent(join -> keys.put("gossip.join", join));
     asked.advertise().ifPresent(address -> keys.put("gossip.advertise", address));
     asked

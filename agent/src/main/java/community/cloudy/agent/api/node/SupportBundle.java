@@ -9,9 +9,7 @@ import community.cloudy.agent.health.HealthReport;
 import community.cloudy.gossip.serf.Member;
 import community.cloudy.gossip.serf.MemberStatus;
 import community.cloudy.services.spi.json.Doc;
-import community.cloudy.services.spi.json.Json;
 import java.lang.management.ManagementFactory;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -41,7 +39,7 @@ final class SupportBundle {
       List<DoctorEndpoint.DoctorCheck> checks,
       List<KnownMember> members,
       List<AnnouncementJson.Said> announcements,
-      @Doc("The last ones, each as GET /v1/events tells it.") List<JsonNode> events,
+      @Doc("The last ones, each as GET /v1/events tells it.") List<Event.Told> events,
       @Doc("In Prometheus's text format.") String metrics) {}
 
   record KnownMember(String name, MemberStatus status, String address) {
@@ -84,11 +82,11 @@ final class SupportBundle {
         metrics.answer(report).body().toString());
   }
 
-  private List<JsonNode> events() {
+  private List<Event.Told> events() {
     EventLog log = node.events();
     List<Event> all = log.after(log.first(), Set.of(), EventLog.KEPT).events();
     return all.subList(Math.max(0, all.size() - EVENTS), all.size()).stream()
-        .map(event -> Json.read(event.json().getBytes(StandardCharsets.UTF_8)))
+        .map(Event::told)
         .toList();
   }
 }

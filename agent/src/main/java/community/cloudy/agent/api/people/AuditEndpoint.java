@@ -5,6 +5,7 @@ import community.cloudy.agent.api.call.Call;
 import community.cloudy.agent.api.call.Reply;
 import community.cloudy.auth.AuditEntry;
 import community.cloudy.auth.AuditLog;
+import community.cloudy.services.spi.Page;
 import community.cloudy.services.spi.json.Doc;
 import java.time.Instant;
 import java.util.List;
@@ -14,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 
 /** Tells what people did. */
 final class AuditEndpoint {
-  static final Set<String> PARAMETERS = Set.of("who", "action", "since", "limit");
+  static final Set<String> PARAMETERS = Set.of("who", "action", "since", "limit", "cursor");
 
   private final AuditLog log;
   private final Blocking blocking;
@@ -57,10 +58,23 @@ final class AuditEndpoint {
   CompletableFuture<Reply> answer(Call call) {
     Asked asked = call.query().as(Asked.class);
     AuditLog.Filter filter = new AuditLog.Filter(asked.who(), asked.action(), asked.since());
+    Optional<Page> page = call.query().page("audit");
+    Optional<AuditLog.Place> before = page.flatMap(it -> it.after(AuditLog.Place::parse));
+    int limit = asked.limit();
     return blocking.run(
-        () ->
-            Reply.json(
-                new AuditEntries(
-                    log.read(asked.limit(), filter).stream().map(AuditEntryJson::of).toList())));
+        () -> {
+          List<AuditLog.Placed> found = log.read(limit + 1, filter, before);
+          Page.More more =
+              page.filter(any -> found.size() > limit)
+                  .map(it -> it.more(found.get(limit - 1).place().toString()))
+                  .orElse(Page.More.NONE);
+          return Reply.json(
+              more.in(
+                  new AuditEntries(
+                      found.stream()
+                          .limit(limit)
+                          .map(it -> AuditEntryJson.of(it.entry()))
+                          .toList())));
+        });
   }
 }

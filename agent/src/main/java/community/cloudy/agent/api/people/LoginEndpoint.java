@@ -60,7 +60,9 @@ final class LoginEndpoint {
   record PasskeyChallenge(
       @Doc("In URL-safe base64; good once, for ten minutes.") String challenge) {}
 
-  private record Asking(String ticket, List<Factors.Kind> kinds) {}
+  record Asking(
+      @Doc("Of a login that needs a second factor.") String ticket,
+      @Doc("The factors that would do.") List<Factors.Kind> kinds) {}
 
   record OwnPassword(Secret current, @Doc(min = 10) Secret password) {}
 
@@ -76,7 +78,9 @@ final class LoginEndpoint {
       @Doc("Whether the account may have hosted apps of its own, whatever its role.")
           boolean tenant) {}
 
-  private record Unjudged(String reason, String remedy) {}
+  record Unjudged(
+      @Doc("Why a login could not be checked.") String reason,
+      @Doc("What to do about that.") String remedy) {}
 
   LoginEndpoint(Node node, Blocking blocking) {
     this.node = node;

@@ -2,37 +2,48 @@ package community.cloudy.agent.api.people;
 
 import community.cloudy.agent.api.call.Blocking;
 import community.cloudy.agent.api.call.Call;
+import community.cloudy.agent.api.call.Caller;
 import community.cloudy.agent.api.call.Node;
 import community.cloudy.agent.api.call.Reply;
 import community.cloudy.agent.api.stacks.InstalledEndpoint;
 import community.cloudy.agent.modules.HostPeople;
 import community.cloudy.auth.Sessions;
+import community.cloudy.containers.apps.FrontDoor;
+import community.cloudy.gossip.discovery.ServiceEndpoint;
+import community.cloudy.gossip.discovery.ServiceSpec;
 import community.cloudy.services.spi.SiteDirectory;
 import community.cloudy.services.spi.json.Doc;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /** Lists the web sites that the caller may open: all that a guest sees of the node. */
 record OwnSitesEndpoint(Node node, Blocking blocking) {
-  record OwnSites(List<SiteLink> sites) {}
+  record OwnSites(List<SiteLink> sites, @Doc(UsersEndpoint.OPENED_APP) boolean openedApp) {}
 
   record SiteLink(
-      String title, String url, @Doc(InstalledEndpoint.OWN_ACCOUNT) boolean ownAccount) {}
+      String title,
+      String url,
+      @Doc("Where the calling device opens it without DNS and a certificate.")
+          Optional<String> direct,
+      @Doc(InstalledEndpoint.OWN_ACCOUNT) boolean ownAccount) {}
 
   CompletableFuture<Reply> list(Call call) {
-    Set<String> groups =
-        call.caller()
-            .session()
-            .flatMap(node.people().sessions()::find)
-            .map(Sessions.Session::units)
-            .orElse(Set.of());
+    Caller caller = call.caller();
+    Map<String, String> open = new TreeMap<>();
+    List<SiteDirectory.SiteLink> unnamed = new ArrayList<>();
+    for (ServiceSpec app : caller.isTenant() ? List.<ServiceSpec>of() : openApps()) {
+      String url = url(app.offer().endpoints().get(0));
+      open.put(app.id(), url);
+      unnamed.add(new SiteDirectory.SiteLink(app.offer().name(), url, app.id()));
+    }
     List<SiteDirectory.SiteLink> links =
-        new HostPeople(node.people(), node.config().auth().ldap())
-            .visitor(call.caller().known(), groups, node.clock().instant())
-            .flatMap(
-                who -> node.modules().atWork(SiteDirectory.class).map(sites -> sites.sitesOf(who)))
-            .orElse(List.of());
+        node.modules().atWork(SiteDirectory.class).map(it -> named(it, caller)).orElse(unnamed);
+    FrontDoor door = node.modules().atWork(FrontDoor.class).orElse(FrontDoor.NONE);
     return blocking.run(
         () -> {
           Set<String> own =
@@ -40,8 +51,53 @@ record OwnSitesEndpoint(Node node, Blocking blocking) {
           return Reply.json(
               new OwnSites(
                   links.stream()
-                      .map(it -> new SiteLink(it.title(), it.url(), own.contains(it.url())))
-                      .toList()));
+                      .map(
+                          it ->
+                              new SiteLink(
+                                  it.title(),
+                                  it.url(),
+                                  InstalledEndpoint.homeLink(door, it.id(), caller)
+                                      .or(() -> Optional.ofNullable(open.get(it.id()))),
+                                  own.contains(it.id())))
+                      .toList(),
+                  node.people().accounts().visitors().has(caller.known().login())));
         });
+  }
+
+  /** The node does not see who opens an app at its own port, so the page tells it. */
+  CompletableFuture<Reply> opened(Call call) {
+    call.body().end();
+    return blocking.run(
+        () -> {
+          node.people().accounts().visitors().add(call.caller().known().login());
+          return Reply.json(new Doc.Nothing());
+        });
+  }
+
+  private List<SiteDirectory.SiteLink> named(SiteDirectory sites, Caller caller) {
+    Set<String> groups =
+        caller
+            .session()
+            .flatMap(node.people().sessions()::find)
+            .map(Sessions.Session::units)
+            .orElse(Set.of());
+    return new HostPeople(node.people(), node.config().auth().ldap())
+        .visitor(caller.known(), groups, node.clock().instant())
+        .map(sites::sitesOf)
+        .orElse(List.of());
+  }
+
+  /** Returns the apps whose port is open, and which the public page would show. */
+  private List<ServiceSpec> openApps() {
+    return node.community().services().own().stream()
+        .filter(it -> it.offer().attributes().containsKey("container"))
+        .filter(it -> it.offer().isForGuests() && it.offer().hasPages())
+        .filter(it -> it.offer().endpoints().get(0).scheme().matches("https?"))
+        .toList();
+  }
+
+  private String url(ServiceEndpoint at) {
+    return (at.host().isEmpty() ? at.at(node.community().listenAddress().getHostAddress()) : at)
+        .toString();
   }
 }

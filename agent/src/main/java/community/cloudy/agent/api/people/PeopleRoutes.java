@@ -39,6 +39,12 @@ public final class PeopleRoutes {
         Route.get("whoami", GUEST, "/v1/whoami", login::whoami),
         Route.get(
             "ownSites", GUEST, "/v1/whoami/sites", new OwnSitesEndpoint(node, blocking)::list),
+        Route.post(
+            "openedApp",
+            GUEST,
+            "/v1/whoami/opened-app",
+            Deed.of("app.visit"),
+            new OwnSitesEndpoint(node, blocking)::opened),
         Route.put(
             "setOwnPassword",
             GUEST,

@@ -1,13 +1,17 @@
 package community.cloudy.agent.api.people;
 
+import community.cloudy.agent.api.call.Problem;
 import community.cloudy.agent.api.document.Document;
 import community.cloudy.auth.LocalUsers.LocalUser;
+import community.cloudy.services.spi.json.Doc;
 
 /** What the API's document says of people and of how the node is. */
 public final class PeopleWords {
   private PeopleWords() {}
 
   public static void describe(Document api) {
+    api.adds(Problem.ProblemJson.class, LoginEndpoint.Unjudged.class);
+    api.adds(Problem.ProblemJson.class, LoginEndpoint.Asking.class);
     api.tells("login", "Lets somebody in by login and password.", LoginEndpoint.PersonJson.class)
         .asks(LoginEndpoint.Login.class)
         .more(
@@ -44,6 +48,8 @@ public final class PeopleWords {
         "ownSites",
         "Lists the web sites that the caller's account may open.",
         OwnSitesEndpoint.OwnSites.class);
+    api.tells(
+        "openedApp", "Notes that the caller has opened an app at its own port.", Doc.Nothing.class);
     api.tells("sessions", "Tells who is logged in.", SessionsEndpoint.SessionList.class);
     api.tells("endSessions", "Logs somebody out everywhere.", SessionsEndpoint.Ended.class);
     api.tells(

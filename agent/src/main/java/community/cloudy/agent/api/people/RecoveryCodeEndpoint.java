@@ -126,7 +126,7 @@ record RecoveryCodeEndpoint(Node node, LoginEndpoint login, Blocking blocking) {
                 new TreeMap<>(Map.of("account " + use.login(), use.message())),
                 new TreeSet<>(),
                 new TreeSet<>())
-            .forOwner(config.language(), DashboardUrl.forOwner(node));
+            .forOwner(node.community().title(), config.language(), DashboardUrl.forOwner(node));
     for (URI to : config.to()) {
       try {
         new Courier(config, node.clock()).send(to, alert);

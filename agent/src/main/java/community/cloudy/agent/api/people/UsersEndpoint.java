@@ -20,6 +20,8 @@ import java.util.concurrent.CompletableFuture;
 
 /** Manages accounts, local and from LDAP. Who is changed is logged out. */
 final class UsersEndpoint {
+  static final String OPENED_APP = "Whether the account has ever opened an app.";
+
   private final People people;
   private final Blocking blocking;
 
@@ -55,8 +57,9 @@ final class UsersEndpoint {
       boolean locked,
       boolean removed,
       @Doc("Whether changed LDAP settings do not admit it.") boolean excluded,
-      @Doc("Whether it has the right to be hosted.") boolean tenant) {
-    static AccountJson of(Account account, boolean tenant) {
+      @Doc("Whether it has the right to be hosted.") boolean tenant,
+      @Doc(OPENED_APP) boolean openedApp) {
+    static AccountJson of(Account account, boolean tenant, boolean openedApp) {
       return new AccountJson(
           account.login(),
           account.sharedId(),
@@ -66,7 +69,8 @@ final class UsersEndpoint {
           account.state() == Account.State.LOCKED,
           account.state() == Account.State.REMOVED,
           account.state() == Account.State.EXCLUDED,
-          tenant);
+          tenant,
+          openedApp);
     }
   }
 
@@ -137,7 +141,10 @@ final class UsersEndpoint {
   }
 
   private AccountJson json(Account account) {
-    return AccountJson.of(account, people.accounts().isTenant(account));
+    return AccountJson.of(
+        account,
+        people.accounts().isTenant(account),
+        people.accounts().visitors().has(account.login()));
   }
 
   private static Reply user(Account account) {

@@ -31,6 +31,8 @@ record AppJson(
     List<String> savedVolumes,
     @Doc("What was changed or left out when an app of a store became this one.") List<String> notes,
     @Doc("Whether people can open it by the node's front door alone now.") boolean door,
+    @Doc("Whether they can open it there on the home network, without HTTPS.") boolean home,
+    @Doc("Whether its pages work only with HTTPS.") boolean needsHttps,
     @Doc(
             "Whether people will log in with their account of this node, or need one of the app's"
                 + " own; there only if the app could ask the node.")
@@ -57,6 +59,8 @@ record AppJson(
         app.backup().volumes(),
         offer.notes(),
         door.isOpen(),
+        door.servesHome(),
+        app.contract().needs().contains(Need.HTTPS),
         Optional.of(door).filter(any -> asksNode).map(it -> it.login(app.id().value()).isPresent()),
         AppWarning.of(warnings));
   }

@@ -150,6 +150,12 @@ public final class AppRoutes {
             new Deed("backup.restore", "as"),
             backups::restore),
         Route.post(
+            "putBackFile",
+            OPERATOR,
+            "/v1/backups/{id}/put-back",
+            new Deed("backup.put-back", "path"),
+            backups::putBack),
+        Route.post(
             "checkBackup",
             OPERATOR,
             "/v1/backups/{id}/check",

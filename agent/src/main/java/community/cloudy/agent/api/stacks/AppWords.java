@@ -1,6 +1,7 @@
 package community.cloudy.agent.api.stacks;
 
 import community.cloudy.agent.api.document.Document;
+import community.cloudy.services.spi.json.Doc;
 
 /** What the API's document says of apps, their catalogues, and backups. */
 public final class AppWords {
@@ -9,28 +10,37 @@ public final class AppWords {
   public static void describe(Document api) {
     api.does(
             "updateApp",
-            "Updates a stack that was installed as an app to what its catalogue has by now.")
+            "Updates a stack that was installed as an app to what its catalogue has by now.",
+            AppsEndpoint.UpdatedApp.class)
         .asks(AppsEndpoint.AppUpdate.class)
         .more(
             "Its values and secrets are kept. The version before comes back if it does not become"
                 + " well. The job's result has the version of the app, and the one that its program reports.");
     api.does(
         "closeAppPorts",
-        "Closes the ports of an app's web sites to the network, so that people come by the front door alone.");
-    api.does("openAppPorts", "Opens those ports again, unless the site is private.");
+        "Closes the ports of an app's web sites to the network, so that people come by the front door alone.",
+        Doc.Nothing.class);
+    api.does(
+        "openAppPorts", "Opens those ports again, unless the site is private.", Doc.Nothing.class);
     api.tells(
             "appSettings",
             "Shows an installed app's answers, actions and warnings.",
             AppSettingsEndpoint.AppSettings.class)
         .asks(InstalledEndpoint.Asked.class);
-    api.does("changeAppSettings", "Applies other answers to an installed app, at the same version.")
+    api.does(
+            "changeAppSettings",
+            "Applies other answers to an installed app, at the same version.",
+            Doc.Nothing.class)
         .asks(AppSettingsEndpoint.AppSettingsChange.class);
     api.tells(
             "runAppAction",
             "Runs one of an installed app's actions.",
             AppSettingsEndpoint.AppActionOutput.class)
         .asks(AppSettingsEndpoint.AppActionRun.class);
-    api.does("openApp", "Opens an app to visitors that was closed until it had its admin.");
+    api.does(
+        "openApp",
+        "Opens an app to visitors that was closed until it had its admin.",
+        Doc.Nothing.class);
     api.tells("apps", "Lists the apps that can be installed.", AppsEndpoint.Apps.class)
         .asks(AppsEndpoint.ListAsked.class);
     api.tells("app", "Tells of an app and what it asks for.", AppJson.class)
@@ -42,10 +52,14 @@ public final class AppWords {
         .asks(AppsEndpoint.Place.class);
     api.does(
             "carryApp",
-            "Writes an app with its images on a disk on USB, for boxes without Internet.")
+            "Writes an app with its images on a disk on USB, for boxes without Internet.",
+            Doc.Nothing.class)
         .asks(AppsEndpoint.AppCarry.class)
         .more("Wherever that disk is plugged in, the app is in the catalogue usb.");
-    api.does("installApp", "Installs an app as a stack and brings it up.")
+    api.does(
+            "installApp",
+            "Installs an app as a stack and brings it up.",
+            AppsEndpoint.InstalledApp.class)
         .asks(AppsEndpoint.AppInstall.class)
         .more(
             "What is not filled in gets its default; secrets are made at random, and ports moved up"
@@ -55,7 +69,10 @@ public final class AppWords {
         "catalogues",
         "Lists the catalogues of this node, signed ones and stores.",
         AppsEndpoint.CatalogueList.class);
-    api.does("addCatalogue", "Takes over a signed catalogue, or a store of others.")
+    api.does(
+            "addCatalogue",
+            "Takes over a signed catalogue, or a store of others.",
+            CatalogueJson.class)
         .asks(AppsEndpoint.CatalogueAdd.class)
         .more(
             "Of a signed one signature, expiry, version and every file are checked before anything"
@@ -69,9 +86,12 @@ public final class AppWords {
         "removeCatalogue",
         "Forgets a catalogue; what was installed from it stays.",
         AppsEndpoint.CatalogueName.class);
-    api.does("refreshCatalogue", "Looks for a newer version where a catalogue came from.");
+    api.does(
+        "refreshCatalogue",
+        "Looks for a newer version where a catalogue came from.",
+        CatalogueJson.class);
     api.tells("backups", "Lists the backups, the newest first.", BackupsEndpoint.BackupList.class);
-    api.does("createBackup", "Saves a stack with its data.")
+    api.does("createBackup", "Saves a stack with its data.", BackupsEndpoint.Created.class)
         .asks(BackupsEndpoint.BackupCreate.class)
         .more(
             "It stands still, or does what its app says instead: while all of it is saved into an"
@@ -85,16 +105,19 @@ public final class AppWords {
             "exportBackup",
             "Sends a backup as the archive that any node can restore, whatever its form here.",
             "application/octet-stream")
-        .asks(BackupsEndpoint.ArchiveAsked.class);
+        .asks(BackupsEndpoint.ArchiveAsked.class)
+        .resumable();
     api.sends("backupFile", "Sends one file of a backup.", "application/octet-stream")
-        .asks(BackupsEndpoint.BackupFileAsked.class);
+        .asks(BackupsEndpoint.BackupFileAsked.class)
+        .resumable();
     api.tells(
             "backupFiles",
             "Tells what is in a folder of a backup, or which files below it are called so.",
             BackupFilesEndpoint.BackupFolder.class)
         .asks(BackupFilesEndpoint.BackupFolderAsked.class);
     api.sends("backupFolder", "Sends a folder of a backup as a ZIP.", "application/octet-stream")
-        .asks(BackupFilesEndpoint.BackupPathAsked.class);
+        .asks(BackupFilesEndpoint.BackupPathAsked.class)
+        .resumable();
     api.tells(
             "backupVersions",
             "Tells how else a file was in other backups of the same stack, the newest first.",
@@ -102,16 +125,30 @@ public final class AppWords {
         .asks(BackupFilesEndpoint.BackupPathAsked.class)
         .more("Only of what is in the repository; none of a file in an archive.");
     api.tells("deleteBackup", "Deletes a backup.", BackupsEndpoint.BackupId.class);
-    api.does("restoreBackup", "Makes the stack of a backup anew, with its data.")
+    api.does(
+            "restoreBackup",
+            "Makes the stack of a backup anew, with its data.",
+            BackupsEndpoint.RestoreResult.class)
         .asks(BackupsEndpoint.BackupRestore.class)
         .more(
             "All of it is read and checked, and its Compose file judged, before anything changes."
                 + " What is replaced is saved first, and comes back if the stack does not become"
                 + " well.");
     api.does(
+            "putBackFile",
+            "Puts a file or folder of a backup back among its stack's data.",
+            BackupsEndpoint.FilePutBack.class)
+        .asks(BackupFilesEndpoint.BackupPathAsked.class)
+        .more(
+            "The stack is stopped meanwhile. Nothing is replaced: if its name is taken, it gets another.");
+    api.does(
         "checkBackup",
-        "Reads a backup to its end, and tells whether all of it is as it was saved.");
-    api.does("checkBackups", "Reads all backups and repairs the repository.")
+        "Reads a backup to its end, and tells whether all of it is as it was saved.",
+        BackupsEndpoint.BackupContent.class);
+    api.does(
+            "checkBackups",
+            "Reads all backups and repairs the repository.",
+            BackupsEndpoint.Checked.class)
         .more("The job's result names in `incomplete` the backups that still lack something.");
     api.tells(
         "backupSchedules",

@@ -22,6 +22,7 @@ import community.cloudy.containers.apps.AppCard;
 import community.cloudy.containers.apps.AppId;
 import community.cloudy.containers.apps.AppInstaller;
 import community.cloudy.containers.apps.AppShelf;
+import community.cloudy.containers.apps.Audience;
 import community.cloudy.containers.apps.Catalogues;
 import community.cloudy.containers.apps.Language;
 import community.cloudy.containers.backup.Schedule;
@@ -98,9 +99,13 @@ final class AppsEndpoint {
       @Doc(value = "What is filled in, by field.", max = 64) Map<String, String> values,
       @Doc("Whether people reach it by the node's front door alone, not by its port.")
           boolean byDoor,
+      @Doc(
+              value = "Who may open it; anything but everybody implies by_door.",
+              fallback = "everybody")
+          Audience audience,
       @Doc(value = StackBody.ALLOW, max = 64) List<Grant> allow) {}
 
-  private record InstalledApp(
+  record InstalledApp(
       String name, Optional<LocalTime> backedUpAt, boolean login, List<String> notes) {}
 
   record AppUpdate(
@@ -116,7 +121,7 @@ final class AppsEndpoint {
           boolean force,
       @Doc(value = StackBody.ALLOW, max = 64) List<Grant> allow) {}
 
-  private record UpdatedApp(String name, String version, Optional<String> reported) {}
+  record UpdatedApp(String name, String version, Optional<String> reported) {}
 
   @Doc(name = "Catalogues")
   record CatalogueList(List<CatalogueJson> catalogues) {}
@@ -214,7 +219,13 @@ final class AppsEndpoint {
     AppsHost apps = calls.host().apps();
     AppInstaller.Order order =
         new AppInstaller.Order(
-            asked.place().catalogue(), id, asked.name(), asked.values(), asked.byDoor(), allow);
+            asked.place().catalogue(),
+            id,
+            asked.name(),
+            asked.values(),
+            asked.byDoor(),
+            allow,
+            asked.audience());
     return jobs.start(
         call.caller(),
         "app.install",

@@ -108,6 +108,7 @@ final class BackupFilesEndpoint {
     String id = call.at("id");
     String path = call.query().as(BackupPathAsked.class).path();
     Backups backups = calls.host().apps().backups();
-    return Download.begin(out -> backups.files().writeFolder(id, path, out));
+    return Download.begin(
+        call, id + " folder " + path, out -> backups.files().writeFolder(id, path, out));
   }
 }

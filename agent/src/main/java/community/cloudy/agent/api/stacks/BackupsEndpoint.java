@@ -111,9 +111,10 @@ final class BackupsEndpoint {
       @Doc("A volume or a folder of the node.") String place,
       @Doc("Bytes on the disk; -1 where they could not be counted.") long size) {}
 
-  private record Created(@Flat SavedStack saved, @Flat Held held, List<String> missing) {}
+  @Doc(name = "CreatedBackup")
+  record Created(@Flat SavedStack saved, @Flat Held held, List<String> missing) {}
 
-  private record RestoreResult(
+  record RestoreResult(
       String id, List<String> kept, List<BackupPlace> leftOut, @Sentence List<String> notes) {
     static RestoreResult of(String id, Restored restored, List<String> notes) {
       return new RestoreResult(
@@ -227,10 +228,11 @@ final class BackupsEndpoint {
   CompletableFuture<Download> export(Call call) {
     String id = call.at("id");
     Backups backups = calls.host().apps().backups();
+    ArchiveAsked asked = call.query().as(ArchiveAsked.class);
     return Download.begin(
-        Resumption.of(
-            call.query().as(ArchiveAsked.class).after(),
-            out -> backups.export(id, out, Progress.NONE)));
+        call,
+        id + asked,
+        Resumption.of(asked.after(), out -> backups.export(id, out, Progress.NONE)));
   }
 
   CompletableFuture<Download> file(Call call) {
@@ -238,10 +240,13 @@ final class BackupsEndpoint {
     BackupFileAsked asked = call.query().as(BackupFileAsked.class);
     Backups backups = calls.host().apps().backups();
     return Download.begin(
+        call,
+        id + asked,
         Resumption.of(asked.after(), out -> backups.writeFile(id, asked.path(), out)));
   }
 
-  private record Checked(List<String> incomplete, Optional<Instant> damagedAt) {}
+  @Doc(name = "CheckedBackups")
+  record Checked(List<String> incomplete, Optional<Instant> damagedAt) {}
 
   CompletableFuture<Reply> checkAll(Call call) {
     call.body().end();
@@ -274,6 +279,26 @@ final class BackupsEndpoint {
                   apps.backups().coverage().of(stack).missing().keySet().stream()
                       .map(Printable::of)
                       .toList());
+            });
+  }
+
+  record FilePutBack(
+      @Doc("Where it is now, with the volume's name.") String path,
+      @Doc("Whether it has another name, because something has its own.") boolean renamed) {}
+
+  CompletableFuture<Reply> putBack(Call call) {
+    String id = call.at("id");
+    String path = call.body().as(BackupFilesEndpoint.BackupPathAsked.class).path();
+    AppsHost apps = calls.host().apps();
+    return new StackJobs(jobs)
+        .start(
+            calls.host().stacks(),
+            call.caller(),
+            "backup.put-back",
+            SavedStack.stackOf(id).orElse(id),
+            progress -> {
+              Backups.PutBack put = apps.backups().putBack(id, path, progress);
+              return new FilePutBack(put.now(), !put.now().equals(put.before()));
             });
   }
 

@@ -2,17 +2,20 @@ package community.cloudy.agent.api.stacks;
 
 import community.cloudy.agent.api.call.ApiException;
 import community.cloudy.agent.api.call.Call;
+import community.cloudy.agent.api.call.Caller;
 import community.cloudy.agent.api.call.ProblemCode;
 import community.cloudy.agent.api.call.Reply;
 import community.cloudy.agent.api.containers.EngineCalls;
 import community.cloudy.agent.containers.ContainerHost;
 import community.cloudy.auth.Role;
+import community.cloudy.auth.Secret;
 import community.cloudy.base.Message;
 import community.cloudy.base.Printable;
 import community.cloudy.base.RefusedException;
 import community.cloudy.containers.apps.App;
 import community.cloudy.containers.apps.Field;
 import community.cloudy.containers.apps.FieldKind;
+import community.cloudy.containers.apps.FrontDoor;
 import community.cloudy.containers.apps.InstalledApp;
 import community.cloudy.containers.apps.Language;
 import community.cloudy.containers.apps.OpenId;
@@ -37,6 +40,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -82,6 +86,10 @@ public final class InstalledEndpoint {
       @Doc(OWN_ACCOUNT) boolean ownAccount,
       @Doc("Where a browser finds it: by its port, or else only by name.") Optional<String> url,
       @Doc(BY_NAME) Optional<String> byName,
+      @Doc("Where it opens on the home network, without HTTPS.") Optional<String> home,
+      @Doc(
+              "The link to that for the calling device, if it is on that network; needs no login there.")
+          Optional<String> homeLink,
       @Doc("Where other programs find it, if browsers do not: `udp://HOST:PORT`.")
           Optional<String> address,
       @Flat Optional<Sharing> sharing,
@@ -121,26 +129,31 @@ public final class InstalledEndpoint {
                   .collect(Collectors.toMap(entry -> entry.schedule().stack(), entry -> entry));
           return new InstalledList(
               found.stacks().list().stream()
-                  .flatMap(stack -> ifThere(found, stack, backups, language).stream())
+                  .flatMap(
+                      stack -> ifThere(found, stack, backups, language, call.caller()).stream())
                   .toList());
         });
   }
 
   /** Returns a stack of the list, unless it was removed since that was made. */
   private Optional<InstalledJson> ifThere(
-      ContainerHost host, Stack stack, Map<String, Schedules.Entry> backups, Language language) {
+      ContainerHost host,
+      Stack stack,
+      Map<String, Schedules.Entry> backups,
+      Language language,
+      Caller caller) {
     try {
       Optional<InstalledApp> app =
           stack.managed()
               ? InstalledApp.among(host.stacks().appliedFiles(stack.name()).content())
               : Optional.empty();
-      return Optional.of(json(host, stack, app, backups, language));
+      return Optional.of(json(host, stack, app, backups, language, caller));
     } catch (StackException e) {
       if (e.reason() == RefusedException.Code.NOT_FOUND) {
         return Optional.empty();
       }
       // It is listed with its damaged file as its problem.
-      return Optional.of(json(host, stack, Optional.empty(), backups, language));
+      return Optional.of(json(host, stack, Optional.empty(), backups, language, caller));
     }
   }
 
@@ -149,7 +162,8 @@ public final class InstalledEndpoint {
       Stack stack,
       Optional<InstalledApp> app,
       Map<String, Schedules.Entry> backups,
-      Language language) {
+      Language language,
+      Caller caller) {
     List<Container> containers =
         stack.services().orElse(List.of()).stream()
             .flatMap(service -> service.containers().stream())
@@ -160,7 +174,9 @@ public final class InstalledEndpoint {
             .findFirst()
             .or(() -> app.map(one -> one.app().title().in(language)))
             .orElse(stack.name());
-    Optional<String> byName = byName(host, stack);
+    FrontDoor door = host.apps().door();
+    Map<String, String> sites = door.sites();
+    Optional<String> byName = first(stack, id -> Optional.ofNullable(sites.get(id)));
     Optional<String> url = url(containers, Protocol.TCP).or(() -> byName).map(Printable::of);
     return new InstalledJson(
         StackJson.Standing.of(stack),
@@ -172,6 +188,8 @@ public final class InstalledEndpoint {
             && hasOwnAccounts(app.get().app(), host.stacks().appliedFiles(stack.name())),
         url,
         byName,
+        first(stack, door::homeUrl),
+        first(stack, id -> homeLink(door, id, caller)),
         url.or(() -> url(containers, Protocol.UDP))
             .filter(it -> !it.startsWith("http"))
             .map(Printable::of),
@@ -231,9 +249,15 @@ public final class InstalledEndpoint {
             labels.getOrDefault(LABEL + "path", isUdp ? "" : "/"));
   }
 
-  private static Optional<String> byName(ContainerHost host, Stack stack) {
-    Map<String, String> sites = host.apps().door().sites();
-    return ids(stack).stream().sorted().flatMap(id -> Stream.ofNullable(sites.get(id))).findFirst();
+  private static Optional<String> first(Stack stack, Function<String, Optional<String>> link) {
+    return ids(stack).stream().sorted().flatMap(id -> link.apply(id).stream()).findFirst();
+  }
+
+  /** Returns the caller's link to a site on the home network, if they are on it. */
+  public static Optional<String> homeLink(FrontDoor door, String id, Caller caller) {
+    return caller
+        .address()
+        .flatMap(from -> door.homeLink(id, caller.session().map(Secret::revealText), from));
   }
 
   /** Returns the ids under which its services are announced, or would be. */
@@ -304,12 +328,10 @@ public final class InstalledEndpoint {
         && EnvFile.read(files.env()).getOrDefault(issuer, "").isEmpty();
   }
 
-  /** Returns the URLs by name of the apps that have accounts of their own. Reads the disk. */
+  /** Returns the site ids of the apps that have accounts of their own. Reads the disk. */
   public static Set<String> withOwnAccounts(ContainerHost host) {
-    Map<String, String> sites = host.apps().door().sites();
     return host.stacks().names().stream()
         .flatMap(stack -> ownAccountSites(host, stack))
-        .flatMap(id -> Stream.ofNullable(sites.get(id)))
         .collect(Collectors.toSet());
   }
 

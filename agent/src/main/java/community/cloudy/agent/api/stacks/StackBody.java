@@ -30,6 +30,12 @@ record StackBody(
             value = "Variables that the files refer to; they are written to the stack's .env.",
             max = 200)
         Map<String, String> variables,
+    @Doc(
+            value =
+                "The Compose files to merge, in order, as with -f. Without it, a new stack has those"
+                    + " that Compose would find among its files, and another keeps its own.",
+            max = 48)
+        List<String> composeFiles,
     @Doc(value = ALLOW, max = 64) List<Grant> allow,
     @Doc(
             "Whether it runs on all nodes of the Swarm that this one manages; changes nothing of a"
@@ -46,15 +52,16 @@ record StackBody(
 
   /** Returns it, which must have files. */
   Wanted whole(Caller caller, Optional<String> upload) {
-    if (files.isEmpty() && filesBase64.isEmpty()) {
+    if (files.isEmpty() && filesBase64.isEmpty() && composeFiles.isEmpty()) {
       throw Body.refusal("files", Message.of("must-hold-file", StackFiles.COMPOSE));
     }
-    return new Wanted(content(), variables, allowed(allow, caller), swarm, upload);
+    return new Wanted(content(), variables, allowed(allow, caller), swarm, upload, composeFiles);
   }
 
   /** Returns it for a stack that keeps its files if there are none. */
   Wanted change(Caller caller) {
-    return new Wanted(content(), variables, allowed(allow, caller));
+    return new Wanted(
+        content(), variables, allowed(allow, caller), false, Optional.empty(), composeFiles);
   }
 
   private StackFiles content() {

@@ -17,6 +17,7 @@ import community.cloudy.containers.apps.AppId;
 import community.cloudy.containers.apps.ImportedApp;
 import community.cloudy.containers.backup.ArchiveImport;
 import community.cloudy.containers.backup.Schedule;
+import community.cloudy.containers.stacks.StackNames;
 import community.cloudy.containers.tenants.Tenancy;
 import community.cloudy.services.spi.AccountReference;
 import community.cloudy.services.spi.json.Doc;
@@ -56,8 +57,8 @@ record StackImportEndpoint(EngineCalls engine, Jobs jobs, HostPeople people) {
 
   record ImportChecked(String name) {}
 
-  private record Imported(
-      String name, Optional<LocalTime> backedUpAt, @Sentence List<String> notes) {}
+  @Doc(name = "ImportedStack")
+  record Imported(String name, Optional<LocalTime> backedUpAt, @Sentence List<String> notes) {}
 
   CompletableFuture<Reply> check(Call call) {
     ImportCheck asked = call.body().as(ImportCheck.class);
@@ -152,7 +153,7 @@ record StackImportEndpoint(EngineCalls engine, Jobs jobs, HostPeople people) {
   }
 
   private static String name(Call call) {
-    if (!call.at("name").matches("[a-z0-9][a-z0-9-]{0,39}")) {
+    if (!StackNames.isOne(call.at("name"))) {
       throw new ApiException(ProblemCode.BAD_REQUEST, Message.of("import-name"));
     }
     return call.at("name");

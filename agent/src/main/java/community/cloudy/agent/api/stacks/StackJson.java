@@ -53,13 +53,18 @@ public record StackJson(
       @Doc("The stack's name.") String name,
       @Doc("Whether this node keeps it; others made the rest.") boolean managed,
       ContainerJson.Desired desired,
-      StackState state) {
+      StackState state,
+      @Doc("Whether its first start failed, so that it has never run.") boolean installFailed) {
     public static Standing of(Stack stack) {
       return new Standing(
           Printable.of(stack.name()),
           stack.managed(),
           ContainerJson.Desired.of(stack.up()),
-          StackState.of(stack));
+          StackState.of(stack),
+          stack.managed()
+              && stack.applied() == 0
+              && StackState.of(stack) == StackState.DOWN
+              && !stack.problem().isEmpty());
     }
   }
 

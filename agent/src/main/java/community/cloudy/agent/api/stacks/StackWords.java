@@ -9,13 +9,16 @@ public final class StackWords {
   public static void describe(Document api) {
     api.tells(
         "stacks", "Lists the stacks, those that others made too.", StacksEndpoint.StackList.class);
-    api.does("createStack", "Makes a stack of a Compose file and brings it up.")
+    api.does(
+            "createStack",
+            "Makes a stack of a Compose file and brings it up.",
+            StacksEndpoint.Done.class)
         .asks(StacksEndpoint.StackCreate.class);
     api.tells("stack", "Tells how a stack is.", StackJson.class);
-    api.does("putStack", "Changes a stack's files and applies them.")
+    api.does("putStack", "Changes a stack's files and applies them.", StacksEndpoint.Done.class)
         .asks(StacksEndpoint.StackPut.class)
         .more("The version before comes back if it does not become well.");
-    api.does("removeStack", "Takes a stack down and forgets it.")
+    api.does("removeStack", "Takes a stack down and forgets it.", StacksEndpoint.RemovedStack.class)
         .asks(StacksEndpoint.RemoveAsked.class);
     api.tells(
         "stackFiles",
@@ -58,28 +61,55 @@ public final class StackWords {
             "Refuses an import that cannot succeed, before the app is stopped on its old node.",
             StackImportEndpoint.ImportChecked.class)
         .asks(StackImportEndpoint.ImportCheck.class);
-    api.does("importStack", "Makes a new stack, with its data, of that upload.")
+    api.does(
+            "importStack",
+            "Makes a new stack, with its data, of that upload.",
+            StackImportEndpoint.Imported.class)
         .asks(StackImportEndpoint.StackImport.class);
-    api.does("upStack", "Brings a stack up, and keeps it so; newer images make that an update.")
+    api.does(
+            "upStack",
+            "Brings a stack up, and keeps it so; newer images make that an update.",
+            StacksEndpoint.Done.class)
         .asks(StacksEndpoint.StackUp.class);
-    api.does("startStackEmpty", "Brings a stack up although volumes are gone; they begin empty.");
+    api.does(
+        "startStackEmpty",
+        "Brings a stack up although volumes are gone; they begin empty.",
+        StacksEndpoint.Done.class);
     api.tells(
             "chooseStackDisposable",
             "Says that the data found inside a stack's containers may be lost.",
             StacksEndpoint.StackDisposable.class)
         .asks(StacksEndpoint.StackDisposableChoose.class);
-    api.does("downStack", "Takes a stack down, and keeps it so; its volumes stay.");
-    api.does("restartStack", "Stops and starts a stack's containers.");
-    api.does("moveStack", "Moves a stack's volumes to another disk; it stands still meanwhile.")
+    api.does(
+        "downStack",
+        "Takes a stack down, and keeps it so; its volumes stay.",
+        StacksEndpoint.Done.class);
+    api.does("restartStack", "Stops and starts a stack's containers.", StacksEndpoint.Done.class);
+    api.does(
+            "moveStack",
+            "Moves a stack's volumes to another disk; it stands still meanwhile.",
+            StacksEndpoint.Done.class)
         .asks(StacksEndpoint.StackMove.class);
-    api.does("handOverStack", "Moves a stack to another node, with its names and who may open it.")
+    api.does(
+            "handOverStack",
+            "Moves a stack to another node, with its names and who may open it.",
+            StacksEndpoint.Done.class)
         .asks(StacksEndpoint.HandOver.class);
-    api.does("pullStack", "Gets a stack's images anew.").asks(StacksEndpoint.StackPull.class);
-    api.does("applyStack", "Applies what was changed by hand in a stack's folder.")
+    api.does("pullStack", "Gets a stack's images anew.", StacksEndpoint.Done.class)
+        .asks(StacksEndpoint.StackPull.class);
+    api.does(
+            "applyStack",
+            "Applies what was changed by hand in a stack's folder.",
+            StacksEndpoint.Done.class)
         .asks(StacksEndpoint.StackApply.class);
-    api.does("rollbackStack", "Brings an earlier version of a stack back.")
+    api.does(
+            "rollbackStack",
+            "Brings an earlier version of a stack back.",
+            StacksEndpoint.Done.class)
         .asks(StacksEndpoint.StackRollback.class);
-    api.tells("adoptStack", "Takes over a stack that others made.", StackJson.class);
+    api.tells(
+            "adoptStack", "Takes over a stack that others made.", StacksEndpoint.AdoptedStack.class)
+        .asks(StacksEndpoint.StackAdopt.class);
     api.tells(
         "stackExceptions",
         "Lists what an admin allowed a stack beyond the policy.",

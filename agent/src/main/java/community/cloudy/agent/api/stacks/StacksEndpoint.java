@@ -81,6 +81,14 @@ final class StacksEndpoint {
               fallback = "false")
           boolean update) {}
 
+  record StackAdopt(
+      @Doc("Whether it is adopted even if applying its files would change what runs.")
+          boolean anyway) {}
+
+  record AdoptedStack(
+      @Flat StackJson stack,
+      @Doc("What applying its files will change.") @Sentence List<String> notes) {}
+
   record StackApply(@Doc(value = StackBody.BACKUP, fallback = "true") boolean backup) {}
 
   record StackRollback(
@@ -146,7 +154,7 @@ final class StacksEndpoint {
     }
   }
 
-  private record RemovedStack(String name, Optional<String> backup) {}
+  record RemovedStack(String name, Optional<String> backup) {}
 
   record StackExceptions(List<StackException> exceptions) {}
 
@@ -383,13 +391,15 @@ final class StacksEndpoint {
   }
 
   CompletableFuture<Reply> adopt(Call call) {
-    call.body().end();
+    boolean anyway = call.body().as(StackAdopt.class).anyway();
     String name = name(call);
     String by = call.caller().signature();
     return engine.answer(
         host -> {
-          host.stacks().adopt(name, by);
-          return json(host.stacks().get(name));
+          List<Message> notes = host.stacks().adopt(name, anyway, by);
+          return new AdoptedStack(
+              json(host.stacks().get(name)),
+              notes.stream().map(it -> Printable.of(it.toString())).toList());
         });
   }
 
@@ -494,8 +504,8 @@ final class StacksEndpoint {
             });
   }
 
-  private record Done(
-      String name, @Sentence Optional<List<String>> notes, Optional<Desired> desired) {}
+  @Doc(name = "StackResult")
+  record Done(String name, @Sentence Optional<List<String>> notes, Optional<Desired> desired) {}
 
   /** Keeps what a person should know of a job. */
   static Progress noting(Progress progress, List<String> notes) {

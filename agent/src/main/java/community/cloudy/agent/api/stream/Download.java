@@ -2,6 +2,7 @@ package community.cloudy.agent.api.stream;
 
 import community.cloudy.agent.api.call.Answer;
 import community.cloudy.agent.api.call.ApiException;
+import community.cloudy.agent.api.call.Call;
 import community.cloudy.agent.api.call.ProblemCode;
 import community.cloudy.base.Message;
 import community.cloudy.gossip.serf.DaemonThreads;
@@ -28,6 +29,7 @@ public final class Download implements Answer, StreamSource {
   private static final int PIECE = 64 * 1024;
   private static final Semaphore PLACES = new Semaphore(4);
 
+  private final ByteRange range;
   private final ArrayBlockingQueue<byte[]> pieces = new ArrayBlockingQueue<>(8);
   private final CompletableFuture<Download> begun = new CompletableFuture<>();
   private volatile Optional<Exception> failure = Optional.empty();
@@ -42,20 +44,23 @@ public final class Download implements Answer, StreamSource {
     void write(OutputStream out) throws IOException;
   }
 
-  private Download() {}
+  private Download(ByteRange range) {
+    this.range = range;
+  }
 
   /**
-   * Begins one.
+   * Begins one, or the rest of one.
    *
+   * @param content names what {@code making} writes, which must be the same bytes each time
    * @return it, once there is something to send; fails as {@code making} does before that
    * @throws ApiException if too many are on the way
    */
-  public static CompletableFuture<Download> begin(Making making) {
+  public static CompletableFuture<Download> begin(Call call, String content, Making making) {
     if (!PLACES.tryAcquire()) {
       throw new ApiException(ProblemCode.BUSY, Message.of("too-many-backup-files-read"));
     }
-    Download download = new Download();
-    DaemonThreads.start("download", () -> download.make(making));
+    Download download = new Download(new ByteRange(call.rest(), content));
+    DaemonThreads.start("download", () -> download.make(download.range.of(making)));
     return download.begun;
   }
 
@@ -123,6 +128,7 @@ public final class Download implements Answer, StreamSource {
   /** Begins to send. */
   public void open(Request request, Response response, Callback callback) {
     response.getHeaders().put(HttpHeader.CONTENT_TYPE, "application/octet-stream");
+    range.describe(response);
     StreamWriter writer =
         new StreamWriter(
             this,

@@ -2,6 +2,7 @@ package community.cloudy.agent.api.stream;
 
 import community.cloudy.agent.api.call.Reply;
 import community.cloudy.gossip.serf.wire.Bytes;
+import community.cloudy.services.spi.Page;
 import community.cloudy.services.spi.json.Json;
 import community.cloudy.services.spi.json.RecordJson;
 import java.io.ByteArrayOutputStream;
@@ -14,6 +15,8 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
@@ -31,7 +34,10 @@ public final class Listed<K> {
   private final Comparator<K> order;
   private final int limit;
   private final PriorityQueue<Row<K>> rows;
+  private final Predicate<K> isAhead;
+  private final Function<K, Page.More> more;
   private int total;
+  private int ahead;
 
   /**
    * One thing.
@@ -44,6 +50,22 @@ public final class Listed<K> {
 
   /** Lists at most {@code limit} things. */
   public Listed(Comparator<K> order, int limit) {
+    this(order, limit, any -> true, any -> Page.More.NONE);
+  }
+
+  /** Lists a page, in the order of the keys. */
+  public Listed(Page page, Function<K, String> key) {
+    this(
+        Comparator.comparing(key),
+        page.limit(),
+        it -> page.isAhead(key.apply(it)),
+        key.andThen(page::more));
+  }
+
+  private Listed(
+      Comparator<K> order, int limit, Predicate<K> isAhead, Function<K, Page.More> more) {
+    this.isAhead = isAhead;
+    this.more = more;
     this.order = order;
     this.limit = limit;
     rows = new PriorityQueue<>(Comparator.comparing((Row<K> row) -> row.key, order).reversed());
@@ -57,6 +79,10 @@ public final class Listed<K> {
    */
   public void add(K key, Supplier<Object> lasting, Supplier<Object> passing) {
     total++;
+    if (!isAhead.test(key)) {
+      return;
+    }
+    ahead++;
     if (rows.size() == limit) {
       if (limit == 0 || order.compare(key, rows.element().key) >= 0) {
         return;
@@ -92,7 +118,9 @@ public final class Listed<K> {
   public Reply reply(Record whole) {
     List<Row<K>> found = new ArrayList<>(rows);
     found.sort(Comparator.comparing(Row::key, order));
-    byte[] start = opened(whole).getBytes(StandardCharsets.UTF_8);
+    Page.More next =
+        ahead > limit && limit > 0 ? more.apply(found.get(limit - 1).key) : Page.More.NONE;
+    byte[] start = opened(whole, next).getBytes(StandardCharsets.UTF_8);
     Tag tag = new Tag().add(start, start.length);
     found.forEach(row -> tag.add(row.json.array(), row.lasting));
     int length = found.stream().mapToInt(row -> row.json.length() + 1).sum() + start.length + 2;
@@ -116,8 +144,8 @@ public final class Listed<K> {
   }
 
   /** Returns an answer up to where the list begins that is its last component. */
-  public static String opened(Record whole) {
-    String text = Json.text(RecordJson.of(whole));
+  public static String opened(Record whole, Page.More more) {
+    String text = Json.text(RecordJson.of(more).setAll(RecordJson.of(whole)));
     return text.substring(0, text.length() - "]}".length());
   }
 

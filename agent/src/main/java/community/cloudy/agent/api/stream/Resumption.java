@@ -4,10 +4,9 @@ import community.cloudy.agent.api.call.ApiException;
 import community.cloudy.agent.api.call.ProblemCode;
 import community.cloudy.agent.api.call.Query;
 import community.cloudy.base.Message;
-import community.cloudy.gossip.discovery.store.Sha256;
+import community.cloudy.base.RunningHash;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.security.MessageDigest;
 import java.util.Optional;
 
 /**
@@ -23,7 +22,7 @@ public final class Resumption extends OutputStream {
       "Resumes a download: how many bytes have come, a hyphen, and their SHA-256. 409 if they differ now.";
 
   private final OutputStream out;
-  private final MessageDigest skipped = Sha256.begin();
+  private final RunningHash skipped = new RunningHash();
   private final String expected;
   private long left;
 
@@ -59,8 +58,8 @@ public final class Resumption extends OutputStream {
   @Override
   public void write(byte[] bytes, int from, int length) throws IOException {
     int skip = (int) Math.min(left, length);
-    skipped.update(bytes, from, skip);
-    if (skip > 0 && skip == left && !Sha256.end(skipped).equals(expected)) {
+    skipped.add(bytes, from, skip);
+    if (skip > 0 && skip == left && !skipped.hex().equals(expected)) {
       throw changed();
     }
     left -= skip;

@@ -99,7 +99,8 @@ record TenantRequest(ContainerHost host, TenantView view, Route route, Call call
         call.knownEtag(),
         call.wantsStream(),
         call.lastEventId(),
-        call.language());
+        call.language(),
+        call.rest());
   }
 
   private void checkChange() {
