@@ -46,7 +46,7 @@ final class AlertsCommand implements Runnable {
       table.add(
           one.path("to").asText(),
           sent ? "yes" : "no",
-          one.path("reason").asText(),
+          (one.path("reason").asText() + " " + one.path("link").asText()).strip(),
           one.path("answer").asText());
     }
     table.print();

@@ -2,6 +2,7 @@ package community.cloudy.agent.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import community.cloudy.base.Deadline;
+import community.cloudy.base.RunningHash;
 import community.cloudy.base.http.HttpConnection;
 import community.cloudy.base.http.HttpReply;
 import community.cloudy.services.spi.cli.Api;
@@ -21,12 +22,9 @@ import java.nio.channels.SocketChannel;
 import java.nio.channels.UnresolvedAddressException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -57,6 +55,15 @@ final class ApiClient implements Api {
   private final ApiAddress address;
   private final Optional<Path> ca;
   private final Map<String, String> identity;
+  private final Observer observer;
+
+  /** Hears of the answers that are read whole; tests hold them to the API's document. */
+  @FunctionalInterface
+  interface Observer {
+    Observer NONE = (method, path, mediaType, answer) -> {};
+
+    void heard(String method, String path, String mediaType, HttpAnswer answer);
+  }
 
   /** Makes one that does not say who calls. */
   ApiClient(ApiAddress address) {
@@ -73,13 +80,20 @@ final class ApiClient implements Api {
     this(
         address,
         ca,
-        token.map(secret -> Map.of("Authorization", "Bearer " + secret)).orElse(Map.of()));
+        token.map(secret -> Map.of("Authorization", "Bearer " + secret)).orElse(Map.of()),
+        Observer.NONE);
   }
 
-  private ApiClient(ApiAddress address, Optional<Path> ca, Map<String, String> identity) {
+  private ApiClient(
+      ApiAddress address, Optional<Path> ca, Map<String, String> identity, Observer observer) {
     this.address = address;
     this.ca = ca;
     this.identity = identity;
+    this.observer = observer;
+  }
+
+  ApiClient observed(Observer by) {
+    return new ApiClient(address, ca, identity, by);
   }
 
   /** Returns one for another agent, with the same trusted certificates and no credentials. */
@@ -124,7 +138,7 @@ final class ApiClient implements Api {
                   reply.field("set-cookie").orElse("").replaceFirst(";.*", ""),
                   "X-Cloudy-Csrf",
                   person.path("csrf").asText());
-          return new Session(person, new ApiClient(address, ca, session));
+          return new Session(person, new ApiClient(address, ca, session, observer));
         });
   }
 
@@ -162,7 +176,7 @@ final class ApiClient implements Api {
    * @throws UncheckedIOException if {@code out} takes no more
    */
   void download(String path, OutputStream out, LongConsumer moved) {
-    MessageDigest received = sha256();
+    RunningHash received = new RunningHash();
     AtomicLong all = new AtomicLong();
     Reading<Long> rest =
         reply -> {
@@ -173,7 +187,7 @@ final class ApiClient implements Api {
           byte[] buffer = new byte[BUFFER];
           for (int read = content.read(buffer); read >= 0; read = content.read(buffer)) {
             write(out, buffer, read);
-            received.update(buffer, 0, read);
+            received.add(buffer, 0, read);
             all.addAndGet(read);
             moved.accept(read);
           }
@@ -189,25 +203,10 @@ final class ApiClient implements Api {
                     rest));
   }
 
-  private static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e);
-    }
-  }
-
-  private static String resumed(String path, long bytes, MessageDigest received) {
-    try {
-      String after =
-          "after="
-              + bytes
-              + "-"
-              + HexFormat.of().formatHex(((MessageDigest) received.clone()).digest());
-      return bytes == 0 ? path : path + (path.contains("?") ? "&" : "?") + after;
-    } catch (CloneNotSupportedException e) {
-      throw new IllegalStateException(e);
-    }
+  private static String resumed(String path, long bytes, RunningHash received) {
+    return bytes == 0
+        ? path
+        : path + (path.contains("?") ? "&" : "?") + "after=" + bytes + "-" + received.hex();
   }
 
   /** Sends a piece of an upload, and again if the connection breaks: its offset makes that safe. */
@@ -334,14 +333,20 @@ final class ApiClient implements Api {
         request("GET", path, JSON, new byte[0]).with("If-None-Match", etag),
         reply -> {
           if (reply.status() != NOT_MODIFIED) {
-            changed.accept(checked(HttpAnswer.read(reply, MAX_ANSWER)));
+            changed.accept(checked(read("GET", path, reply)));
           }
           return reply.field("etag").orElse("");
         });
   }
 
   private JsonNode call(Request request) {
-    return exchange(request, reply -> checked(HttpAnswer.read(reply, MAX_ANSWER)));
+    return exchange(request, reply -> checked(read(request.method(), request.path(), reply)));
+  }
+
+  private HttpAnswer read(String method, String path, HttpReply reply) throws IOException {
+    HttpAnswer answer = HttpAnswer.read(reply, MAX_ANSWER);
+    observer.heard(method, path, reply.field("content-type").orElse(""), answer);
+    return answer;
   }
 
   private JsonNode checked(HttpAnswer answer) {
@@ -351,12 +356,13 @@ final class ApiClient implements Api {
       throw new CliException(
           Cloudy.FAILED,
           "Could not do this: the agent at %s does not know who you are. Log in: cloudy login LOGIN."
-              .formatted(address.text()));
+              .formatted(address.text()),
+          content);
     }
     if (answer.status() >= 300) {
       String detail =
           content.path("detail").asText(content.path("title").asText("no reason given"));
-      throw new CliException(Cloudy.FAILED, detail, content.path("type").asText());
+      throw new CliException(Cloudy.FAILED, detail, content);
     }
     return content;
   }

@@ -20,21 +20,20 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Lists, installs and updates apps. */
+/** Finds, installs, updates and removes apps. */
 @Command(
     name = "app",
-    description = "Lists, installs and updates apps.",
+    description = "Finds, installs, updates and removes apps.",
     synopsisSubcommandLabel = "COMMAND")
-final class AppCommand implements Runnable {
+final class AppCommand extends StackActions implements Runnable {
   private static final String PATH = "/v1/apps";
   static final String ALLOW =
       "Grants an exception from the policy in the same step. May be repeated.";
 
-  private final Cloudy cloudy;
   @Spec private CommandSpec spec = CommandSpec.create();
 
   AppCommand(Cloudy cloudy) {
-    this.cloudy = cloudy;
+    super(cloudy);
   }
 
   @Override
@@ -146,7 +145,7 @@ final class AppCommand implements Runnable {
       cloudy.say(
           app.path("node_login").asBoolean()
               ? "People log in with their account of this node."
-              : "People need accounts of its own: this node's front door has no certificate.");
+              : "People need accounts of its own: this node's reverse proxy has no certificate.");
     }
     app.path("warnings").forEach(it -> cloudy.say("Warning: " + it.path("text").asText()));
     app.path("notes").forEach(note -> cloudy.say("Note: " + note.asText()));
@@ -164,10 +163,16 @@ final class AppCommand implements Runnable {
               names = "--by-door",
               description = "Allows access only through the reverse proxy, not on the app's port.")
           boolean byDoor,
+      @Option(
+              names = "--for",
+              paramLabel = "WHO",
+              description = "Who may open it: me, household or everybody (the default).")
+          Optional<String> audience,
       @Option(names = "--allow", paramLabel = "EXCEPTION", description = ALLOW)
           @Nullable List<String> exceptions,
       @Mixin FieldOptions values) {
     ObjectNode body = allowing(Json.object().put("by_door", byDoor), exceptions);
+    audience.ifPresent(text -> body.put("audience", text));
     catalogue.ifPresent(text -> body.put("catalogue", text));
     name.ifPresent(text -> body.put("name", text));
     values.put(body, cloudy.in());
@@ -209,7 +214,8 @@ final class AppCommand implements Runnable {
             .client()
             .post(new RequestPath(StackCommand.PATH).at(stack) + "/by-door", Json.object());
     cloudy.print(
-        new FollowedJob(cloudy).await(begun), stack + " is reached by the front door alone.");
+        new FollowedJob(cloudy).await(begun),
+        stack + " is reached only through the reverse proxy.");
   }
 
   @Command(

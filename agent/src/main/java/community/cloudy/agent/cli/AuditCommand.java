@@ -1,6 +1,8 @@
 package community.cloudy.agent.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import community.cloudy.services.spi.Page;
+import community.cloudy.services.spi.cli.Pages;
 import community.cloudy.services.spi.cli.RequestPath;
 import community.cloudy.services.spi.cli.Table;
 import java.util.List;
@@ -40,14 +42,16 @@ final class AuditCommand implements Runnable {
 
   @Override
   public void run() {
-    String path =
+    RequestPath path =
         new RequestPath("/v1/audit")
             .with("who", list(who))
             .with("action", list(action))
-            .with("since", list(since))
-            .with("limit", list(limit))
-            .toString();
-    JsonNode answer = cloudy.client().get(path);
+            .with("since", list(since));
+    long most = limit.filter(it -> it.matches("[0-9]{1,18}")).map(Long::parseLong).orElse(0L);
+    JsonNode answer =
+        most > Page.MOST
+            ? Pages.first(cloudy.client(), path.toString(), "entries", most)
+            : cloudy.client().get(path.with("limit", list(limit)).toString());
     Table table =
         cloudy.table(answer, "TIME", "WHO", "HOW", "FROM", "ACTION", "OBJECT", "OUTCOME", "DETAIL");
     for (JsonNode entry : answer.path("entries")) {

@@ -209,6 +209,18 @@ final class BackupCommand implements Runnable {
         "%s is as it was in the backup %s.".formatted(file, id));
   }
 
+  @Command(
+      name = "put-back",
+      description = {
+        "Restores one file or folder into its stack, which is stopped meanwhile.",
+        "Nothing is replaced: if its name is taken, it comes back as NAME-restored."
+      })
+  void putBack(
+      @Parameters(paramLabel = "STACK:PATH") String what,
+      @Option(names = "--as-of", paramLabel = "WHEN", description = AS_OF) Optional<String> asOf) {
+    new BackupFiles(cloudy).putBack(SavedPath.read(what), asOf);
+  }
+
   @Command(name = "versions", description = "Lists a file's versions in the backups, newest first.")
   void versions(
       @Parameters(paramLabel = "STACK:PATH") String what,

@@ -1,8 +1,11 @@
 package community.cloudy.agent.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import community.cloudy.services.spi.cli.CliException;
+import community.cloudy.services.spi.cli.FollowedJob;
 import community.cloudy.services.spi.cli.RequestPath;
 import community.cloudy.services.spi.cli.Table;
+import community.cloudy.services.spi.json.Json;
 import community.cloudy.services.spi.settings.Size;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -10,7 +13,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Optional;
 
-/** Shows the files of a backup. */
+/** Shows the files of a backup, and puts one back. */
 record BackupFiles(Cloudy cloudy) {
   private static final int PAGE = 1000;
   private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm");
@@ -65,6 +68,25 @@ record BackupFiles(Cloudy cloudy) {
           version.path("id").asText());
     }
     table.print();
+  }
+
+  void putBack(SavedPath wanted, Optional<String> asOf) {
+    if (wanted.path().isEmpty()) {
+      throw new CliException(
+          Cloudy.WRONG_USE, "Name a stack and a file of it, such as photos:/2026/roof.jpg.");
+    }
+    String id = wanted.backup(cloudy.client(), asOf);
+    String path = new RequestPath("/v1/backups").at(id).at("put-back").toString();
+    JsonNode job =
+        new FollowedJob(cloudy)
+            .await(cloudy.client().post(path, Json.object().put("path", wanted.path())));
+    cloudy.print(
+        job,
+        "%s%s is as it was in the backup %s."
+            .formatted(
+                job.at("/result/renamed").asBoolean() ? "What has its name now was kept. " : "",
+                job.at("/result/path").asText(),
+                id));
   }
 
   private static RequestPath at(String id, String what, SavedPath wanted) {

@@ -156,7 +156,9 @@ final class CatalogueCommand implements Runnable {
   @Command(name = "check", description = "Validates the app in a folder.")
   void check(@Parameters(paramLabel = "FOLDER") Path folder) {
     App app = local(() -> AppFolder.read(folder).app());
-    cloudy.out().println("The app " + app.id() + " " + app.version() + " is sound.");
+    cloudy.print(
+        Json.object().put("id", app.id().toString()).put("version", app.version()),
+        "The app " + app.id() + " " + app.version() + " is sound.");
   }
 
   @Command(
@@ -177,7 +179,9 @@ final class CatalogueCommand implements Runnable {
           return folder;
         });
     imported.notes().forEach(note -> cloudy.err().println(note));
-    cloudy.out().println("The app is in " + folder + ". Read it before you sign or install it.");
+    cloudy.print(
+        Json.object().put("folder", folder.toString()),
+        "The app is in " + folder + ". Read it before you sign or install it.");
   }
 
   @Command(
@@ -224,7 +228,8 @@ final class CatalogueCommand implements Runnable {
 
   @Command(name = "key", description = "Generates a signing key and prints its public key.")
   void key(@Parameters(paramLabel = "FILE") Path file) {
-    cloudy.out().println(local(() -> SigningKey.create(file)));
+    String key = local(() -> SigningKey.create(file));
+    cloudy.print(Json.object().put("public_key", key), key);
   }
 
   @Command(name = "sign", description = "Indexes and signs the apps in a folder.")
@@ -250,7 +255,9 @@ final class CatalogueCommand implements Runnable {
           CatalogueSigner.sign(folder, name, version, expires, SigningKey.read(key));
           return folder;
         });
-    cloudy.out().println("The catalogue " + name + " is signed, version " + version + ".");
+    cloudy.print(
+        Json.object().put("name", name).put("version", version),
+        "The catalogue " + name + " is signed, version " + version + ".");
   }
 
   /** Work on files of whoever runs this. */

@@ -1,7 +1,8 @@
 package community.cloudy.agent.cli;
 
-import community.cloudy.agent.config.ConfigException;
+import com.fasterxml.jackson.databind.JsonNode;
 import community.cloudy.agent.config.ConfigFiles;
+import community.cloudy.agent.text.Translation;
 import community.cloudy.services.spi.cli.CliException;
 import community.cloudy.services.spi.cli.Terminal;
 import community.cloudy.settings.TextFile;
@@ -15,11 +16,13 @@ import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IParameterExceptionHandler;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
+import picocli.CommandLine.UnmatchedArgumentException;
 
 /** The {@code cloudy} command, and what its subcommands share. */
 @Command(
@@ -40,6 +43,7 @@ public final class Cloudy extends Terminal implements Runnable {
   private final String version;
   private final Map<String, String> environment;
   private final InputStream in;
+  private final ApiClient.Observer observer;
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -99,7 +103,12 @@ public final class Cloudy extends Terminal implements Runnable {
     JSON
   }
 
-  private Cloudy(String version, Map<String, String> environment, InputStream in) {
+  private Cloudy(
+      String version,
+      Map<String, String> environment,
+      InputStream in,
+      ApiClient.Observer observer) {
+    this.observer = observer;
     this.version = version;
     this.environment = environment;
     this.in = in;
@@ -115,7 +124,7 @@ public final class Cloudy extends Terminal implements Runnable {
   public static int run(String version, AgentRunner agent, String... args) {
     PrintWriter out = new PrintWriter(System.out, true, StandardCharsets.UTF_8);
     PrintWriter err = new PrintWriter(System.err, true, StandardCharsets.UTF_8);
-    return run(version, agent, System.getenv(), System.in, out, err, args);
+    return run(version, agent, System.getenv(), System.in, out, err, ApiClient.Observer.NONE, args);
   }
 
   static int run(
@@ -125,6 +134,7 @@ public final class Cloudy extends Terminal implements Runnable {
       InputStream in,
       PrintWriter out,
       PrintWriter err,
+      ApiClient.Observer observer,
       String... args) {
     if (args.length > 0 && args[0].equals("class-archive")) {
       return agent.rehearse(args.length > 1);
@@ -133,16 +143,21 @@ public final class Cloudy extends Terminal implements Runnable {
     if (files.isPresent()) {
       return run(agent, files.get(), err);
     }
+    Cloudy cloudy = new Cloudy(version, environment, in, observer);
     Optional<String> suggestion = Synonyms.suggestion(args);
     if (suggestion.isPresent()) {
-      err.println(suggestion.get());
-      return WRONG_USE;
+      new CommandLine(cloudy).setOut(out).setErr(err);
+      return cloudy.misused(new CliException(WRONG_USE, suggestion.get()), args);
     }
     String[] words = Synonyms.resolved(args);
-    return Commands.of(new Cloudy(version, environment, in), agent, words)
-        .setOut(out)
-        .setErr(err)
-        .setExecutionExceptionHandler((failure, line, result) -> failed(failure, err))
+    return cloudy.execute(Commands.of(cloudy, agent, words).setOut(out).setErr(err), words);
+  }
+
+  /** Runs one of the commands of {@code line}, and reports its failure. */
+  int execute(CommandLine line, String... words) {
+    IParameterExceptionHandler usual = line.getParameterExceptionHandler();
+    return line.setParameterExceptionHandler((wrong, all) -> refused(wrong, words, usual))
+        .setExecutionExceptionHandler((failure, command, result) -> failed(failure))
         .execute(words);
   }
 
@@ -150,26 +165,47 @@ public final class Cloudy extends Terminal implements Runnable {
     try {
       return agent.run(files);
     } catch (RuntimeException e) {
-      return failed(e, err);
+      Failure failure = Failure.of(e);
+      err.println(failure.message());
+      return failure.exitCode();
     }
   }
 
   /** Returns all commands, for manuals and shells that complete them; none is run. */
   public static CommandLine commands(AgentRunner agent) {
-    return Commands.of(new Cloudy("", Map.of(), InputStream.nullInputStream()), agent);
+    return Commands.of(
+        new Cloudy("", Map.of(), InputStream.nullInputStream(), ApiClient.Observer.NONE), agent);
   }
 
-  private static int failed(Exception failure, PrintWriter err) {
-    if (failure instanceof CliException known) {
-      err.println(known.getMessage());
-      return known.exitCode();
+  private int refused(ParameterException wrong, String[] words, IParameterExceptionHandler usual)
+      throws Exception {
+    // No option of all commands, because a plug-in's may have one of that name.
+    if (wrong instanceof UnmatchedArgumentException unknown
+        && unknown.getUnmatched().contains("--json")) {
+      return misused(
+          new CliException(WRONG_USE, "There is no option --json; did you mean -o json?"), words);
     }
-    if (failure instanceof ConfigException wrong) {
-      err.println(wrong.getMessage());
-      return WRONG_USE;
+    return wantsJson() || Synonyms.asksForJson(words)
+        ? misused(wrong, words)
+        : usual.handleParseException(wrong, words);
+  }
+
+  /** The parser may have stopped before it came to the format. */
+  private int misused(Exception cause, String[] words) {
+    if (Synonyms.asksForJson(words)) {
+      format = Format.JSON;
     }
-    err.println("Could not do this: " + failure);
-    return FAILED;
+    return failed(cause);
+  }
+
+  private int failed(Exception cause) {
+    Failure failure = Failure.of(cause);
+    if (wantsJson() && !hasPrintedJson()) {
+      // On one line, so that it also ends a stream of lines.
+      printLine(failure.problem(), "");
+    }
+    err().println(failure.message());
+    return failure.exitCode();
   }
 
   /** Explains that a command is missing. */
@@ -183,9 +219,10 @@ public final class Cloudy extends Terminal implements Runnable {
     String named = api.isEmpty() ? variable("CLOUDY_API") : api;
     ApiAddress address = ApiAddress.parse(named.isEmpty() ? DEFAULT_API : named);
     return new ApiClient(
-        address,
-        ca.or(() -> file("CLOUDY_CA")),
-        address.isSocket() ? Optional.empty() : token(address));
+            address,
+            ca.or(() -> file("CLOUDY_CA")),
+            address.isSocket() ? Optional.empty() : token(address))
+        .observed(observer);
   }
 
   private Optional<String> token(ApiAddress address) {
@@ -238,6 +275,16 @@ public final class Cloudy extends Terminal implements Runnable {
   @Override
   public boolean wantsJson() {
     return format == Format.JSON;
+  }
+
+  @Override
+  public String step(JsonNode job) {
+    return Steps.WORDS.of(job.path("step").asText(), job.path("step_said"));
+  }
+
+  /** Read when the first job is followed. */
+  private static final class Steps {
+    static final Translation WORDS = Translation.ofSteps();
   }
 
   String version() {

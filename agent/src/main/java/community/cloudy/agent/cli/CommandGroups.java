@@ -13,10 +13,10 @@ final class CommandGroups {
 
   private static final List<Group> GROUPS =
       List.of(
-          new Group("Every day", "status doctor app backup updates services user"),
+          new Group("Every day", "status doctor apps app backup updates services user"),
           new Group(
               "Set up this node",
-              "setup box module config reload alerts restore state migrate agent"),
+              "setup rename box module config reload alerts restore state migrate agent"),
           new Group(
               "Community",
               "invite members hosting agreements network announce withdraw why notice trust revoke join leave force-leave"),

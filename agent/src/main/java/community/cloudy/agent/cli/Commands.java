@@ -1,21 +1,30 @@
 package community.cloudy.agent.cli;
 
 import community.cloudy.agent.plugins.Plugins;
+import community.cloudy.services.spi.ServiceModule;
 import community.cloudy.services.spi.cli.CliException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IFactory;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ParameterException;
 
 /** What {@code cloudy} can be told. */
 final class Commands {
   private Commands() {}
+
+  /** A module's command that also answers to the module's name. */
+  private record Aliased(Object command, String alias) {}
 
   /**
    * Returns the commands that {@code words} need: to learn what each takes costs half a second on a
@@ -29,17 +38,18 @@ final class Commands {
     String name = asked.isEmpty() ? "" : asked.get(0);
     List<Object> own = all(cloudy, agent);
     List<Object> named = named(own, name);
-    CommandLine line = line(cloudy, named);
+    CommandLine line = line(cloudy, named, Optional.empty());
     if (!named.isEmpty() && isWhole(line, asked)) {
       return line;
     }
-    List<Object> all = new ArrayList<>(own);
-    all.addAll(ofModules(Optional.empty(), cloudy));
-    if (at < words.length && all.stream().noneMatch(one -> name(one).equals(words[at]))) {
-      all = new ArrayList<>(own);
-      all.addAll(ofModules(plugins(cloudy, words), cloudy));
+    Optional<Path> plugins = Optional.empty();
+    List<Object> all = withModules(own, plugins, cloudy);
+    if (at < words.length
+        && (name.equals("completion") || all.stream().noneMatch(one -> is(one, words[at])))) {
+      plugins = plugins(cloudy, words);
+      all = withModules(own, plugins, cloudy);
     }
-    return line(cloudy, named(all, name).isEmpty() ? all : named(all, name));
+    return line(cloudy, named(all, name).isEmpty() ? all : named(all, name), plugins);
   }
 
   /** Tells whether no module could add what was asked for. */
@@ -52,14 +62,31 @@ final class Commands {
   private static List<Object> named(List<Object> commands, String name) {
     return commands.stream()
         .filter(it -> !(it instanceof HelpCommand || it instanceof CompletionCommand))
-        .filter(it -> name(it).equals(name))
+        .filter(it -> is(it, name))
         .toList();
   }
 
-  private static List<Object> ofModules(Optional<Path> plugins, Cloudy cloudy) {
-    return Plugins.load(plugins).modules().values().stream()
-        .flatMap(module -> module.commands(cloudy).stream())
-        .toList();
+  private static boolean is(Object command, String word) {
+    return name(command).equals(word) || (command instanceof Aliased it && it.alias().equals(word));
+  }
+
+  private static List<Object> withModules(List<Object> own, Optional<Path> plugins, Cloudy cloudy) {
+    List<Object> all = new ArrayList<>(own);
+    Map<String, Integer> firsts = new TreeMap<>();
+    for (ServiceModule<?, ?> module : Plugins.load(plugins).modules().values()) {
+      List<Object> commands = module.commands(cloudy);
+      if (!commands.isEmpty()) {
+        firsts.put(module.name(), all.size());
+      }
+      all.addAll(commands);
+    }
+    firsts.forEach(
+        (name, at) -> {
+          if (all.stream().noneMatch(it -> is(it, name))) {
+            all.set(at, new Aliased(all.get(at), name));
+          }
+        });
+    return all;
   }
 
   /** Asks the agent of this machine where its plug-ins are; one elsewhere has other files. */
@@ -79,13 +106,13 @@ final class Commands {
     }
   }
 
-  private static CommandLine line(Cloudy cloudy, List<Object> commands) {
+  private static CommandLine line(Cloudy cloudy, List<Object> commands, Optional<Path> plugins) {
     CommandLine line = new CommandLine(cloudy);
     line.getCommandSpec().version("cloudy " + cloudy.version());
     line.getCommandSpec().usageMessage().commandListHeading("");
     line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandGroups::render);
     for (Object command : commands) {
-      CommandLine one = command instanceof CommandLine made ? made : new CommandLine(command);
+      CommandLine one = parser(command, plugins);
       // Their own options come first: what follows is for the program they run.
       one.setStopAtPositional(command instanceof RunCommand || command instanceof ExecCommand);
       CommandLine there = line.getSubcommands().get(one.getCommandName());
@@ -101,7 +128,30 @@ final class Commands {
     return line.setCaseInsensitiveEnumValuesAllowed(true);
   }
 
+  private static CommandLine parser(Object command, Optional<Path> plugins) {
+    if (command instanceof Aliased it) {
+      CommandLine line = parser(it.command(), plugins);
+      CommandSpec spec = line.getCommandSpec();
+      spec.aliases(
+          Stream.concat(Stream.of(it.alias()), Stream.of(spec.aliases())).toArray(String[]::new));
+      return line;
+    }
+    IFactory factory =
+        new IFactory() {
+          @Override
+          public <K> K create(Class<K> type) throws Exception {
+            return type == ModuleNames.class
+                ? type.cast(new ModuleNames(plugins))
+                : CommandLine.defaultFactory().create(type);
+          }
+        };
+    return command instanceof CommandLine made ? made : new CommandLine(command, factory);
+  }
+
   private static String name(Object command) {
+    if (command instanceof Aliased it) {
+      return name(it.command());
+    }
     return command instanceof CommandLine made
         ? made.getCommandName()
         : Objects.requireNonNull(command.getClass().getAnnotation(Command.class)).name();
@@ -111,6 +161,7 @@ final class Commands {
     return List.of(
         new AgentCommand(agent),
         new SetupCommand(cloudy),
+        new RenameCommand(cloudy),
         new MigrateCommand(cloudy),
         new MembersCommand(cloudy),
         new ServicesCommand(cloudy),
@@ -146,6 +197,7 @@ final class Commands {
         new ModuleCommand(cloudy),
         new StackCommand(cloudy),
         new AppCommand(cloudy),
+        new AppsCommand(cloudy),
         new CatalogueCommand(cloudy),
         new BackupCommand(cloudy),
         new RestoreCommand(cloudy),
@@ -172,7 +224,7 @@ final class Commands {
         new HostingCommand(cloudy),
         new ConfigCommand(cloudy),
         new VersionCommand(cloudy),
-        new CompletionCommand(),
-        new HelpCommand());
+        new CompletionCommand(cloudy),
+        new HelpCommand(cloudy));
   }
 }

@@ -1,6 +1,5 @@
 package community.cloudy.agent.cli;
 
-import java.io.PrintWriter;
 import picocli.AutoComplete;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -12,6 +11,7 @@ import picocli.CommandLine.Spec;
     name = "completion",
     description = "Prints a shell completion script; the package already installs it.")
 final class CompletionCommand implements Runnable {
+  private final Cloudy cloudy;
   @Spec private CommandSpec spec = CommandSpec.create();
 
   @Parameters(paramLabel = "bash|zsh", description = "The shell.")
@@ -22,12 +22,13 @@ final class CompletionCommand implements Runnable {
     ZSH
   }
 
+  CompletionCommand(Cloudy cloudy) {
+    this.cloudy = cloudy;
+  }
+
   @Override
   public void run() {
-    PrintWriter out = spec.commandLine().getOut();
-    if (shell == Kind.ZSH) {
-      out.println("autoload -U +X bashcompinit && bashcompinit");
-    }
-    out.println(AutoComplete.bash("cloudy", spec.root().commandLine()));
+    String start = shell == Kind.ZSH ? "autoload -U +X bashcompinit && bashcompinit\n" : "";
+    cloudy.printText(start + AutoComplete.bash("cloudy", spec.root().commandLine()) + "\n");
   }
 }

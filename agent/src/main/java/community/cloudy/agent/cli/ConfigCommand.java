@@ -8,6 +8,8 @@ import community.cloudy.auth.AuthException;
 import community.cloudy.base.Message;
 import community.cloudy.base.Printable;
 import community.cloudy.services.spi.cli.Table;
+import community.cloudy.services.spi.json.RecordJson;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -42,18 +44,18 @@ final class ConfigCommand implements Runnable {
     if (!look.leftOut().isEmpty()) {
       throw new ConfigException(look.leftOut());
     }
-    cloudy
-        .out()
-        .println(
-            lockouts(config.files().load())
-                .map(
-                    it ->
-                        "The configuration is valid. "
-                            + it
-                            + " "
-                            + Message.of("doctor-lockout-fix"))
-                .orElse("The configuration is good."));
+    Optional<String> warning =
+        lockouts(config.files().load()).map(it -> it + " " + Message.of("doctor-lockout-fix"));
+    Checked checked =
+        new Checked(true, look.notes().stream().map(String::valueOf).toList(), warning);
+    cloudy.print(
+        RecordJson.of(checked),
+        warning
+            .map(it -> "The configuration is valid. " + it)
+            .orElse("The configuration is good."));
   }
+
+  private record Checked(boolean valid, List<String> notes, Optional<String> warning) {}
 
   private Optional<Message> lockouts(AgentConfig config) {
     try {

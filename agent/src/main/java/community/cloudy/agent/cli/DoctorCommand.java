@@ -40,10 +40,10 @@ final class DoctorCommand implements Callable<Integer> {
   public Integer call() {
     bundle.ifPresent(this::write);
     JsonNode answer = answer();
-    boolean failing = false;
+
     Table table = cloudy.table(answer, "CHECK", "STATE", "EVIDENCE", "REMEDY");
     for (JsonNode check : answer.path("checks")) {
-      failing |= check.path("state").asText().equals("failing");
+
       table.add(
           check.path("name").asText(),
           check.path("state").asText(),
@@ -51,11 +51,20 @@ final class DoctorCommand implements Callable<Integer> {
           check.path("remedy").asText());
     }
     table.print();
-    return failing ? Cloudy.FAILED : 0;
+    return exitCode(answer);
+  }
+
+  static int exitCode(JsonNode answer) {
+    return answer
+            .path("checks")
+            .valueStream()
+            .anyMatch(it -> it.path("state").asText().equals("failing"))
+        ? Cloudy.FAILED
+        : 0;
   }
 
   /** Asks the agent, or looks for why it does not answer. */
-  private JsonNode answer() {
+  JsonNode answer() {
     try {
       return cloudy.client().get("/v1/doctor");
     } catch (CliException e) {

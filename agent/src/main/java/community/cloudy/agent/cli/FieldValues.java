@@ -1,6 +1,7 @@
 package community.cloudy.agent.cli;
 
 import community.cloudy.containers.compose.EnvFile;
+import community.cloudy.containers.compose.FormerSyntax;
 import community.cloudy.services.spi.cli.CliException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -39,6 +40,7 @@ final class FieldValues {
       throw new CliException(
           Cloudy.WRONG_USE, "Each line of the values must be FIELD=VALUE; one is not.");
     }
-    return EnvFile.read(text);
+    // Compose never reads this file, and the same file must give the same password again.
+    return FormerSyntax.RELEASED.read(text);
   }
 }

@@ -12,6 +12,7 @@ import picocli.CommandLine.Spec;
 /** Shows what a command does, as its own {@code --help}. */
 @Command(name = "help", description = "Shows the help of a command.")
 final class HelpCommand implements Runnable {
+  private final Cloudy cloudy;
   @Spec private CommandSpec spec = CommandSpec.create();
 
   @Parameters(
@@ -19,6 +20,10 @@ final class HelpCommand implements Runnable {
       arity = "0..*",
       description = "The command, such as stack create (default: lists all commands).")
   private List<String> words = new ArrayList<>();
+
+  HelpCommand(Cloudy cloudy) {
+    this.cloudy = cloudy;
+  }
 
   @Override
   public void run() {
@@ -31,6 +36,9 @@ final class HelpCommand implements Runnable {
             "There is no command %s. See cloudy --help.".formatted(String.join(" ", words)));
       }
     }
-    command.usage(spec.commandLine().getOut());
+    cloudy.printText(
+        cloudy.wantsJson()
+            ? command.getUsageMessage(CommandLine.Help.Ansi.OFF)
+            : command.getUsageMessage());
   }
 }

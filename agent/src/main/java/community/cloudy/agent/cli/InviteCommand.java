@@ -45,7 +45,7 @@ final class InviteCommand implements Runnable {
     cloudy
         .out()
         .printf(
-            "On the new box, once and until %s:%n%n  cloudy setup --invitation %s%n%n",
+            "On the new box, once and until %s:%n%n  cloudy setup --invitation %s%n%nA box that is set up already takes the code in its dashboard, or with cloudy join.%n",
             Printable.of(made.path("expires").asText()), Printable.of(made.path("code").asText()));
     if (made.path("code").asText().contains("+")) {
       cloudy

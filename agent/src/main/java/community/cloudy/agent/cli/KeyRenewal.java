@@ -40,8 +40,8 @@ record KeyRenewal(Cloudy cloudy, String invitation, Path config, Path data) {
   /**
    * Returns what the invitation brings; throws {@link CliException} unless the old key is revoked.
    */
-  Invited check(String node) {
-    Invited invited = Invited.by(invitation);
+  SetupInvitation check(String node) {
+    SetupInvitation invited = SetupInvitation.by(invitation);
     Welcome welcome = invited.welcome();
     // Older releases tell no names, and follow no revocation.
     if (welcome.taken().isEmpty()
@@ -57,7 +57,7 @@ record KeyRenewal(Cloudy cloudy, String invitation, Path config, Path data) {
 
   /** Makes this box the node that was read, without its old keys. */
   void place(NodeRestore restore, Saved saved) throws IOException {
-    Invited invited = check(saved.node());
+    SetupInvitation invited = check(saved.node());
     deleteSecrets(restore);
     renewCertificate(restore.newState().resolve("tls"), saved.node());
     restore.place(saved);

@@ -1,6 +1,7 @@
 package community.cloudy.agent.cli;
 
 import community.cloudy.agent.setup.FirstConfig;
+import community.cloudy.services.spi.json.Json;
 import picocli.CommandLine.Command;
 
 /** Makes a gossip key. */
@@ -14,6 +15,7 @@ final class KeygenCommand implements Runnable {
 
   @Override
   public void run() {
-    cloudy.out().println(FirstConfig.newKey());
+    String key = FirstConfig.newKey();
+    cloudy.print(Json.object().put("key", key), key);
   }
 }

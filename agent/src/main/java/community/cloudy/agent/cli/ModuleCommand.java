@@ -10,18 +10,17 @@ import community.cloudy.services.spi.json.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Looks after service modules. */
 @Command(
     name = "module",
-    description = "Lists and manages the service modules of this node.",
+    description = "Lists and manages the modules of this node.",
     synopsisSubcommandLabel =
         "[list|show|enable|disable|start|stop|restart|reload|logs|config|versions|diff]")
 final class ModuleCommand implements Runnable {
-  private static final String MODULE = "The module's id, such as squid.";
-
   private final Cloudy cloudy;
 
   ModuleCommand(Cloudy cloudy) {
@@ -36,9 +35,10 @@ final class ModuleCommand implements Runnable {
   @Command(name = "list", aliases = "ls", description = "Lists the modules.")
   void list() {
     JsonNode answer = cloudy.client().get("/v1/modules");
-    Table table = cloudy.table(answer, "MODULE", "PHASE", "HEALTH", "EVIDENCE");
+    Table table = cloudy.table(answer, "MODULE", "ID", "PHASE", "HEALTH", "EVIDENCE");
     for (JsonNode module : answer.path("modules")) {
       table.add(
+          ModuleNames.name(module),
           module.path("id").asText(),
           module.path("phase").asText(),
           module.path("health").asText(),
@@ -55,65 +55,69 @@ final class ModuleCommand implements Runnable {
   }
 
   @Command(name = "show", description = "Shows a module in detail.")
-  void show(@Parameters(paramLabel = "MODULE", description = MODULE) String module) {
-    cloudy.printJson(cloudy.client().get(path(module).toString()));
+  void show(@Mixin ModuleArgument module) {
+    cloudy.printJson(cloudy.client().get(path(module)));
   }
 
   @Command(name = "enable", description = "Enables a module and starts its service.")
-  void enable(@Parameters(paramLabel = "MODULE", description = MODULE) String module) {
+  void enable(@Mixin ModuleArgument module) {
     enabled(module, true);
   }
 
   @Command(name = "disable", description = "Disables a module and stops its service.")
-  void disable(@Parameters(paramLabel = "MODULE", description = MODULE) String module) {
+  void disable(@Mixin ModuleArgument module) {
     enabled(module, false);
   }
 
-  private void enabled(String module, boolean enabled) {
-    ObjectNode config = config(module);
+  private void enabled(ModuleArgument module, boolean enabled) {
+    String path = path(module);
+    ObjectNode config = config(path);
     config.put("enabled", enabled);
-    cloudy.client().put(path(module).at("config").toString(), config);
-    answer(module, cloudy.client().get(path(module).toString()));
+    cloudy.client().put(path + "/config", config);
+    answer(cloudy.client().get(path));
   }
 
-  private ObjectNode config(String module) {
-    return (ObjectNode) cloudy.client().get(path(module).at("config").toString());
+  private ObjectNode config(String path) {
+    return (ObjectNode) cloudy.client().get(path + "/config");
   }
 
-  private void answer(String module, JsonNode state) {
+  private void answer(JsonNode state) {
     cloudy.print(
         state,
         "%s is %s: %s"
-            .formatted(module, state.path("phase").asText(), state.path("evidence").asText()));
+            .formatted(
+                ModuleNames.name(state),
+                state.path("phase").asText(),
+                state.path("evidence").asText()));
   }
 
   @Command(name = "start", description = "Starts a module that was stopped.")
-  void start(@Parameters(paramLabel = "MODULE", description = MODULE) String module) {
+  void start(@Mixin ModuleArgument module) {
     post(module, "start");
   }
 
   @Command(name = "stop", description = "Stops a module until you start it or the agent restarts.")
-  void stop(@Parameters(paramLabel = "MODULE", description = MODULE) String module) {
+  void stop(@Mixin ModuleArgument module) {
     post(module, "stop");
   }
 
   @Command(name = "restart", description = "Restarts a module.")
-  void restart(@Parameters(paramLabel = "MODULE", description = MODULE) String module) {
+  void restart(@Mixin ModuleArgument module) {
     post(module, "restart");
   }
 
   @Command(name = "reload", description = "Reloads a module's settings.")
-  void reload(@Parameters(paramLabel = "MODULE", description = MODULE) String module) {
+  void reload(@Mixin ModuleArgument module) {
     post(module, "reload");
   }
 
-  private void post(String module, String verb) {
-    answer(module, cloudy.client().post(path(module).at(verb).toString(), Json.object()));
+  private void post(ModuleArgument module, String verb) {
+    answer(cloudy.client().post(path(module) + "/" + verb, Json.object()));
   }
 
   @Command(name = "logs", description = "Prints the last lines of a module's log.")
   void logs(
-      @Parameters(paramLabel = "MODULE", description = MODULE) String module,
+      @Mixin ModuleArgument module,
       @Option(
               names = {"-n", "--lines"},
               paramLabel = "LINES",
@@ -126,10 +130,10 @@ final class ModuleCommand implements Runnable {
           boolean follow)
       throws InterruptedException {
     if (follow) {
-      new PolledLog(cloudy, path(module).at("logs").toString()).follow(lines);
+      new PolledLog(cloudy, path(module) + "/logs").follow(lines);
       return;
     }
-    JsonNode answer = cloudy.client().get(path(module).at("logs") + "?lines=" + lines);
+    JsonNode answer = cloudy.client().get(path(module) + "/logs?lines=" + lines);
     if (cloudy.wantsJson()) {
       cloudy.printJson(answer);
     } else {
@@ -141,18 +145,19 @@ final class ModuleCommand implements Runnable {
       name = "config",
       description = "Shows a module's settings; KEY=VALUE changes one. For admins.")
   void config(
-      @Parameters(index = "0", paramLabel = "MODULE", description = MODULE) String module,
+      @Mixin ModuleArgument module,
       @Parameters(
               index = "1..*",
               arity = "0..*",
               paramLabel = "KEY=VALUE",
               description = "VALUE is JSON or text; null restores the default.")
           List<String> changes) {
+    String path = path(module);
+    ObjectNode config = config(path);
     if (changes == null || changes.isEmpty()) {
-      cloudy.printJson(config(module));
+      cloudy.printJson(config);
       return;
     }
-    ObjectNode config = config(module);
     for (String change : changes) {
       int equals = change.indexOf('=');
       if (equals < 1) {
@@ -160,7 +165,7 @@ final class ModuleCommand implements Runnable {
       }
       set(config, change.substring(0, equals), value(change.substring(equals + 1)));
     }
-    JsonNode answer = cloudy.client().put(path(module).at("config").toString(), config);
+    JsonNode answer = cloudy.client().put(path + "/config", config);
     cloudy.print(answer, "Changed, and in use.");
   }
 
@@ -185,8 +190,8 @@ final class ModuleCommand implements Runnable {
   @Command(
       name = "versions",
       description = "Lists the versions of the files a module writes. For admins.")
-  void versions(@Parameters(paramLabel = "MODULE", description = MODULE) String module) {
-    JsonNode answer = cloudy.client().get(path(module).at("versions").toString());
+  void versions(@Mixin ModuleArgument module) {
+    JsonNode answer = cloudy.client().get(path(module) + "/versions");
     Table table = cloudy.table(answer, "VERSION", "MADE", "");
     for (JsonNode version : answer.path("versions")) {
       table.add(
@@ -199,13 +204,13 @@ final class ModuleCommand implements Runnable {
 
   @Command(name = "diff", description = "Compares two versions of a module's files. For admins.")
   void diff(
-      @Parameters(index = "0", paramLabel = "MODULE", description = MODULE) String module,
+      @Mixin ModuleArgument module,
       @Parameters(index = "1", paramLabel = "FROM", description = "The version to compare from.")
           int from,
       @Parameters(index = "2", paramLabel = "TO", description = "The version to compare to.")
           int to) {
     String query = "?from=" + from + "&to=" + to;
-    JsonNode answer = cloudy.client().get(path(module).at("diff") + query);
+    JsonNode answer = cloudy.client().get(path(module) + "/diff" + query);
     if (cloudy.wantsJson()) {
       cloudy.printJson(answer);
     } else {
@@ -214,7 +219,7 @@ final class ModuleCommand implements Runnable {
     }
   }
 
-  private static RequestPath path(String module) {
-    return new RequestPath("/v1/modules").at(module);
+  private String path(ModuleArgument module) {
+    return new RequestPath("/v1/modules").at(module.id(cloudy)).toString();
   }
 }

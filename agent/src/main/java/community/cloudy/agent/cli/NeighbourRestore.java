@@ -1,6 +1,7 @@
 package community.cloudy.agent.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.agent.backup.Fetched;
 import community.cloudy.agent.backup.NodeRestore;
 import community.cloudy.agent.backup.RestorePlan;
@@ -44,6 +45,7 @@ final class NeighbourRestore {
   private final Path config;
   private final Path data;
   private final AgentService service;
+  private final ObjectNode told = Json.object();
   private final Table outcome;
   private final Optional<KeyRenewal> renewal;
   private boolean failed;
@@ -56,7 +58,7 @@ final class NeighbourRestore {
     this.config = config;
     this.data = data;
     service = new AgentService(cloudy);
-    outcome = cloudy.table(Json.object(), "WHAT", "AS OF", "RESULT", "TOOK");
+    outcome = cloudy.table(told, "WHAT", "AS OF", "RESULT", "TOOK");
   }
 
   /**
@@ -108,7 +110,7 @@ final class NeighbourRestore {
     try (Fetched work = Fetched.beside(data)) {
       RestorePlan plan = fetched(found, wish, question, work.folder());
       if (plan.placed()) {
-        outcome.add("the node " + plan.node(), plan.made().toString(), "is back", "");
+        note("the node " + plan.node(), plan.made().toString(), "is back", "");
       } else {
         plan = placed(plan, work.folder());
       }
@@ -126,12 +128,22 @@ final class NeighbourRestore {
                   service.state(),
                   AGAIN));
     }
-    outcome.print(cloudy.out());
+    outcome.print();
     said("All of it took " + seconds(begin) + ".");
     if (failed) {
       throw new CliException(
           Cloudy.FAILED, "Not all is back. The copies are still there. " + AGAIN);
     }
+  }
+
+  private void note(String what, String asOf, String result, String took) {
+    outcome.add(what, asOf, result, took);
+    told.withArray("/restored")
+        .addObject()
+        .put("what", what)
+        .put("as_of", asOf)
+        .put("result", result)
+        .put("took", took);
   }
 
   private void said(String sentence) {
@@ -180,14 +192,14 @@ final class NeighbourRestore {
       if (failure.isPresent()) {
         failed(what, asOf, begin, failure.get());
       } else {
-        outcome.add(what, asOf, "is here", seconds(begin));
+        note(what, asOf, "is here", seconds(begin));
       }
     }
   }
 
   private void failed(String what, String of, long begin, Exception e) {
     failed = true;
-    outcome.add(what, of, "failed: " + e.getMessage(), seconds(begin));
+    note(what, of, "failed: " + e.getMessage(), seconds(begin));
   }
 
   /** Says what this box lacks before anything is changed. */
@@ -235,7 +247,7 @@ final class NeighbourRestore {
       restore.discard();
     }
     Files.deleteIfExists(work.resolve(NeighbourFetch.NODE));
-    outcome.add("the node " + saved.node(), plan.made().toString(), "is back", seconds(begin));
+    note("the node " + saved.node(), plan.made().toString(), "is back", seconds(begin));
     restore.notes().forEach(note -> said(note.toString()));
     restore.awaiting().stream()
         .filter(name -> plan.stacks().stream().noneMatch(part -> part.name().equals(name)))
@@ -301,7 +313,7 @@ final class NeighbourRestore {
         return;
       } catch (CliException e) {
         if (!hasEngine || System.nanoTime() > end) {
-          outcome.print(cloudy.out());
+          outcome.print();
           throw new CliException(
               Cloudy.FAILED,
               "The node is back and its agent runs, but its stacks cannot come yet: %s Mend that. %s"
@@ -320,7 +332,7 @@ final class NeighbourRestore {
       while (!isRestored(id, begin)) {
         AgentService.pause();
       }
-      outcome.add("stack and data of " + id, "", "are back", seconds(begin));
+      note("stack and data of " + id, "", "are back", seconds(begin));
       return true;
     } catch (CliException e) {
       failed("stack and data of " + id, "", begin, e);
@@ -337,10 +349,10 @@ final class NeighbourRestore {
               .await(cloudy.client().post(path, Json.object().put("replace", true)));
       StackCommand.printNotes(cloudy, job);
       for (JsonNode kept : job.path("result").path("kept")) {
-        outcome.add(kept.asText(), "", "was found here, and is used as it is", "");
+        note(kept.asText(), "", "was found here, and is used as it is", "");
       }
       for (JsonNode left : job.path("result").path("left_out")) {
-        outcome.add(left.path("place").asText(), "", "was not in the backup", "");
+        note(left.path("place").asText(), "", "was not in the backup", "");
       }
       return true;
     } catch (CliException e) {

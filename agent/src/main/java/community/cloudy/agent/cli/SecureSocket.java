@@ -1,13 +1,12 @@
 package community.cloudy.agent.cli;
 
+import community.cloudy.settings.CertificateFile;
 import java.io.IOException;
 import java.net.Socket;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
@@ -47,12 +46,8 @@ final class SecureSocket {
   private static KeyStore store(Path ca) throws IOException, GeneralSecurityException {
     KeyStore store = KeyStore.getInstance("PKCS12");
     store.load(null, null);
-    try (var in = Files.newInputStream(ca)) {
-      int number = 0;
-      for (Certificate certificate :
-          CertificateFactory.getInstance("X.509").generateCertificates(in)) {
-        store.setCertificateEntry("ca" + number++, certificate);
-      }
+    for (Certificate certificate : CertificateFile.read(ca)) {
+      store.setCertificateEntry("ca" + store.size(), certificate);
     }
     return store;
   }

@@ -1,6 +1,10 @@
 package community.cloudy.agent.cli;
 
 import community.cloudy.agent.box.RootService;
+import community.cloudy.agent.config.ConfigFiles;
+import community.cloudy.agent.config.NodeDropIn;
+import community.cloudy.agent.invite.InviteCode;
+import community.cloudy.agent.invite.Invited;
 import community.cloudy.agent.invite.SharedSettings;
 import community.cloudy.agent.invite.Welcome;
 import community.cloudy.agent.setup.Answers;
@@ -116,7 +120,7 @@ final class SetupCommand implements Callable<Integer> {
   private String label = "";
   private boolean replacesKey;
   private SharedSettings shared = SharedSettings.NONE;
-  private Optional<Invited> invited = Optional.empty();
+  private Optional<SetupInvitation> invited = Optional.empty();
 
   @Option(
       names = "--invitation",
@@ -142,7 +146,10 @@ final class SetupCommand implements Callable<Integer> {
     Questions questions = new Questions(cloudy, yes);
     mayReplace(questions);
     tell(around);
-    invited = invitation.map(Invited::by);
+    if (invitation.isEmpty() && join.size() == 1 && InviteCode.resembles(join.get(0))) {
+      invitation = Optional.of(join.remove(0));
+    }
+    invited = invitation.map(SetupInvitation::by);
     invited.ifPresent(this::take);
     Answers answers = ask(questions, around);
     boolean renamed = around.nodeName().filter(kept -> !kept.equals(answers.name())).isPresent();
@@ -155,17 +162,19 @@ final class SetupCommand implements Callable<Integer> {
     write(answers.yaml(shared) + FirstConfig.inUse(file).browserSections());
     say("Written: " + FirstConfig.inUse(file).path());
     invited.ifPresent(guest -> guest.done(cloudy));
-    return file.equals(FILE) ? new SetupEnd(cloudy).start(answers, renamed) : 0;
+    SetupEnd end = new SetupEnd(cloudy);
+    return end.told(
+        FirstConfig.inUse(file).path(), file.equals(FILE) ? end.start(answers, renamed) : 0);
   }
 
   /** Takes from an invitation what no option says. */
-  private void take(Invited invited) {
+  private void take(SetupInvitation invited) {
     Welcome welcome = invited.welcome();
     say(
         "Invited to "
-            + Invited.some(Printable.of(welcome.community())).orElse("a community")
+            + SetupInvitation.some(Printable.of(welcome.community())).orElse("a community")
             + ".");
-    community = community.or(() -> Invited.some(welcome.community()));
+    community = community.or(() -> SetupInvitation.some(welcome.community()));
     join = join.isEmpty() ? welcome.join() : join;
     profile = profile.or(() -> Optional.of(welcome.profile()));
     label = welcome.label();
@@ -185,7 +194,7 @@ final class SetupCommand implements Callable<Integer> {
   private void takeDirectory(Welcome welcome) {
     try {
       ldap = SetupReadings.directory(welcome.ldap(), shared);
-      ldapBase = ldapBase.or(() -> Invited.some(welcome.ldapBase()));
+      ldapBase = ldapBase.or(() -> SetupInvitation.some(welcome.ldapBase()));
       if (shared.ldap().containsKey("allow_plain")) {
         say("The community's LDAP directory allows passwords without TLS (auth.ldap.allow_plain).");
       }
@@ -204,7 +213,7 @@ final class SetupCommand implements Callable<Integer> {
         .orElse(valid);
   }
 
-  private void takeKey(Invited invited) {
+  private void takeKey(SetupInvitation invited) {
     Path own = FirstConfig.inUse(file).keyFile();
     boolean isNew = invited.bringsKey(own);
     replacesKey = isNew && Files.exists(own);
@@ -246,7 +255,7 @@ final class SetupCommand implements Callable<Integer> {
   }
 
   private void say(String line) {
-    cloudy.out().println(line);
+    new SetupEnd(cloudy).say(line);
   }
 
   private Answers ask(Questions ask, Surroundings around) {
@@ -271,7 +280,7 @@ final class SetupCommand implements Callable<Integer> {
             "--join",
             join,
             "Addresses of other nodes, or none to be found on the same link",
-            nodes -> SetupReadings.tried("gossip.join", nodes));
+            SetupCommand::addresses);
     boolean mdns =
         !noMdns && ask.agree("--no-mdns", "Find nodes of the community on the same link?", true);
     String network = network(ask);
@@ -290,6 +299,15 @@ final class SetupCommand implements Callable<Integer> {
         servers,
         base,
         engine(ask, around));
+  }
+
+  private static List<String> addresses(List<String> nodes) {
+    if (nodes.stream().anyMatch(InviteCode::resembles)) {
+      throw new CliException(
+          Cloudy.WRONG_USE,
+          "This is an invitation, not an address. Use: cloudy setup --invitation CODE");
+    }
+    return SetupReadings.tried("gossip.join", nodes);
   }
 
   private String network(Questions ask) {
@@ -380,6 +398,10 @@ final class SetupCommand implements Callable<Integer> {
   private void write(String yaml) {
     try {
       FirstConfig.inUse(file).write(yaml);
+      // What a later join or a rename has written would outrank the answers.
+      NodeDropIn later = new NodeDropIn(new ConfigFiles(Optional.of(file), List.of()));
+      later.remove(invited.isPresent() ? Invited.KEYS : Set.of());
+      later.remove(Set.of("node.name"));
     } catch (IOException e) {
       throw failed(e);
     }

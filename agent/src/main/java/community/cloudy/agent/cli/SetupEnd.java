@@ -1,12 +1,14 @@
 package community.cloudy.agent.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.agent.config.ConfigFiles;
 import community.cloudy.agent.setup.Answers;
 import community.cloudy.agent.setup.EngineSetting;
 import community.cloudy.agent.setup.Surroundings;
 import community.cloudy.containers.FileTrouble;
 import community.cloudy.services.spi.cli.CliException;
+import community.cloudy.services.spi.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,8 +16,28 @@ import java.util.List;
 import java.util.Optional;
 
 /** Has systemd start the agent anew with its first configuration, and looks how it is. */
-record SetupEnd(Cloudy cloudy) {
+final class SetupEnd {
   private static final Path SYSTEMD = Path.of("/run/systemd/system");
+
+  private final Cloudy cloudy;
+  private final ObjectNode told = Json.object();
+
+  SetupEnd(Cloudy cloudy) {
+    this.cloudy = cloudy;
+  }
+
+  /** Prints for people, beside the JSON where that is wanted. */
+  void say(String line) {
+    (cloudy.wantsJson() ? cloudy.err() : cloudy.out()).println(line);
+  }
+
+  /** Prints the outcome where JSON is wanted, and returns the exit code. */
+  int told(Path config, int exitCode) {
+    if (cloudy.wantsJson()) {
+      cloudy.printJson(told.put("config", config.toString()));
+    }
+    return exitCode;
+  }
 
   /** Returns the exit code of the doctor, or 0 if it is to be asked later. */
   int start(Answers answers, boolean renamed) {
@@ -23,11 +45,9 @@ record SetupEnd(Cloudy cloudy) {
     // A setup in the browser has put the dashboard elsewhere.
     if (Files.isDirectory(SYSTEMD)
         && new ConfigFiles(Optional.empty(), List.of()).glance().api().tls().isEmpty()) {
-      cloudy
-          .out()
-          .println(
-              "\nDashboard: http://127.0.0.1:7000/ (from elsewhere: ssh -L 7000:127.0.0.1:7000 %s)"
-                  .formatted(answers.name()));
+      say(
+          "\nDashboard: http://127.0.0.1:7000/ (from elsewhere: ssh -L 7000:127.0.0.1:7000 %s)"
+              .formatted(answers.name()));
     }
     return found;
   }
@@ -52,8 +72,8 @@ record SetupEnd(Cloudy cloudy) {
           "Could not set containers.engine: %s. Run this as root."
               .formatted(FileTrouble.clause(e)));
     }
-    cloudy.out().println("containers.engine is set; all else is as it was.");
-    return isService ? restart(socket.isPresent(), false) : 0;
+    say("containers.engine is set; all else is as it was.");
+    return told(main, isService ? restart(socket.isPresent(), false) : 0);
   }
 
   private int restart(boolean hasEngine, boolean renamed) {
@@ -64,14 +84,20 @@ record SetupEnd(Cloudy cloudy) {
       forgetName();
     }
     if (!Files.isDirectory(SYSTEMD)) {
-      cloudy.out().println("Next: start the agent, then cloudy doctor.");
+      say("Next: start the agent, then cloudy doctor.");
       return 0;
     }
     if (run("systemctl", "restart", "cloudy.service") != 0) {
       throw new CliException(
           Cloudy.FAILED, "The agent did not start. Look with: journalctl -u cloudy");
     }
-    return new DoctorCommand(cloudy).call();
+    DoctorCommand doctor = new DoctorCommand(cloudy);
+    if (!cloudy.wantsJson()) {
+      return doctor.call();
+    }
+    JsonNode found = doctor.answer();
+    told.set("doctor", found);
+    return DoctorCommand.exitCode(found);
   }
 
   private static void forgetName() {

@@ -11,10 +11,10 @@ import community.cloudy.services.spi.cli.Table;
 import community.cloudy.services.spi.json.Json;
 import community.cloudy.services.spi.settings.Size;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -28,28 +28,21 @@ import picocli.CommandLine.Spec;
     name = "stack",
     description = "Manages stacks: Compose projects on this node.",
     synopsisSubcommandLabel = "COMMAND")
-final class StackCommand implements Runnable {
+final class StackCommand extends StackActions implements Runnable {
   static final String PATH = "/v1/stacks";
   private static final String NO_BACKUP = "Skips the backup before the change.";
   private static final String SWARM = "Runs it on all nodes of the Swarm that this one manages.";
   private static final String NOT_ALLOWED = "This stack is not allowed on this node.";
-  // Stands for the end of a sentence, which is only known when the job is over.
-  private static final String DOWN = "\0";
 
-  private final Cloudy cloudy;
   @Spec private CommandSpec spec = CommandSpec.create();
 
   StackCommand(Cloudy cloudy) {
-    this.cloudy = cloudy;
+    super(cloudy);
   }
 
   @Override
   public void run() {
     throw new ParameterException(spec.commandLine(), "Say what: cloudy stack ls, for one");
-  }
-
-  private static String path(String name) {
-    return new RequestPath(PATH).at(name).toString();
   }
 
   @Command(
@@ -116,7 +109,7 @@ final class StackCommand implements Runnable {
       @Mixin StackFileOptions files,
       @Option(names = "--swarm", description = SWARM) boolean swarm) {
     String name = files.name();
-    ObjectNode body = read(files, swarm);
+    ObjectNode body = read(files, swarm, true);
     Optional<String> upload =
         files.source().filter(it -> it.toUpload() > 0).map(it -> upload(name, body, it));
     ObjectNode more = Json.object().put("name", name);
@@ -146,8 +139,9 @@ final class StackCommand implements Runnable {
         });
   }
 
-  private ObjectNode read(StackFileOptions files, boolean swarm) {
-    ObjectNode body = files.read(cloudy.in());
+  private ObjectNode read(StackFileOptions files, boolean swarm, boolean isNew) {
+    ObjectNode body =
+        files.read(cloudy.in(), isNew, note -> cloudy.err().println(Printable.of(note)));
     int unneeded = files.source().map(StackSource::unneeded).orElse(0);
     if (unneeded > 0) {
       cloudy.err().println("Files left out, since nothing mounts or reads them: " + unneeded + ".");
@@ -189,7 +183,7 @@ final class StackCommand implements Runnable {
       @Mixin StackFileOptions files,
       @Option(names = "--no-backup", description = NO_BACKUP) boolean noBackup) {
     String name = files.name();
-    ObjectNode body = read(files, false).put("backup", !noBackup);
+    ObjectNode body = read(files, false, false).put("backup", !noBackup);
     if (files.source().filter(it -> it.toUpload() > 0).isPresent()) {
       throw new CliException(
           Cloudy.FAILED,
@@ -210,7 +204,7 @@ final class StackCommand implements Runnable {
       @Mixin StackFileOptions files,
       @Option(names = "--swarm", description = SWARM) boolean swarm) {
     String name = files.name();
-    JsonNode answer = plan(name, read(files, swarm));
+    JsonNode answer = plan(name, read(files, swarm, true));
     if (cloudy.wantsJson()) {
       cloudy.printJson(answer);
     } else {
@@ -269,11 +263,6 @@ final class StackCommand implements Runnable {
             : "Data outside the volumes of " + String.join(", ", services) + " may be lost.");
   }
 
-  @Command(name = "restart", description = "Stops and starts a stack's containers.")
-  void restart(@Parameters(paramLabel = "NAME") String name) {
-    act(name, "restart", "The stack %s was restarted, and is up.");
-  }
-
   @Command(
       name = "move",
       description = "Moves a stack to another node, or its volumes to another disk.")
@@ -309,16 +298,22 @@ final class StackCommand implements Runnable {
   @Command(name = "apply", description = "Applies manual edits in a stack's folder.")
   void apply(
       @Parameters(paramLabel = "NAME") String name,
+      @Option(
+              names = {"-f", "--file"},
+              paramLabel = "FILE",
+              description = "From now on, merges these files of its folder. May be repeated.")
+          @Nullable List<String> files,
       @Option(names = "--no-backup", description = NO_BACKUP) boolean noBackup) {
     ObjectNode body = Json.object().put("backup", !noBackup);
+    if (files != null) {
+      files.forEach(
+          file -> body.withArray("/compose_files").add(Path.of(file).normalize().toString()));
+    }
     follow(
-        cloudy.client().post(path(name) + "/apply", body),
+        files == null
+            ? cloudy.client().post(path(name) + "/apply", body)
+            : cloudy.client().put(path(name), body),
         "The stack " + name + " is as its folder says" + DOWN);
-  }
-
-  private void act(String name, String action, String sentence) {
-    JsonNode answer = cloudy.client().post(path(name) + "/" + action, Json.object());
-    follow(answer, sentence.formatted(name));
   }
 
   @Command(name = "rollback", description = "Rolls a stack back to an earlier version.")
@@ -331,37 +326,12 @@ final class StackCommand implements Runnable {
     follow(answer, "The stack %s is at version %d again.".formatted(name, version));
   }
 
-  @Command(
-      name = "rm",
-      aliases = "remove",
-      description = "Removes a stack; its volumes and its folder are kept.")
-  void remove(
-      @Parameters(paramLabel = "NAME") String name,
-      @Option(names = "--data", description = "Deletes its volumes and its folder, too.")
-          boolean data,
-      @Option(names = "--no-backup", description = "Deletes them without a final backup.")
-          boolean noBackup) {
-    String query = data ? "?data=remove" + (noBackup ? "&backup=false" : "") : "?data=keep";
-    follow(cloudy.client().delete(path(name) + query), "The stack " + name + " is gone.");
-  }
-
   static void printNotes(Cloudy cloudy, JsonNode job) {
     if (!cloudy.wantsJson()) {
       job.path("result")
           .path("notes")
           .forEach(note -> cloudy.err().println(Printable.of(note.asText())));
     }
-  }
-
-  private void follow(JsonNode answer, String sentence) {
-    JsonNode job = new FollowedJob(cloudy).await(answer);
-    boolean down = job.path("result").path("desired").asText().equals("down");
-    String saved = job.path("result").path("backup").asText();
-    printNotes(cloudy, job);
-    cloudy.print(
-        job,
-        sentence.replace(DOWN, down ? ", and stays down." : ".")
-            + (saved.isEmpty() ? "" : " Its data were saved before, as " + saved + "."));
   }
 
   @Command(
@@ -379,43 +349,6 @@ final class StackCommand implements Runnable {
     table.print();
   }
 
-  @Command(name = "logs", description = "Shows a stack's logs.")
-  void logs(
-      @Parameters(paramLabel = "NAME") String name,
-      @Option(names = "--service", paramLabel = "SERVICE", description = "Shows only this service.")
-          List<String> services,
-      @Option(
-              names = {"-n", "--tail"},
-              paramLabel = "LINES",
-              defaultValue = "100",
-              description = "The number of recent lines (default: ${DEFAULT-VALUE}).")
-          int tail,
-      @Option(
-              names = {"-f", "--follow"},
-              description = "Follows the log.")
-          boolean follow) {
-    RequestPath path =
-        new RequestPath(path(name) + "/logs")
-            .with("service", services == null ? new ArrayList<>() : services)
-            .with("tail", List.of(Integer.toString(tail)));
-    if (follow) {
-      new FollowedLog(cloudy, StackCommand::text).show(path.toString());
-      return;
-    }
-    JsonNode answer = cloudy.client().get(path.toString());
-    if (cloudy.wantsJson()) {
-      cloudy.printJson(answer);
-      return;
-    }
-    answer.path("lines").forEach(line -> cloudy.out().println(Printable.of(text(line))));
-  }
-
-  private static String text(JsonNode line) {
-    return "%s %s | %s"
-        .formatted(
-            line.path("at").asText(), line.path("service").asText(), line.path("text").asText());
-  }
-
   @Command(name = "versions", description = "Lists the versions of a stack.")
   void versions(@Parameters(paramLabel = "NAME") String name) {
     JsonNode answer = cloudy.client().get(path(name) + "/versions");
@@ -426,8 +359,17 @@ final class StackCommand implements Runnable {
   }
 
   @Command(name = "adopt", description = "Adopts a stack created outside Cloudy.")
-  void adopt(@Parameters(paramLabel = "NAME") String name) {
-    JsonNode answer = cloudy.client().post(path(name) + "/adopt", Json.object());
+  void adopt(
+      @Parameters(paramLabel = "NAME") String name,
+      @Option(
+              names = "--anyway",
+              description = "Adopts it even if applying its files would change what runs.")
+          boolean anyway) {
+    ObjectNode body = anyway ? Json.object().put("anyway", true) : Json.object();
+    JsonNode answer = cloudy.client().post(path(name) + "/adopt", body);
+    if (!cloudy.wantsJson()) {
+      answer.path("notes").forEach(note -> cloudy.err().println(Printable.of(note.asText())));
+    }
     cloudy.print(
         answer, "The stack %s is this node's; apply its files to add limits.".formatted(name));
   }

@@ -14,6 +14,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -47,8 +48,14 @@ final class StackSource {
    *
    * @param given files that count before its own
    * @param variables those that count before its {@code .env}
+   * @param chosen the Compose files among the given ones; empty to find its own
    */
-  StackSource(String stack, Path source, Map<String, byte[]> given, Map<String, String> variables) {
+  StackSource(
+      String stack,
+      Path source,
+      Map<String, byte[]> given,
+      Map<String, String> variables,
+      List<String> chosen) {
     this.source = source;
     try {
       tree = new FileTree(source);
@@ -56,25 +63,28 @@ final class StackSource {
       throw failed(source, reason(e));
     }
     rest.addAll(tree.sizes().keySet());
-    String compose =
-        StackFiles.COMPOSE_FILES.stream()
-            .filter(rest::contains)
-            .findFirst()
-            .orElseThrow(() -> failed(source, "it has no compose.yaml"));
-    refuseLinks(Stream.of(compose));
-    take(Set.of(compose));
-    files.put(StackFiles.COMPOSE, files.remove(compose));
     files.putAll(given);
     rest.removeAll(given.keySet());
+    Predicate<String> isFile = name -> files.containsKey(name) || rest.contains(name);
+    LocalProject project = new LocalProject(isFile, this::text, variables);
+    if (chosen.isEmpty() && project.isOneUsualFile()) {
+      String compose = project.discover().get(0);
+      refuseLinks(Stream.of(compose));
+      take(rest.contains(compose) ? Set.of(compose) : Set.of());
+      files.put(StackFiles.COMPOSE, files.remove(compose));
+    }
+    List<String> composeFiles = chosen.isEmpty() ? project.discover() : chosen;
+    if (composeFiles.isEmpty()) {
+      throw failed(source, "it has no compose.yaml");
+    }
     if (fit(rest, MAX_FILES) && rest.stream().noneMatch(tree::isLink)) {
       take(Set.copyOf(rest));
     } else {
-      Predicate<String> isFile = name -> files.containsKey(name) || rest.contains(name);
-      choose(new NeededFiles(stack, StackFiles.COMPOSE, isFile, this::text, variables));
+      choose(project.needed(stack, composeFiles));
     }
   }
 
-  /** Returns those for the request, by their paths; the Compose file is compose.yaml. */
+  /** Returns those for the request, by their paths; a single Compose file is compose.yaml. */
   Map<String, byte[]> files() {
     return files;
   }

@@ -37,7 +37,10 @@ final class StatusCommand implements Runnable {
     table.add("version", agent.path("version").asText() + ", up " + time(agent));
     table.add(
         "community",
-        agent.path("community").asText("") + " " + counts(agent.path("members")) + " members");
+        agent.path("community").asText("").isEmpty()
+            ? "no name"
+            : agent.path("community").asText());
+    table.add("members", counts(agent.path("members")));
     table.add("address", agent.path("gossip_address").asText());
     table.add("services", states(all.path("services").path("services"), "/health/state"));
     table.add("modules", modules(all.path("modules").path("modules")));
@@ -88,7 +91,7 @@ final class StatusCommand implements Runnable {
     List<String> running = new ArrayList<>();
     for (JsonNode module : modules) {
       if (!module.path("phase").asText().equals("disabled")) {
-        running.add(module.path("id").asText() + " " + module.path("phase").asText());
+        running.add(ModuleNames.name(module) + " " + module.path("phase").asText());
       }
     }
     return running.isEmpty() ? "none" : String.join(", ", running);

@@ -13,19 +13,21 @@ final class Synonyms {
 
   /** These only look, so they are done. */
   private static final Map<String, String> SAME =
-      Map.of("peers", "members", "nodes", "members", "info", "status", "ping", "rtt");
+      Map.of(
+          "modules", "module", "peers", "members", "nodes", "members", "info", "status", "ping",
+          "rtt");
 
   /** Of these it is not sure what is meant, so that is suggested. */
   private static final Map<String, String> NEAR =
       Stream.of(
               "install add: app install",
-              "uninstall remove delete: stack rm",
+              "uninstall remove delete: app rm",
               "update upgrade: app update",
               "search store: app ls",
-              "ls list: ps, services, members or stack ls",
+              "ls list: apps, ps, services or members",
               "health check diagnose: doctor",
               "uptime top: status or stats",
-              "log: logs, stack logs or module logs",
+              "log: logs, app logs or module logs",
               "up down compose deploy: stack up, stack down or stack create",
               "enable disable: module enable or module disable",
               "passwd password: user passwd",
@@ -44,6 +46,9 @@ final class Synonyms {
     if (at < args.length) {
       resolved[at] = SAME.getOrDefault(args[at], args[at]);
     }
+    if (at + 1 < args.length && args[at].equals("apps") && !args[at + 1].startsWith("-")) {
+      resolved[at] = "app";
+    }
     return resolved;
   }
 
@@ -52,6 +57,18 @@ final class Synonyms {
     int at = command(args);
     return Optional.ofNullable(at < args.length ? NEAR.get(args[at]) : null)
         .map(near -> "There is no command %s. Try cloudy %s.".formatted(args[at], near));
+  }
+
+  /** Tells whether JSON is asked for, also where the words cannot be parsed. */
+  static boolean asksForJson(String[] args) {
+    int at = command(args);
+    // What follows these may be meant for the program in the container.
+    boolean runs = at < args.length && Set.of("run", "exec").contains(args[at]);
+    return Stream.of(args)
+        .limit(runs ? at : args.length)
+        .takeWhile(word -> !word.equals("--"))
+        .collect(Collectors.joining("\n", "\n", "\n"))
+        .matches("(?s).*\n(-o[\n=]?|--output[\n=])(?i:json)\n.*");
   }
 
   /** Returns where the command stands, after options that all have. */

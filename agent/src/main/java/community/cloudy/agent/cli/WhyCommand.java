@@ -53,7 +53,8 @@ final class WhyCommand implements Runnable {
               ? "Did not find " + service + ". " + answer.path("incomplete").asText()
               : "Nobody announces "
                   + service
-                  + ". cloudy services --hidden lists everything known.");
+                  + ". cloudy services --hidden lists everything known.",
+          "urn:cloudy:problem:not-found");
     }
     if (cloudy.wantsJson()) {
       cloudy.printJson(found);

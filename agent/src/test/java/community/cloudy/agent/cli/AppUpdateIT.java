@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import community.cloudy.agent.AppMetadata;
 import community.cloudy.agent.FakeServices;
 import community.cloudy.agent.api.ApiRig;
 import community.cloudy.agent.api.RawHttp;
@@ -18,6 +19,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -26,7 +28,10 @@ import org.junit.jupiter.api.io.TempDir;
 /** Apps through the versions of their catalogues, on a real engine and from the shell. */
 @Timeout(600)
 final class AppUpdateIT {
-  private static final String WELL = "[CMD, \"true\"]";
+  /** The node itself checks a container that starts, and each later check is a process. */
+  private static final String WELL = "test: [CMD, 'true'], interval: 20s";
+
+  private static final String ILL = "test: [CMD, 'false'], interval: 1s";
 
   @TempDir private static Path folder;
   private static Dockerd dockerd;
@@ -60,6 +65,18 @@ final class AppUpdateIT {
     }
   }
 
+  /** Their health checks would run for as long as the class. */
+  @AfterEach
+  void removeStacks() throws Exception {
+    for (String stack :
+        dockerd
+            .docker("ps", "--format={{.Label \"com.docker.compose.project\"}}")
+            .lines()
+            .toList()) {
+      done("stack", "rm", "--data", "--no-backup", stack);
+    }
+  }
+
   private static String key() {
     return folder.resolve("signer.pem").toString();
   }
@@ -86,19 +103,14 @@ final class AppUpdateIT {
         id: %s
         version: "%s"
         title: {en: Notes}
-        tagline: {en: Write things down}
-        description: {en: A place for notes.}
-        category: documents
-        licence: MIT
-        memory: 16m
-        disk: 1m
         fields:
           - {name: OWNER, type: string, label: {en: Owner}, required: true}
           - {name: KEY, type: secret, label: {en: Key}}
           %s
         backup: {volumes: [data]}
         """
-            .formatted(app, version, field));
+            .formatted(app, version, field)
+            .concat(AppMetadata.REQUIRED));
     Files.writeString(
         files.resolve("compose.yaml"),
         """
@@ -115,7 +127,7 @@ final class AppUpdateIT {
                 [ -e /data/seed ] || echo "sown by %s" > /data/seed;
                 echo "$$SAYS, $$(cat /data/seed), $$(cat /run/secrets/key)";
                 sleep 1000 & wait
-            healthcheck: {test: %s, interval: 1s, timeout: 5s, retries: 2}
+            healthcheck: {%s, timeout: 5s, retries: 2}
             secrets: [key]
             volumes: ["data:/data"]
         secrets: {key: {file: ./secrets/key}}
@@ -180,7 +192,7 @@ final class AppUpdateIT {
     assertThat(app("notes").has("newest")).isFalse();
     assertThat(done("backup", "ls").lines().filter(line -> line.startsWith("notes_"))).hasSize(1);
 
-    publish("near", "notes", "1.2", mail, "[CMD, \"false\"]");
+    publish("near", "notes", "1.2", mail, ILL);
     String answer = refused("app", "update", "notes");
     assertThat(answer).contains("Version 2 is back");
     String left = answer.replaceFirst("(?s).*is in the backup (\\w+).*", "$1");
@@ -301,7 +313,7 @@ final class AppUpdateIT {
     assertThat(done("backup", "ls")).contains("lists_");
 
     done("updates", "set", "lists", "now");
-    publish("own", "lists", "1.2", "", "[CMD, \"false\"]");
+    publish("own", "lists", "1.2", "", ILL);
     rig.updates().look();
     String versions = done("stack", "versions", "lists");
     rig.updates().look();
@@ -314,6 +326,5 @@ final class AppUpdateIT {
             mark + ":0",
             Sha256.of("own/lists 1.2".getBytes(StandardCharsets.UTF_8)).substring(0, 8) + "!");
     assertThat(refused("updates", "set", "nothing", "now")).contains("no such app");
-    done("stack", "rm", "--data", "--no-backup", "lists");
   }
 }

@@ -67,8 +67,8 @@ final class CatalogueCommandsTest {
       assertThat(shell.run("app", "ls")).isZero();
       assertThat(shell.out()).contains("etherpad");
       assertThat(shell.run("app", "show", "etherpad", "--catalogue", "near")).isZero();
-      assertThat(shell.out()).contains("ADMIN_PASSWORD  password");
-      assertThat(shell.run("app", "install", "etherpad")).isNotZero();
+      assertThat(shell.out()).contains("ADMIN_PASSWORD  secret");
+      assertThat(shell.run("app", "install", "matrix")).isNotZero();
       assertThat(shell.err()).contains("must be filled in");
       assertThat(shell.run("backup", "ls")).isZero();
       assertThat(shell.run("backup", "schedules")).isZero();

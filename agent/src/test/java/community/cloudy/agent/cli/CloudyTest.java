@@ -93,6 +93,7 @@ final class CloudyTest {
         InputStream.nullInputStream(),
         new PrintWriter(out, true),
         new PrintWriter(err, true),
+        ApiClient.Observer.NONE,
         arguments);
   }
 
@@ -258,7 +259,15 @@ final class CloudyTest {
     assertThat(cloudy("status", "--api", "unix:" + folder.resolve("sock"))).isZero();
     assertThat(out.toString().lines().map(line -> line.split(" ", 2)[0]))
         .startsWith(
-            "NODE", "version", "community", "address", "services", "modules", "stacks", "problems");
+            "NODE",
+            "version",
+            "community",
+            "members",
+            "address",
+            "services",
+            "modules",
+            "stacks",
+            "problems");
   }
 
   @Test

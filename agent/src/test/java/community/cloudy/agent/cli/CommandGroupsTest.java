@@ -15,7 +15,7 @@ class CommandGroupsTest {
 
     assertThat(help)
         .containsSubsequence(
-            "Every day:", "  status ", "Modules:", "  web ", "Gossip:", "  keygen ");
+            "Every day:", "  status ", "Modules:", "  web, reverse-proxy ", "Gossip:", "  keygen ");
     cloudy
         .getHelp()
         .subcommands()
@@ -28,7 +28,7 @@ class CommandGroupsTest {
     String modules = cloudy.getUsageMessage().replaceAll("(?s).*Modules:|Community:.*", "");
 
     assertThat(cloudy.getSubcommands().values())
-        .filteredOn(it -> modules.contains("\n  " + it.getCommandName() + " "))
+        .filteredOn(it -> modules.matches("(?s).*\n  " + it.getCommandName() + "[ ,].*"))
         .isNotEmpty()
         .allMatch(it -> it.getCommand().getClass().getName().contains(".services."));
   }

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import community.cloudy.agent.api.ApiRig;
+import community.cloudy.agent.api.Conformance;
 import community.cloudy.agent.api.RawHttp;
 import community.cloudy.auth.Role;
 import community.cloudy.containers.Dockerd;
@@ -158,7 +159,10 @@ class ContainersIT {
             .method(method, HttpRequest.BodyPublishers.ofString(body))
             .build();
     return Json.read(
-        HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofByteArray()).body());
+        Conformance.checked(
+                HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString()))
+            .body()
+            .getBytes(StandardCharsets.UTF_8));
   }
 
   @Test

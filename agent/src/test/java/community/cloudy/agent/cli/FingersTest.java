@@ -47,6 +47,16 @@ final class FingersTest {
     "exec -it web ls /, exec web ls /",
     "token rm backup, token revoke backup",
     "info --help, status --help",
+    "apps show wiki, app show wiki",
+    "app uninstall wiki --data, stack rm wiki --data",
+    "app remove wiki, stack rm wiki",
+    "app restart wiki, stack restart wiki",
+    "app logs wiki -n 5, stack logs wiki -n 5",
+    "module config dns, module config bind",
+    "module stop proxy, module stop squid",
+    "module logs video, module logs peerstreamer",
+    "failover, standin",
+    "mirror, images shared",
   })
   void doesWhatIsMeant(String typed, String meant) {
     assertThat(said(typed)).isEqualTo(said(meant)).doesNotContain("Unknown option", "Unmatched");
@@ -62,7 +72,7 @@ final class FingersTest {
   @ParameterizedTest
   @CsvSource({
     "install, app install",
-    "uninstall, stack rm",
+    "uninstall, app rm",
     "upgrade, app update",
     "search, app ls",
     "health, doctor",
@@ -81,11 +91,13 @@ final class FingersTest {
     Path script = Files.writeString(folder.resolve("completion"), shell.out());
     String typed =
         "source $0; COMP_WORDS=(cloudy graphs out); COMP_CWORD=2; COMP_LINE='cloudy graphs out';"
-            + " _complete_cloudy; echo ${COMPREPLY[@]}";
+            + " _complete_cloudy; echo ${COMPREPLY[@]};"
+            + " COMP_WORDS=(cloudy module enable dn); COMP_CWORD=3;"
+            + " COMP_LINE='cloudy module enable dn'; _complete_cloudy; echo ${COMPREPLY[@]}";
 
     Process bash = new ProcessBuilder("bash", "-c", typed, script.toString()).start();
 
-    assertThat(bash.getInputStream()).hasContent("outages\n");
+    assertThat(bash.getInputStream()).hasContent("outages\ndns\n");
   }
 
   @ParameterizedTest

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import community.cloudy.agent.api.ApiRig;
 import community.cloudy.agent.config.AgentConfig;
 import community.cloudy.agent.config.ConfigFiles;
+import community.cloudy.agent.config.NodeDropIn;
 import community.cloudy.agent.setup.FirstConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -87,6 +89,19 @@ final class InviteCommandTest {
   }
 
   @Test
+  void anInvitationGivenAsAnAddressIsTakenAndReplacesALaterJoin() {
+    ConfigFiles files = new ConfigFiles(Optional.of(file), List.of());
+    assertThat(setup("--name", "loft")).as(shell.err()).isZero();
+    new NodeDropIn(files).set(Map.of("gossip.label", "former", "node.name", "den"));
+
+    assertThat(setup("--force", "--name", "loft", "--join", invited())).as(shell.err()).isZero();
+
+    assertThat(files.load().gossip().label()).isEqualTo("vall");
+    assertThat(files.load().gossip().join()).containsExactly("10.0.0.1:7946");
+    assertThat(files.load().node().name()).contains("loft");
+  }
+
+  @Test
   void whatAnOptionSaysCountsMore() {
     assertThat(setup("--invitation", invited(), "--profile", "wan", "--join", "10.9.9.9"))
         .as(shell.err())
@@ -147,6 +162,6 @@ final class InviteCommandTest {
     assertThat(shell.run("invite", "rm", "1")).isEqualTo(1);
     assertThat(setup("--invitation", code)).isEqualTo(1);
     assertThat(setup("--invitation", "loft")).isEqualTo(2);
-    assertThat(shell.err()).contains("as cloudy invite prints it");
+    assertThat(shell.err()).contains("This is no whole invitation");
   }
 }

@@ -70,6 +70,13 @@ final class ModuleCommandsTest {
   }
 
   @Test
+  void aModuleIsCalledByItsNameAndKeptByItsId() {
+    assertThat(run("module", "disable", "dns")).contains("dns is disabled");
+    assertThat(folder.resolve("conf.d/50-services-dns.yaml")).doesNotExist();
+    assertThat(run("module")).containsPattern("dns +bind +disabled");
+  }
+
+  @Test
   void settingsAreChangedByKey() {
     run("module", "enable", "echo");
     run("module", "config", "echo", "word=123", "more=[\"a\",\"b\"]");

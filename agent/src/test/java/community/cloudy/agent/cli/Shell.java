@@ -2,7 +2,9 @@ package community.cloudy.agent.cli;
 
 import static org.awaitility.Awaitility.await;
 
+import community.cloudy.agent.api.Conformance;
 import community.cloudy.agent.config.ConfigFiles;
+import community.cloudy.services.spi.json.Json;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -10,7 +12,9 @@ import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 
 /**
@@ -51,20 +55,35 @@ public final class Shell {
     in = () -> keys;
   }
 
-  /** Returns the exit code. */
+  /** Returns the exit code; fails if an answer differs from the API's document. */
   public int run(String... arguments) {
-    return Cloudy.run(
-        "1.2",
-        NoAgent.INSTANCE,
-        Map.of(
-            "CLOUDY_API",
-            "unix:" + socket,
-            "XDG_CONFIG_HOME",
-            socket.resolveSibling("config").toString()),
-        in.get(),
-        new PrintWriter(out, true),
-        new PrintWriter(err, true),
-        arguments);
+    // The command line would take an error for the command's own failure.
+    List<AssertionError> wrong = new CopyOnWriteArrayList<>();
+    int exit =
+        Cloudy.run(
+            "1.2",
+            NoAgent.INSTANCE,
+            Map.of(
+                "CLOUDY_API",
+                "unix:" + socket,
+                "XDG_CONFIG_HOME",
+                socket.resolveSibling("config").toString()),
+            in.get(),
+            new PrintWriter(out, true),
+            new PrintWriter(err, true),
+            (method, path, mediaType, answer) -> {
+              try {
+                Conformance.check(
+                    method, path, answer.status(), mediaType, Json.text(answer.json()));
+              } catch (AssertionError e) {
+                wrong.add(e);
+              }
+            },
+            arguments);
+    if (!wrong.isEmpty()) {
+      throw wrong.get(0);
+    }
+    return exit;
   }
 
   /** Returns what was printed. */

@@ -10,6 +10,7 @@ import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.zip.GZIPOutputStream;
 import java.util.zip.ZipEntry;
@@ -37,7 +38,7 @@ final class StackSourceTest {
   @TempDir Path folder;
 
   private static StackSource read(Path source) {
-    return new StackSource("s", source, Map.of(), Map.of());
+    return new StackSource("s", source, Map.of(), Map.of(), List.of());
   }
 
   private void write(String name, String text) throws IOException {
@@ -126,7 +127,7 @@ final class StackSourceTest {
     write("conference/x", "");
     writeMany("docs");
 
-    StackSource source = new StackSource("s", folder, Map.of(), Map.of("SITE", "site"));
+    StackSource source = new StackSource("s", folder, Map.of(), Map.of("SITE", "site"), List.of());
 
     assertThat(source.files()).containsKeys(needed).hasSize(needed.length + 4);
     assertThat(source.unneeded()).isEqualTo(71);
