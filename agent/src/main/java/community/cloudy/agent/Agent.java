@@ -20,6 +20,7 @@ import community.cloudy.agent.config.AgentConfig;
 import community.cloudy.agent.config.ApiConfig;
 import community.cloudy.agent.config.ConfigFiles;
 import community.cloudy.agent.config.DropIns;
+import community.cloudy.agent.config.NodeDropIn;
 import community.cloudy.agent.containers.AppSupply;
 import community.cloudy.agent.containers.ContainerHost;
 import community.cloudy.agent.containers.EngineEvents;
@@ -149,7 +150,15 @@ final class Agent implements AutoCloseable {
     StateFolder state = parts.add(StateFolder.open(config.node().data()));
     StateMonitor monitor = parts.add(StateMonitor.open(Inventory.of(config)));
     NodeClock clock = parts.add(NodeClock.start(state, shown));
-    Identity identity = Identity.of(state, config.node().name(), MachineName.get());
+    // The new name is stored once the agent runs with it: until then the change can be taken back.
+    Optional<String> renamed =
+        new NodeDropIn(files)
+            .pendingName()
+            .filter(name -> config.node().name().equals(Optional.of(name)));
+    Identity kept =
+        Identity.of(
+            state, config.node().name().filter(any -> renamed.isEmpty()), MachineName.get());
+    Identity identity = renamed.map(kept::named).orElse(kept);
     renewLostCertificate(config.api(), state.file("tls"), identity.name());
     People people =
         parts.add(
@@ -254,7 +263,11 @@ final class Agent implements AutoCloseable {
             () -> alerts.config().to(),
             (to, alert) ->
                 courier.send(
-                    to, alert.forOwner(alerts.config().language(), DashboardUrl.forOwner(node))),
+                    to,
+                    alert.forOwner(
+                        community.title(),
+                        alerts.config().language(),
+                        DashboardUrl.forOwner(node))),
             api::problems,
             community::listenAddress,
             state.file("alerts.json")));
@@ -288,7 +301,14 @@ final class Agent implements AutoCloseable {
         new FirstConfig(files.main()).isFirst()
             ? firstStart(config, files, state, identity, people, startAgain).map(parts::add)
             : Optional.empty();
-    parts.add(ConsoleBanner.start(config.api(), people, setup.map(pages -> pages::urls)));
+    parts.add(
+        ConsoleBanner.start(
+            config.api(),
+            people,
+            setup.map(pages -> new ConsoleBanner.SetupPages(pages::urls, pages::formUrls))));
+    if (!identity.name().equals(kept.name())) {
+      identity.keepName(state);
+    }
     log.info(
         "Started name={} version={} gossip={} encrypted={} key={}",
         identity.name(),

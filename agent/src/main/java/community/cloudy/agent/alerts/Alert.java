@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  * One message.
  *
  * @param node of which it tells
+ * @param called what its readers call that node
  * @param begun what stopped working, by subject
  * @param over what works again
  * @param removed what failed and is no longer checked
@@ -26,6 +27,7 @@ import java.util.stream.Stream;
  */
 public record Alert(
     String node,
+    String called,
     SortedMap<String, Message> begun,
     SortedSet<String> over,
     SortedSet<String> removed,
@@ -40,13 +42,13 @@ public record Alert(
       SortedMap<String, Message> begun,
       SortedSet<String> over,
       SortedSet<String> removed) {
-    this(node, begun, over, removed, Language.EN, Optional.empty(), Map.of());
+    this(node, node, begun, over, removed, Language.EN, Optional.empty(), Map.of());
   }
 
   /** Returns it as the node's owner gets it. */
-  public Alert forOwner(Language wanted, Optional<String> dashboard) {
+  public Alert forOwner(String title, Language wanted, Optional<String> dashboard) {
     return new Alert(
-        node, begun, over, removed, wanted, dashboard.map(url -> url + "#/doctor"), titles);
+        node, title, begun, over, removed, wanted, dashboard.map(url -> url + "#/doctor"), titles);
   }
 
   boolean isEmpty() {
@@ -62,7 +64,7 @@ public record Alert(
     List<Message> all = Stream.concat(begun.keySet().stream().map(this::name), endings()).toList();
     Message first = Message.join(", ", all.stream().limit(IN_TITLE).toList());
     int more = all.size() - IN_TITLE;
-    return node
+    return called
         + ": "
         + translation.of(more > 0 ? Message.of("part-alert-more", first, more) : first);
   }

@@ -48,6 +48,9 @@ public final class Alerts implements AutoCloseable {
   /** In the file, precedes a place, and holds the box's address as it was last told there. */
   private static final String ADDRESS = "address:";
 
+  /** In place of a place: the box's address, for places that have not been told any. */
+  private static final String ANY_PLACE = "";
+
   private final String node;
   private final Supplier<InetAddress> address;
   private final Map<String, String> addressByPlace = new HashMap<>();
@@ -89,6 +92,9 @@ public final class Alerts implements AutoCloseable {
         new StateFile<>(
             file, new StateFormat<JsonNode>(Json::read, Json::write), Json.object(), MOST);
     read();
+    if (!addressByPlace.containsKey(ANY_PLACE)) {
+      noteAddress(address.get());
+    }
   }
 
   /**
@@ -115,14 +121,15 @@ public final class Alerts implements AutoCloseable {
 
   /** Looks once, and tells what has changed for good. */
   void look() {
-    if (to.get().isEmpty()) {
-      return;
-    }
     InetAddress own = address.get();
     if (!own.isLoopbackAddress()) {
       to.get().forEach(place -> tellAddress(place, own.getHostAddress()));
     }
     addressBefore = own.getHostAddress();
+    noteAddress(own);
+    if (to.get().isEmpty()) {
+      return;
+    }
     Observation seen = problems.get();
     Map<String, Message> now = new HashMap<>();
     Map<String, Outcome> outcomes = new HashMap<>();
@@ -145,9 +152,19 @@ public final class Alerts implements AutoCloseable {
     outcomesBefore = outcomes;
   }
 
+  /** Without this, a change before a place's first look would pass for the first address. */
+  private void noteAddress(InetAddress own) {
+    String now = own.getHostAddress();
+    if (!own.isLoopbackAddress() && !now.equals(addressByPlace.put(ANY_PLACE, now))) {
+      write();
+    }
+  }
+
   /** Tells once of each address that has replaced another. The sender adds the new link. */
   private void tellAddress(URI place, String now) {
-    String known = addressByPlace.getOrDefault(place.toString(), "");
+    String known =
+        addressByPlace.computeIfAbsent(
+            place.toString(), any -> addressByPlace.getOrDefault(ANY_PLACE, now));
     // IPv6 often comes before the lease.
     boolean awaitsLease = now.contains(":") && known.contains(".");
     if (now.equals(known) || awaitsLease || isStillHere(known)) {
@@ -158,7 +175,7 @@ public final class Alerts implements AutoCloseable {
     Alert alert =
         new Alert(
             node, new TreeMap<>(Map.of("box-address", text)), new TreeSet<>(), new TreeSet<>());
-    if (known.isEmpty() || (now.equals(addressBefore) && isSent(place, alert))) {
+    if (now.equals(addressBefore) && isSent(place, alert)) {
       addressByPlace.put(place.toString(), now);
       write();
     }
@@ -250,6 +267,8 @@ public final class Alerts implements AutoCloseable {
 
   private void write() {
     ObjectNode json = Json.object();
+    Optional.ofNullable(addressByPlace.get(ANY_PLACE))
+        .ifPresent(it -> json.putArray(ADDRESS + ANY_PLACE).add(it));
     for (URI place : to.get()) {
       Optional.ofNullable(addressByPlace.get(place.toString()))
           .ifPresent(it -> json.putArray(ADDRESS + place).add(it));

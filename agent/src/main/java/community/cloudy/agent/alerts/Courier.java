@@ -162,10 +162,11 @@ public record Courier(Supplier<AlertsConfig> settings, InstantSource clock) {
     try {
       client.connect(server.getHost(), port);
     } catch (IOException e) {
-      throw new IOException(
-          "There is no connection to the mail server %s, port %d: %s. Check alerts.mail_server."
-              .formatted(server.getHost(), port, e.getMessage()),
-          e);
+      Message why =
+          server.toString().equals(AlertsConfig.NO_SERVER)
+              ? Message.of("mail-server-missing")
+              : Message.of("mail-server-silent", server.getHost(), port, e);
+      throw new IOException(why.toString(), e);
     }
     client.setSoTimeout(MILLIS);
     demand(client, SMTPReply.isPositiveCompletion(client.getReplyCode()));

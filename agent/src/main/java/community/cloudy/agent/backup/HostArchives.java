@@ -154,7 +154,7 @@ public final class HostArchives implements Archives {
   public SavedStack read(InputStream in) throws IOException {
     try {
       containers.ifPresent(
-          host -> host.apps().backups().disk().check(Message.of("action-import-backup")));
+          host -> host.apps().backups().disk().checkWritable(Message.of("action-import-backup")));
       return plain().read(in);
     } catch (BackupException e) {
       throw new IOException(e.getMessage(), e);

@@ -24,8 +24,19 @@ import java.util.function.Consumer;
  * fail with {@link community.cloudy.gossip.serf.SerfException}.
  */
 public interface Community extends AutoCloseable {
+  /** The tag that says what people call a box. */
+  String TITLE = "cloudy-title";
+
   /** Returns this node. */
   Member localMember();
+
+  /** Returns what people call this node: its title, or else its name. */
+  default String title() {
+    Member self = localMember();
+    return Optional.ofNullable(self.tags().get(TITLE))
+        .filter(it -> !it.isBlank())
+        .orElse(self.name());
+  }
 
   /** Returns the address at which others reach this node. */
   default InetAddress address() {

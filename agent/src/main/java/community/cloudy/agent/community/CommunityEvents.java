@@ -1,11 +1,10 @@
 package community.cloudy.agent.community;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import community.cloudy.agent.events.EventData;
 import community.cloudy.agent.events.EventLog;
 import community.cloudy.agent.events.EventType;
 import community.cloudy.gossip.serf.SerfEvent;
 import community.cloudy.gossip.serf.SerfListener;
-import community.cloudy.services.spi.json.Json;
 
 /**
  * Tells the agent what happens in the community: in the event log and, where it is about members,
@@ -30,22 +29,31 @@ final class CommunityEvents implements SerfListener {
       changes.signalMember(change.member().name());
       log.publish(type(change), CommunityJson.member(change.member()));
     } else if (event instanceof SerfEvent.UserEvent user) {
-      ObjectNode data = Json.object().put("name", user.name());
-      CommunityJson.withPayload(data, user.payload())
-          .put("coalesce", user.coalesce())
-          .put("lamport_time", user.lamportTime());
-      log.publish(EventType.USER, data);
+      CommunityJson.Payload sent = CommunityJson.Payload.of(user.payload());
+      log.publish(
+          EventType.USER,
+          new EventData.User(
+              user.name(),
+              sent.payload(),
+              sent.payloadBase64(),
+              user.coalesce(),
+              user.lamportTime()));
+
     } else if (event instanceof SerfEvent.Query query
         && !query.name().equals(NeighbourTime.QUERY)) {
-      ObjectNode data =
-          Json.object()
-              .put("id", queries.add(query))
-              .put("name", query.name())
-              .put("source", query.source());
-      CommunityJson.withPayload(data, query.payload()).put("lamport_time", query.lamportTime());
-      log.publish(EventType.QUERY, data);
+      CommunityJson.Payload sent = CommunityJson.Payload.of(query.payload());
+      log.publish(
+          EventType.QUERY,
+          new EventData.Query(
+              queries.add(query),
+              query.name(),
+              query.source(),
+              sent.payload(),
+              sent.payloadBase64(),
+              query.lamportTime()));
+
     } else if (event instanceof SerfEvent.NameLost lost) {
-      log.publish(EventType.NAME_LOST, Json.object().put("name", lost.name()));
+      log.publish(EventType.NAME_LOST, new EventData.Name(lost.name()));
       changes.signal();
     }
   }

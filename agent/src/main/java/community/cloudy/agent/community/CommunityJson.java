@@ -17,6 +17,7 @@ public final class CommunityJson {
   private CommunityJson() {}
 
   /** Who and where a member is, its status and its tags; on Earth, too, if it says so. */
+  @Doc(name = "MemberEventData")
   public record About(
       String name,
       @Doc("ip:port") String address,
@@ -58,9 +59,5 @@ public final class CommunityJson {
     public static Payload of(Bytes payload) {
       return new Payload(payload.utf8(), Base64.getEncoder().encodeToString(payload.array()));
     }
-  }
-
-  static ObjectNode withPayload(ObjectNode json, Bytes payload) {
-    return json.setAll(RecordJson.of(Payload.of(payload)));
   }
 }

@@ -1,13 +1,11 @@
 package community.cloudy.agent.community;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import community.cloudy.agent.events.EventData;
 import community.cloudy.agent.events.EventLog;
 import community.cloudy.agent.events.EventType;
 import community.cloudy.gossip.discovery.Announcement;
 import community.cloudy.gossip.discovery.DiscoveryEvent;
 import community.cloudy.gossip.discovery.DiscoveryListener;
-import community.cloudy.services.spi.json.Json;
-import java.util.Locale;
 
 /** Logs what discovery learns, and says that the list of services has changed. */
 final class ServiceEvents implements DiscoveryListener {
@@ -33,11 +31,11 @@ final class ServiceEvents implements DiscoveryListener {
     } else if (event instanceof DiscoveryEvent.KeyAlarm alarm) {
       log.publish(
           EventType.KEY_ALARM,
-          Json.object()
-              .put("node", alarm.node())
-              .put("pinned", alarm.pinned().fingerprint())
-              .put("claimed", alarm.claimed().fingerprint())
-              .put("accepted", alarm.taken()));
+          new EventData.KeyAlarm(
+              alarm.node(),
+              alarm.pinned().fingerprint(),
+              alarm.claimed().fingerprint(),
+              alarm.taken()));
     }
   }
 
@@ -46,15 +44,14 @@ final class ServiceEvents implements DiscoveryListener {
     changes.signal(node);
   }
 
-  private static ObjectNode service(Announcement said) {
-    ObjectNode json = Json.object().put("node", said.node()).put("service", said.id());
-    said.offer()
-        .ifPresent(
-            offer ->
-                json.put("type", offer.type())
-                    .put("name", offer.name())
-                    .put("health", offer.health().state().name().toLowerCase(Locale.ROOT))
-                    .put("evidence", offer.health().evidence()));
-    return json;
+  private static EventData.Service service(Announcement said) {
+    return new EventData.Service(
+        said.node(),
+        said.id(),
+        said.offer()
+            .map(
+                it ->
+                    new EventData.Offer(
+                        it.type(), it.name(), it.health().state(), it.health().evidence())));
   }
 }

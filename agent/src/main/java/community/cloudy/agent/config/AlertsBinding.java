@@ -20,7 +20,7 @@ final class AlertsBinding {
     AlertsConfig config =
         new AlertsConfig(
             alerts.list("to", text -> new AlertAddress(text).uri()),
-            alerts.valueOr("mail_server", "smtp://127.0.0.1", AlertsBinding::server),
+            alerts.valueOr("mail_server", AlertsConfig.NO_SERVER, AlertsBinding::server),
             alerts.optional("mail_password_file", text -> KeyFile.secret(Binding.path(text))),
             alerts.optional("mail_password_file", Binding::path),
             alerts.optional("mail_from", AlertsBinding::address),

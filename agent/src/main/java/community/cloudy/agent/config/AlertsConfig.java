@@ -25,6 +25,9 @@ public record AlertsConfig(
     Optional<Path> mailPasswordFile,
     Optional<String> mailFrom,
     Language language) {
+  /** The mail server while none is set: this machine's own, if it has one. */
+  public static final String NO_SERVER = "smtp://127.0.0.1";
+
   /** Makes one for alerts in English. */
   public AlertsConfig(
       List<URI> to,

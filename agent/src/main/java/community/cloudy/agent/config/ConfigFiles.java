@@ -52,6 +52,14 @@ public record ConfigFiles(Optional<Path> file, List<String> overrides) {
    */
   public record Look(List<Problem> leftOut, List<Problem> notes) {}
 
+  /**
+   * One reading of the files, as the next start would take them.
+   *
+   * @param values every key, in order
+   * @param notes what does not count although it is written
+   */
+  public record Next(AgentConfig config, List<ConfigValue> values, List<Problem> notes) {}
+
   /** Copies the list. */
   public ConfigFiles {
     overrides = List.copyOf(overrides);
@@ -112,12 +120,13 @@ public record ConfigFiles(Optional<Path> file, List<String> overrides) {
   }
 
   /**
-   * Returns what does not count although it is written, without asking the modules.
+   * Reads everything once, without asking the modules.
    *
    * @throws ConfigException with all that is wrong
    */
-  List<Problem> notes() {
-    return notes(read(path -> true));
+  Next next() {
+    Loaded loaded = read(path -> true);
+    return new Next(loaded.config(), List.copyOf(loaded.values().values()), notes(loaded));
   }
 
   private static List<Problem> notes(Loaded loaded) {

@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -18,10 +19,11 @@ import java.util.stream.Collectors;
  */
 public record ConfigValue(String key, String value, Optional<Origin> origin) {
   private static final int MOST = 1000;
+  private static final Pattern LOGIN = Pattern.compile("://[^/@\\s]*@");
 
   /** Leaves out what is secret, a login in an URL, and the end of what is very long. */
   public ConfigValue {
-    String shown = value.replaceAll("://[^/@\\s]*@", "://***@");
+    String shown = LOGIN.matcher(value).replaceAll("://***@");
     value = shown.length() > MOST ? shown.substring(0, MOST) + "…" : shown;
   }
 

@@ -107,12 +107,16 @@ public final class DropIns {
    * @throws ConfigException with all that is wrong
    */
   public List<Problem> notes() {
-    return files.notes();
+    return next().notes();
   }
 
-  /** Returns the section {@code auth} as the next start would read it. */
-  public AuthConfig auth() {
-    return files.load().auth();
+  /**
+   * Returns the configuration as the next start would read it.
+   *
+   * @throws ConfigException with all that is wrong
+   */
+  public ConfigFiles.Next next() {
+    return files.next();
   }
 
   /**

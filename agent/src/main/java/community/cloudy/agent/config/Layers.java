@@ -2,6 +2,7 @@ package community.cloudy.agent.config;
 
 import community.cloudy.settings.Problem;
 import community.cloudy.settings.Yaml;
+import java.io.File;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,11 +38,19 @@ final class Layers {
         return below; // A heading with nothing below it takes nothing away.
       }
     }
-    if (!ConfigValue.words(below.value()).equals(ConfigValue.words(above.value()))) {
+    if (!ConfigValue.words(below.value()).equals(ConfigValue.words(above.value()))
+        && !isReplaced(below, above)) {
       outranked.add(
           new Problem(below.key(), name + " does not count: " + above.key() + " outranks it."));
     }
     return above;
+  }
+
+  /** Nobody waits for a value that the API has changed since it was written. */
+  private static boolean isReplaced(Yaml.Field below, Yaml.Field above) {
+    File upper = new File(above.key().source());
+    return upper.getName().equals(NodeDropIn.NAME)
+        && new File(below.key().source()).lastModified() <= upper.lastModified();
   }
 
   /** Returns what is written and does not count, each with what outranks it. */

@@ -125,7 +125,7 @@ public final class AppsHost implements AutoCloseable {
             stacks,
             () -> floor.room(folder),
             clock,
-            ZoneId.systemDefault(),
+            ZoneId::systemDefault,
             random);
     timer = new ScheduledThreadPoolExecutor(1, new DaemonThreads("upkeep"));
   }

@@ -1,6 +1,6 @@
 package community.cloudy.agent.containers;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import community.cloudy.agent.events.EventData;
 import community.cloudy.agent.events.EventLog;
 import community.cloudy.agent.events.EventType;
 import community.cloudy.containers.data.Carrier;
@@ -8,7 +8,6 @@ import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.containers.engine.EngineEvent;
 import community.cloudy.containers.engine.EngineListener;
 import community.cloudy.containers.engine.EngineStatus;
-import community.cloudy.services.spi.json.Json;
 import java.util.Optional;
 import java.util.Set;
 
@@ -26,25 +25,22 @@ public record EngineEvents(EventLog log) implements EngineListener {
     // Those in which the node reads and writes data are nobody's news.
     boolean isOwn = event.attributes().containsKey(Carrier.LABEL);
     if (event.kind().equals("container") && TOLD.contains(action) && !isOwn) {
-      ObjectNode data =
-          Json.object()
-              .put("id", event.id())
-              .put("name", event.attributes().getOrDefault("name", ""))
-              .put("action", event.action());
-      Optional.ofNullable(event.attributes().get(ComposeLabels.PROJECT))
-          .ifPresent(stack -> data.put("stack", stack));
-      log.publish(EventType.CONTAINER, data);
+      log.publish(
+          EventType.CONTAINER,
+          new EventData.Container(
+              event.id(),
+              event.attributes().getOrDefault("name", ""),
+              event.action(),
+              Optional.ofNullable(event.attributes().get(ComposeLabels.PROJECT))));
     }
   }
 
   @Override
   public void status(EngineStatus status) {
-    ObjectNode data = Json.object();
-    if (status instanceof EngineStatus.Unknown unknown) {
-      data.put("state", "unknown").put("reason", unknown.reason());
-    } else {
-      data.put("state", "ok");
-    }
-    log.publish(EventType.ENGINE, data);
+    log.publish(
+        EventType.ENGINE,
+        status instanceof EngineStatus.Unknown unknown
+            ? new EventData.Engine("unknown", Optional.of(unknown.reason()))
+            : new EventData.Engine("ok", Optional.empty()));
   }
 }

@@ -3,11 +3,10 @@ package community.cloudy.agent.health;
 import community.cloudy.agent.api.call.Node;
 import community.cloudy.agent.config.ApiConfig;
 import community.cloudy.auth.Directory;
+import community.cloudy.settings.CertificateFile;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -67,8 +66,8 @@ public final class Certificates {
   }
 
   private static Optional<Instant> end(Path file) {
-    try (var in = Files.newInputStream(file)) {
-      return CertificateFactory.getInstance("X.509").generateCertificates(in).stream()
+    try {
+      return CertificateFile.read(file).stream()
           .map(certificate -> ((X509Certificate) certificate).getNotAfter().toInstant())
           .min(Comparator.naturalOrder());
     } catch (IOException | CertificateException e) {

@@ -52,14 +52,19 @@ public enum Diagnosis {
   NETWORK_DOWN(
       State.FAILING, Message.of("doctor-network-down"), Message.of("doctor-network-down-fix")),
   GOSSIP_HEARD(State.OK, Message.of("doctor-gossip-heard", "alive", "others")),
-  GOSSIP_ALONE(
+  GOSSIP_ALONE(State.OK, Message.of("doctor-gossip-alone")),
+  GOSSIP_LOST(
       State.UNKNOWN,
-      Message.of("doctor-gossip-alone"),
+      Message.of("doctor-gossip-lost"),
       Message.of("doctor-gossip-alone-fix", "bind")),
   GOSSIP_SILENT(
       State.FAILING,
       Message.of("doctor-gossip-heard", "alive", "others"),
       Message.of("doctor-gossip-alone-fix", "bind")),
+  GOSSIP_LINK_DOWN(
+      State.FAILING,
+      Message.of("doctor-gossip-link-down", "link"),
+      Message.of("doctor-gossip-link-down-fix")),
   GOSSIP_KEY(State.FAILING, Message.of("doctor-gossip-key"), Message.of("doctor-gossip-key-fix")),
   GOSSIP_EXPOSED(
       State.FAILING,

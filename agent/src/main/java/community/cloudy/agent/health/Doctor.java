@@ -7,6 +7,7 @@ import community.cloudy.agent.config.AgentConfig;
 import community.cloudy.agent.config.ApiConfig;
 import community.cloudy.agent.config.AuthConfig;
 import community.cloudy.agent.config.ConfigException;
+import community.cloudy.agent.config.ConfigFiles;
 import community.cloudy.agent.identity.NodeClock;
 import community.cloudy.agent.identity.StateFolder;
 import community.cloudy.agent.peers.NetworkStatus;
@@ -27,6 +28,7 @@ import community.cloudy.gossip.serf.MemberStatus;
 import community.cloudy.gossip.serf.transport.Endpoint;
 import community.cloudy.services.spi.Issue;
 import java.io.IOException;
+import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
@@ -111,8 +113,8 @@ public final class Doctor {
     boolean isMissed =
         node.community().ownAddress().isMissing()
             || gossip.is(Diagnosis.GOSSIP_SILENT)
-            || (gossip.is(Diagnosis.GOSSIP_ALONE)
-                && !node.community().ownAddress().address().isLoopbackAddress());
+            || gossip.is(Diagnosis.GOSSIP_LINK_DOWN)
+            || (gossip.isAlone() && !node.community().ownAddress().address().isLoopbackAddress());
     return isMissed
         ? List.of(new Finding(Check.NETWORK, Diagnosis.NETWORK_DOWN, Map.of()))
         : List.of();
@@ -219,7 +221,8 @@ public final class Doctor {
       if (StateFolder.isReadOnly(folder)) {
         return new Finding("disk", Diagnosis.DISK_READ_ONLY, Map.of("folder", folder.toString()));
       }
-      long free = Files.getFileStore(folder).getUsableSpace();
+      FileStore store = Files.getFileStore(folder);
+      long free = store.getUsableSpace();
       long wanted = node.containers().isPresent() ? config.containers().apps().keepFree() : 0;
       Diagnosis room = free < wanted ? Diagnosis.DISK_LOW : Diagnosis.DISK_ROOM;
       return new Finding(
@@ -227,6 +230,7 @@ public final class Doctor {
           free < LEAST_SPACE ? Diagnosis.DISK_FULL : room,
           Map.of(
               "free", mebibytes(free),
+              "size", mebibytes(store.getTotalSpace()),
               "wanted", mebibytes(wanted),
               "folder", folder.toString()));
     } catch (IOException e) {
@@ -285,7 +289,11 @@ public final class Doctor {
       return new Finding("gossip", Diagnosis.GOSSIP_SIZE, seen);
     }
     boolean alone = others == 0 && config.gossip().join().isEmpty();
-    Diagnosis silent = alone ? Diagnosis.GOSSIP_ALONE : Diagnosis.GOSSIP_SILENT;
+    Optional<String> dead = alive == 0 && others > 0 ? AddressCheck.deadLink() : Optional.empty();
+    if (dead.isPresent()) {
+      return new Finding("gossip", Diagnosis.GOSSIP_LINK_DOWN, Map.of("link", dead.get()));
+    }
+    Diagnosis silent = alone ? withoutMembers() : Diagnosis.GOSSIP_SILENT;
     return new Finding(
         "gossip",
         alive > 0 ? Diagnosis.GOSSIP_HEARD : silent,
@@ -296,6 +304,17 @@ public final class Doctor {
             Long.toString(others),
             "bind",
             config.gossip().bind().toString()));
+  }
+
+  /** Members are forgotten after a day, but their keys are not. */
+  private Diagnosis withoutMembers() {
+    String own = node.community().localMember().name();
+    boolean hadNeighbours =
+        node.community().services().pins().stream()
+            .anyMatch(
+                pin ->
+                    !pin.node().equals(own) && !pin.key().fingerprint().equals(node.fingerprint()));
+    return hadNeighbours ? Diagnosis.GOSSIP_LOST : Diagnosis.GOSSIP_ALONE;
   }
 
   private Optional<Finding> catalogue() {
@@ -388,16 +407,17 @@ public final class Doctor {
   private List<Finding> outranked() {
     try {
       List<Finding> found = new ArrayList<>();
-      node.dropIns()
+      ConfigFiles.Next written = node.dropIns().next();
+      written
           .notes()
           .forEach(note -> found.add(finding(Diagnosis.CONFIG_OUTRANKED, note.toString())));
-      AuthConfig next = node.dropIns().auth();
+      AuthConfig next = written.config().auth();
       if (!next.equals(config.auth())) {
         node.people().lockouts(next).map(Doctor::lockout).ifPresent(found::add);
       }
       // In a terminal the owner is asked; in the browser nobody has chosen this.
       if (node.containers().isEmpty()
-          && EngineSetting.origin(node.dropIns().values())
+          && EngineSetting.origin(written.values())
               .filter(at -> at.source().endsWith("/" + FirstConfig.OF_BROWSER))
               .isPresent()) {
         found.add(new Finding("config", Diagnosis.CONFIG_NO_ENGINE, Map.of()));

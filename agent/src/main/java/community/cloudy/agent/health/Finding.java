@@ -95,6 +95,11 @@ public record Finding(
     return state == State.FAILING;
   }
 
+  /** Tells whether it says that the node has no members, and was not told to join any. */
+  boolean isAlone() {
+    return is(Diagnosis.GOSSIP_ALONE) || is(Diagnosis.GOSSIP_LOST);
+  }
+
   boolean isBlocked() {
     return code.equals(BLOCKED);
   }

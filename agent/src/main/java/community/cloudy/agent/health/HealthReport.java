@@ -119,7 +119,7 @@ public final class HealthReport {
   }
 
   private static Outcome outcome(Finding finding) {
-    if (finding.is(Diagnosis.GOSSIP_ALONE)) {
+    if (finding.isAlone()) {
       return Outcome.REMOVED;
     }
     // These are unknown for good, although what had failed was checked.

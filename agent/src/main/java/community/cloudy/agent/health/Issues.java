@@ -30,6 +30,7 @@ public final class Issues {
 
   private final Node node;
   private final Doctor doctor;
+  private final PathCheck paths;
   private final Function<Instant, List<Issue>> state;
   private final AtomicReference<@Nullable Slow> last = new AtomicReference<>();
 
@@ -47,6 +48,7 @@ public final class Issues {
     this.state = state;
     this.node = node;
     doctor = new Doctor(node);
+    paths = new PathCheck(node);
   }
 
   /** Runs every check. */
@@ -70,7 +72,8 @@ public final class Issues {
     List<Stack> stacks = stackCheck.map(StackCheck::stacks).orElse(List.of());
     Slow slow =
         slow(
-            stacks.stream().map(Stack::name).toList(),
+            modules,
+            stacks,
             stack -> stackCheck.map(it -> it.needs(stack)).orElse(List.of()),
             maxAge);
     List<Check> checks = new ArrayList<>(doctor.running(now));
@@ -109,7 +112,12 @@ public final class Issues {
   }
 
   /** Takes no lock, so that a disk that hangs holds up only those who asked for it. */
-  private Slow slow(List<String> stacks, Function<String, List<String>> needs, Duration maxAge) {
+  private Slow slow(
+      List<ModuleState> modules,
+      List<Stack> all,
+      Function<String, List<String>> needs,
+      Duration maxAge) {
+    List<String> stacks = all.stream().map(Stack::name).toList();
     Instant begun = node.clock().running().instant();
     Slow known = last.get();
     if (known != null
@@ -122,6 +130,7 @@ public final class Issues {
     List<Check> checks = new ArrayList<>();
     checks.add(BackupFindings.check(node, verdicts, needs));
     node.containers().ifPresent(host -> checks.add(dataDisks(host, now)));
+    checks.add(Check.run("path", now, () -> paths.run(modules, all, now)));
     checks.add(Check.run("config", now, doctor::setup));
     checks.add(Check.run(Check.STATE, now, () -> Finding.ofAll(state.apply(now))));
     Slow made = new Slow(begun, stacks, verdicts, checks);

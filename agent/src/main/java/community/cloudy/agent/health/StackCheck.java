@@ -67,6 +67,7 @@ final class StackCheck {
     for (Stack stack : stacks) {
       volumeLoss(stack)
           .or(() -> ofStack(stack).filter(any -> !isSuspended(stack)))
+          .or(() -> ignoredFiles(stack))
           .ifPresent(it -> found.add(it.needing(needs(stack.name()))));
     }
     return OwnFindings.orWell(found, "stack", Diagnosis.STACKS_WELL, wanted.size());
@@ -110,6 +111,31 @@ final class StackCheck {
         it ->
             Finding.of(
                 Issue.failing("stack " + stack.name(), it, now), Map.of("stack", stack.name())));
+  }
+
+  private Optional<Finding> ignoredFiles(Stack stack) {
+    String name = stack.name();
+    try {
+      List<String> ignored =
+          stack.managed() ? host.stacks().queries().ignoredFiles(name) : List.of();
+      if (ignored.isEmpty()) {
+        return Optional.empty();
+      }
+      String alone =
+          "cloudy stack apply " + name + " -f " + host.stacks().queries().composeFile(name);
+      Message message =
+          Message.of(
+              "stack-ignores-files",
+              name,
+              String.join(", ", ignored),
+              alone + " -f " + String.join(" -f ", ignored),
+              alone);
+      return Optional.of(
+          Finding.of(Issue.warning("stack " + name, message, now), Map.of("stack", name)));
+    } catch (StackException | PolicyException e) {
+      // Its files were edited by hand, and applying them says what is wrong.
+      return Optional.empty();
+    }
   }
 
   private Outcome unlisted(String subject) {

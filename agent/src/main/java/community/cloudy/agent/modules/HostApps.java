@@ -67,7 +67,7 @@ record HostApps(ContainerHost host) implements Apps {
   public Map<String, String> addresses(String stack) {
     Map<String, String> addresses = new TreeMap<>();
     for (Container one : running(stack).toList()) {
-      String service = one.labels().getOrDefault(ComposeLabels.SERVICE, "");
+      String service = one.service();
       host.engine().containers().inspect(one.id()).addresses().values().stream()
           .min(Comparator.naturalOrder())
           .ifPresent(address -> addresses.putIfAbsent(service, address));

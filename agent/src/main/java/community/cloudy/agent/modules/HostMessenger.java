@@ -50,6 +50,7 @@ public record HostMessenger(String node, Courier courier) implements Messenger {
         to,
         new Alert(
             node,
+            node,
             texts,
             over,
             new TreeSet<>(),

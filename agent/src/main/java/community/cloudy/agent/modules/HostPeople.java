@@ -278,6 +278,11 @@ public record HostPeople(community.cloudy.agent.people.People people, Optional<L
   }
 
   @Override
+  public void openedApp(Visitor who) {
+    people.accounts().visitors().add(who.login());
+  }
+
+  @Override
   public void leave(String session) {
     people.sessions().close(Secret.of(session));
   }

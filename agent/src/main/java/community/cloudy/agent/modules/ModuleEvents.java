@@ -1,8 +1,9 @@
 package community.cloudy.agent.modules;
 
+import community.cloudy.agent.events.EventData;
 import community.cloudy.agent.events.EventLog;
 import community.cloudy.agent.events.EventType;
-import community.cloudy.services.spi.json.Json;
+import community.cloudy.services.spi.json.RecordJson;
 import java.util.Locale;
 
 /** Tells those who follow the node's events how modules come to be, and when to look again. */
@@ -11,15 +12,15 @@ public record ModuleEvents(EventLog log) {
   void became(ModuleState state) {
     log.publish(
         EventType.MODULE,
-        Json.object()
-            .put("name", state.descriptor().id())
-            .put("phase", state.phase().name().toLowerCase(Locale.ROOT))
-            .put("health", state.health().name().toLowerCase(Locale.ROOT))
-            .put("evidence", state.evidence().toString()));
+        new EventData.ModulePhase(
+            state.descriptor().id(),
+            state.phase().name().toLowerCase(Locale.ROOT),
+            state.health(),
+            state.evidence().toString()));
   }
 
   /** Tells that what a module's resources answer has changed. */
   void changed(String id) {
-    log.publishNewest(EventType.RESOURCE, id, Json.object().put("name", id));
+    log.publishNewest(EventType.RESOURCE, id, RecordJson.of(new EventData.Name(id)));
   }
 }

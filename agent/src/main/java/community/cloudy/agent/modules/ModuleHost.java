@@ -400,7 +400,7 @@ public final class ModuleHost implements AutoCloseable {
             () ->
                 new ServiceException(
                     Code.NOT_FOUND,
-                    Message.of("module-not-found", id, String.join(", ", modules.keySet()))));
+                    Message.of("module-not-found", id, String.join(", ", plugins().names()))));
   }
 
   /** Returns how all are, by id. */

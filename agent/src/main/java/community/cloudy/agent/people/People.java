@@ -152,7 +152,7 @@ public record People(
         login.hasher());
   }
 
-  private static People open(
+  static People open(
       AuthConfig config,
       Path folder,
       InstantSource clock,

@@ -30,9 +30,11 @@ final class Contract {
       Set.of(
           OURS + "containers.FileTrouble",
           OURS + "containers.CodedProgress",
+          OURS + "containers.PathTrouble",
           OURS + "containers.Progress",
           OURS + "containers.TransferMeter",
           OURS + "containers.activation.ContainerService",
+          OURS + "containers.apps.Audience",
           OURS + "containers.apps.FrontDoor",
           OURS + "containers.backup.DiskFloor",
           OURS + "containers.backup.Form",

@@ -1,6 +1,7 @@
 package community.cloudy.agent.plugins;
 
 import community.cloudy.base.Message;
+import community.cloudy.services.spi.Descriptor;
 import community.cloudy.services.spi.ServiceModule;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -56,6 +57,19 @@ public record Plugins(
     return LOADED.computeIfAbsent(folder, Plugins::found);
   }
 
+  /** Returns what people type for a module: its name, unless that is another module's id. */
+  public String name(String id) {
+    return Optional.ofNullable(modules.get(id))
+        .map(ServiceModule::name)
+        .filter(name -> !modules.containsKey(name))
+        .orElse(id);
+  }
+
+  /** Returns that for each module, sorted. */
+  public List<String> names() {
+    return modules.keySet().stream().map(this::name).sorted().toList();
+  }
+
   private static Plugins found(Optional<Path> folder) {
     SortedMap<String, ServiceModule<?, ?>> modules = new TreeMap<>();
     for (ServiceModule<?, ?> module :
@@ -93,6 +107,16 @@ public record Plugins(
     }
     for (ServiceModule<?, ?> module : found) {
       String id = module.descriptor().id();
+      String name = module.name();
+      if (!Descriptor.isId(name)) {
+        throw new IOException("a module's name must be like dns, not " + name);
+      }
+      // An id may be another module's name: the plug-in may be older than that name.
+      if (!name.equals(id)
+          && (modules.containsKey(name)
+              || modules.values().stream().anyMatch(it -> it.name().equals(name)))) {
+        throw new IOException("there is already a module " + name);
+      }
       if (modules.putIfAbsent(id, module) != null) {
         throw new IOException("there is already a module " + id);
       }

@@ -10,6 +10,7 @@ import static community.cloudy.base.state.StateEntry.data;
 import static community.cloudy.base.state.StateEntry.decision;
 import static community.cloudy.base.state.StateEntry.identity;
 
+import community.cloudy.agent.setup.Guide;
 import community.cloudy.base.state.StateEntry;
 import java.util.List;
 
@@ -44,6 +45,7 @@ final class CoreState {
           decision("services/agreements.json", JSON).asRequired(),
           decision("updates.json", JSON).asRequired(),
           decision("alerts-confirmed", UNCHECKED),
+          decision(Guide.FILE, UNCHECKED),
           decision("backup-sheet.saved", UNCHECKED),
           decision("peers/ask-router", UNCHECKED));
 
@@ -58,6 +60,7 @@ final class CoreState {
           decision("devices", LINES).asRequired(),
           decision("invites", LINES).asRequired(),
           decision("profiles", LINES),
+          decision("visitors", LINES),
           decision("audit.jsonl*", UNCHECKED),
           decision("first-admin-password", UNCHECKED),
           decision("setup-code", UNCHECKED),

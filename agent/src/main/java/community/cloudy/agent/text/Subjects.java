@@ -33,6 +33,7 @@ public final class Subjects {
       case "compose" -> Message.of("subject-compose");
       case "config" -> Message.of("subject-config");
       case "device" -> Message.of("subject-device");
+      case "path" -> Message.of("subject-path");
       case "disk" -> Message.of("subject-disk");
       case "gossip" -> Message.of("subject-gossip");
       case "ldap" -> Message.of("subject-ldap");

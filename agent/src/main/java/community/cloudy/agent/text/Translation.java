@@ -27,8 +27,16 @@ public final class Translation {
 
   /** Reads the phrases each time, because they are seldom needed. English has no file. */
   public static Translation into(Language language) {
-    try (InputStream packed =
-        Translation.class.getResourceAsStream(FILE.formatted(language.code()))) {
+    return read(language.code());
+  }
+
+  /** Returns the dashboard's English for the steps of jobs, whose own phrases are bare verbs. */
+  public static Translation ofSteps() {
+    return read("steps");
+  }
+
+  private static Translation read(String name) {
+    try (InputStream packed = Translation.class.getResourceAsStream(FILE.formatted(name))) {
       if (packed == null) {
         return new Translation(Json.object());
       }
@@ -43,6 +51,20 @@ public final class Translation {
   /** Returns the text; parts without a translation stay in English. */
   public String of(Message message) {
     return phrases.isEmpty() ? message.toString() : render(message.toString(), Said.of(message));
+  }
+
+  /** Returns the same for a text of an API answer, with its {@code _said} field. */
+  public String of(String english, JsonNode said) {
+    return render(english, said(said));
+  }
+
+  private static Optional<Said> said(JsonNode said) {
+    List<Said.Value> values =
+        said.path("values")
+            .valueStream()
+            .map(it -> new Said.Value(it.path("text").asText(), said(it.path("said"))))
+            .toList();
+    return Optional.ofNullable(said.path("code").textValue()).map(code -> new Said(code, values));
   }
 
   private String render(String english, Optional<Said> said) {
