@@ -119,6 +119,14 @@ for (const name of ['said/ca.json', 'said/es.json']) {
   const all = Object.assign({}, ...files.map((file) => JSON.parse(readFileSync(file, 'utf8'))));
   writeFileSync(join(target, `${name}.gz`), gzipSync(JSON.stringify(all), { level: 9 }));
 }
+// And the command line the steps of jobs.
+const steps = Object.entries(JSON.parse(readFileSync('src/said/en.json', 'utf8'))).filter(
+  ([code]) => code.startsWith('step-'),
+);
+writeFileSync(
+  join(target, 'said/steps.json.gz'),
+  gzipSync(JSON.stringify(Object.fromEntries(steps))),
+);
 
 const manual = join(here, '../../docs');
 mkdirSync(join(target, 'docs'));

@@ -15,6 +15,10 @@ declare module 'rooms:stack.tsx' {
   const all: Record<string, import('./rooms').StackCard>;
   export default all;
 }
+declare module 'rooms:advanced.tsx' {
+  const all: Record<string, import('./rooms').StackCard>;
+  export default all;
+}
 declare module 'rooms:said/*' {
   const all: Record<string, Record<string, string>>;
   export default all;

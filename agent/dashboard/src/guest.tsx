@@ -1,7 +1,9 @@
 /** All that a guest or a tenant sees: their apps and their account. It asks nothing about the node. */
+import { call } from './api';
 import { app } from './app.lang';
 import { LanguageChoice, ThemeChoice } from './choices';
 import type { Frame } from './frame';
+import { language } from './i18n';
 import { Jobs } from './jobs';
 import { useLive } from './live';
 import { webAddress } from './pages/myapps';
@@ -11,6 +13,7 @@ import { people } from './pages/people.lang';
 import { MailMissing } from './pages/profile';
 import { TenantPages } from './pages/tenant';
 import { plain } from './plain';
+import { useOpens } from './probe';
 import { usePlace } from './router';
 import { usePerson } from './session';
 import { SignOut } from './signout';
@@ -71,23 +74,41 @@ function Sites() {
   const live = useLive<OwnSites>('/v1/whoami/sites');
   return (
     <Await live={live}>
-      {({ sites }) =>
+      {({ sites, opened_app }) =>
         sites.length === 0 ? (
           <Empty title={t.noApps}>{t.noAppsHow}</Empty>
         ) : (
           <ul class="apps">
-            {sites.map(({ title, url, own_account }) => (
-              <li key={url}>
-                <a href={webAddress(url)?.href} target="_blank" rel="noopener noreferrer">
-                  <Picture name={title} title={plain(title)} />
-                  {plain(title)}
-                  {own_account && <small>{overview().ownAccount}</small>}
-                </a>
-              </li>
+            {sites.map((site) => (
+              <Site key={site.url} site={site} isFirst={!opened_app} />
             ))}
           </ul>
         )
       }
     </Await>
+  );
+}
+
+/** By name where that works on this device, else by address, else to the steps for the device. */
+function Site({ site, isFirst }: { site: OwnSites['sites'][number]; isFirst: boolean }) {
+  const { title, url, direct, own_account } = site;
+  const works = useOpens(url === direct ? undefined : url);
+  const way = webAddress(works ? url : (direct ?? (works === false ? undefined : url)));
+  // Behind a login, the node sees for itself who opens an app.
+  const tells = isFirst && way && !way.pathname.startsWith('/.cloudy/') && (works || direct);
+  return (
+    <li>
+      <a
+        href={way?.href ?? `http://${location.hostname}/${language()}`}
+        target="_blank"
+        rel="noopener noreferrer"
+        onClick={() => tells && call('POST', '/v1/whoami/opened-app').catch(() => undefined)}
+      >
+        <Picture name={title} title={plain(title)} />
+        {plain(title)}
+        {own_account && <small>{overview().ownAccount}</small>}
+        {!way && <small>{overview().setUpDevice}</small>}
+      </a>
+    </li>
   );
 }

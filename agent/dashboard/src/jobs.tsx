@@ -6,13 +6,14 @@ import { common } from './common.lang';
 import { plural } from './i18n';
 import { taskName } from './jobs.lang';
 import { readNewest, useEvents, useNewest } from './live';
+import { noInternet, Offline } from './offline';
 import { evidence } from './plain';
 import { link } from './router';
 import { said } from './said';
 import { AS_TENANT, useMay, usePerson } from './session';
 import type { Job, Said } from './types';
 import { Ago, Button, Icon, toast } from './ui';
-import { dismiss, trouble, useNotices } from './ui/notices';
+import { dismiss, type Notice, trouble, useNotices } from './ui/notices';
 
 export const isOver = (job: { state?: unknown }) =>
   job.state !== 'waiting' && job.state !== 'running';
@@ -32,7 +33,9 @@ function tellOfFailure(job: Job) {
   const { detail, detail_said } = job.problem ?? {};
   const places = begunAt.has(job.id) ? [begunAt.get(job.id), link('stacks', 'of', job.object)] : [];
   trouble({
-    id: job.id,
+    // However many downloads fail for it, that is said once.
+    id: noInternet(detail_said)?.code ?? job.id,
+    job,
     text: said(detail ?? '', detail_said) || taskName(job.action, job.object),
     place: places.find((place) => place === location.hash),
   });
@@ -103,10 +106,11 @@ export function Jobs() {
   );
 }
 
-function Trouble({ id, text }: { id: string; text: string }) {
+function Trouble({ id, text, job }: Notice) {
+  const cause = noInternet(job?.problem?.detail_said);
   return (
     <div class="failure" role="alert">
-      <p>{text}</p>
+      {cause ? <Offline cause={cause} installs={job!.action === 'app.install'} /> : <p>{text}</p>}
       <Button kind="quiet" onClick={() => dismiss(id)}>
         {common().close}
       </Button>
@@ -173,10 +177,11 @@ export function Running({ job, ready }: { job: Job; ready?: () => void }) {
   return (
     <div class="job">
       <p>
-        <strong>{name}</strong> {evidence(newest.step, newest.step_said)}{' '}
+        <strong>{name}</strong>{' '}
         <span class="dim">
           <Ago time={newest.begun} />
         </span>
+        <span class="line">{evidence(newest.step, newest.step_said)}</span>
         {newest.warning && (
           <span class="line">{evidence(newest.warning, newest.warning_said)}</span>
         )}

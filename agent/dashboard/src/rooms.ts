@@ -38,7 +38,10 @@ export type Elsewhere = () => {
   card: ComponentChildren;
 };
 
-/** What its `stack.tsx` gives, if it has one: a card on the page of each app. */
+/**
+ * What its `stack.tsx` gives, if it has one: a card on the page of each app, with one button at
+ * most. Its `advanced.tsx` gives one for that page's Advanced.
+ */
 export type StackCard = ComponentType<{ stack: string }>;
 
 /**
@@ -50,6 +53,8 @@ export type FormLabels = Record<string, string[]>;
 export interface Step {
   /** Its place among all steps. */
   order: number;
+  /** With it, the link `start/NAME` opens this step. */
+  name?: string;
   title: string;
   done: boolean;
   body: ComponentChildren;

@@ -3,6 +3,7 @@ import { useRef, useState } from 'preact/hooks';
 import { call } from '../api';
 import { language, LANGUAGES } from '../i18n';
 import { type Live, useLive } from '../live';
+import { said } from '../said';
 import type { AlertRecipients, TriedAlerts } from '../types';
 import { Await, Button, Card, Field, State } from '../ui';
 import { alerts } from './alerts.lang';
@@ -51,7 +52,7 @@ function Form({ now, reload }: { now: AlertRecipients; reload: () => Promise<voi
     if (to.length === 0) return;
     const tried = await call<TriedAlerts>('POST', `${PATH}/test`, {});
     const failed = tried.alerts.find((one) => !one.sent);
-    if (failed) throw t.notSent(failed.to, failed.reason ?? '');
+    if (failed) throw t.notSent(failed.to, said(failed.reason ?? '', failed.reason_said));
     setSent(true);
   };
   return (

@@ -6,6 +6,7 @@ import { told } from '../checks';
 import { common } from '../common.lang';
 import { begin } from '../jobs';
 import { useLive } from '../live';
+import { briefly } from '../offline';
 import { plain } from '../plain';
 import type { Line } from '../rooms';
 import { link } from '../router';
@@ -14,6 +15,7 @@ import { useMay } from '../session';
 import type { Announcement, Check, Installed, Module, NoticeList } from '../types';
 import { ask, Button, Icon, Mark } from '../ui';
 import { Way } from '../ui/way';
+import { Glance } from './glance';
 import { asked, Question, useChoices } from './nightly';
 import { nightly } from './nightly.lang';
 import { overview } from './overview.lang';
@@ -109,6 +111,7 @@ export function Attention({
   return (
     <section class="near" aria-label={t.needs}>
       {listening}
+      <Glance checks={found} hasApps={apps.length > 0} />
       <ul>
         {notices.map(({ node, text }) => (
           <li key={node}>
@@ -244,7 +247,7 @@ function ofApp(check: Check, apps: Installed[], operator: boolean): Partial<Line
   return app.problem
     ? {
         name: plain(app.title),
-        text: said(app.problem, app.problem_said).split('\n', 1)[0],
+        text: briefly(app.problem, app.problem_said).split('\n', 1)[0],
         way: way(common().retry, path`/v1/stacks/${app.name}/up`),
       }
     : { name: plain(app.title), way: way(t.restart, path`/v1/stacks/${app.name}/restart`) };

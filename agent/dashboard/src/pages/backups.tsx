@@ -9,7 +9,8 @@ import { useMay } from '../session';
 import type { BackupChoice, BackupSchedule as Schedule, Stack } from '../types';
 import { Ago, Await, Button, Card, Empty, Field, State, Table } from '../ui';
 import { apps } from './apps.lang';
-import { choose, useChoices, weekday } from './nightly';
+import { choose, useChoices } from './nightly';
+import { weekday } from './stackbackups';
 import { nightly } from './nightly.lang';
 
 /** Of how many days, weeks and months a backup is kept, unless somebody says. */

@@ -8,6 +8,8 @@ import { useMay } from '../session';
 import type { Agent, Check } from '../types';
 import { Await, Button, Card, Copy, Empty, Facts, Fold, Page, State, toast } from '../ui';
 import { doctor } from './doctor.lang';
+import { rename } from './lone';
+import { lone } from './lone.lang';
 import { asked, choose, type Choices, Question, useChoices } from './nightly';
 import { nightly } from './nightly.lang';
 import { Ask, formFor, pressFor } from './remedies';
@@ -124,7 +126,7 @@ function ThisNode() {
   const t = doctor();
   const live = useLive<Agent>('/v1/agent', ['member']);
   const admin = useMay('admin');
-  const rename = async (title: string) => {
+  const retitle = async (title: string) => {
     await call('POST', '/v1/agent/settings', { title });
     toast(t.renamed);
   };
@@ -135,12 +137,24 @@ function ThisNode() {
           <>
             {admin && (
               <Ask
+                key={node.name}
                 label={t.called}
                 hint={t.titleHint}
                 filled={node.title}
                 word={common().save}
-                send={rename}
+                send={retitle}
               />
+            )}
+            {admin && Object.values(node.members).reduce((a, b) => a + b) === 1 && (
+              <details>
+                <summary>{lone().renameTitle}</summary>
+                <Ask
+                  label={lone().name}
+                  hint={lone().renameHint}
+                  word={lone().rename}
+                  send={(name) => rename(name).then(live.reload)}
+                />
+              </details>
             )}
             <Facts
               facts={[

@@ -12,7 +12,7 @@ export const factors = texts(
     addPasskey: 'Add a passkey',
     addCode: 'Add an app with codes',
     needsName:
-      'Passkeys can be added where you open this page by its name, with a padlock. An admin turns that on in the settings of the front door.',
+      'Passkeys can be added where you open this page by its name, with a padlock. An admin turns that on in the settings of the reverse proxy.',
     scan: 'Scan this with an authenticator app, or type the key into it:',
     shows: 'The code it shows',
     where: 'Which device is it on?',
@@ -46,7 +46,7 @@ export const factors = texts(
     addPasskey: 'Afegeix una clau d’accés',
     addCode: 'Afegeix una aplicació de codis',
     needsName:
-      'Podeu afegir claus d’accés quan obriu aquesta pàgina pel seu nom, amb cadenat. Un administrador ho activa a la configuració de la porta d’entrada.',
+      'Podeu afegir claus d’accés quan obriu aquesta pàgina pel seu nom, amb cadenat. Un administrador ho activa a la configuració del proxy invers.',
     scan: 'Escanegeu-ho amb una aplicació d’autenticació, o escriviu-hi la clau:',
     shows: 'El codi que mostra',
     where: 'A quin dispositiu és?',
@@ -79,7 +79,7 @@ export const factors = texts(
     addPasskey: 'Añadir una llave de acceso',
     addCode: 'Añadir una aplicación de códigos',
     needsName:
-      'Puede añadir llaves de acceso cuando abre esta página por su nombre, con candado. Un administrador lo activa en los ajustes de la puerta de entrada.',
+      'Puede añadir llaves de acceso cuando abre esta página por su nombre, con candado. Un administrador lo activa en los ajustes del proxy inverso.',
     scan: 'Escanéelo con una aplicación de autenticación, o escriba en ella la clave:',
     shows: 'El código que muestra',
     where: '¿En qué dispositivo está?',

@@ -1,12 +1,13 @@
-/** The files of a backup, a folder and a page at a time; each comes out by a press. */
+/** The files of a backup, a folder and a page at a time; each is downloaded or put back by a press. */
 import { useState } from 'preact/hooks';
 import { path, save } from '../api';
 import { common } from '../common.lang';
 import { bytes, moment } from '../i18n';
+import { begin, ended } from '../jobs';
 import { useOnce } from '../live';
 import { link } from '../router';
 import type { Backup, BackupEntry, BackupFolder, BackupVersion } from '../types';
-import { Await, Button, Card, Icon, Search } from '../ui';
+import { ask, Await, Button, Card, Icon, Search, toast } from '../ui';
 import { nights } from './nights.lang';
 
 /** Where a file of a backup is had from. */
@@ -128,6 +129,7 @@ function Way({ backup, here, top }: { backup: Backup; here: string; top: string 
       >
         {t.folder}
       </Button>
+      {above.length > 1 && <PutBack stack={backup.stack} id={backup.id} file={here} folder />}
     </div>
   );
 }
@@ -135,6 +137,32 @@ function Way({ backup, here, top }: { backup: Backup; here: string; top: string 
 /** A name without what stands for bytes that nobody can read. */
 function shown(name: string): string {
   return name.replace(/[\uef80-\uefff]/g, '\ufffd');
+}
+
+interface Saved {
+  stack: string;
+  id: string;
+  file: string;
+  folder?: boolean;
+}
+
+function PutBack({ stack, id, file, folder }: Saved) {
+  const t = nights();
+  const nameOf = (whole: string) => shown(parts(whole).at(-1)!);
+  const title = t.putBackOf(nameOf(file));
+  const press = async () => {
+    if (!(await ask(title, t.putBackDoes(stack), t.putBack))) return;
+    const job = await ended(await begin('POST', path`/v1/backups/${id}/put-back`, { path: file }));
+    if (job.state !== 'done') return;
+    const now = job.result as { path: string; renamed: boolean };
+    toast((now.renamed ? t.isBeside : t.isBack)(nameOf(now.path)));
+  };
+  if (folder) return <Button onClick={press}>{t.putBackFolder}</Button>;
+  return (
+    <Button aria-label={title} onClick={press}>
+      {t.putBack}
+    </Button>
+  );
 }
 
 function File({ backup, file, found }: { backup: Backup; file: BackupEntry; found: boolean }) {
@@ -174,15 +202,18 @@ function File({ backup, file, found }: { backup: Backup; file: BackupEntry; foun
         {file.name}
         {about}
       </a>
-      {backup.form === 'repository' && (
-        <Button
-          kind="quiet"
-          icon="activity"
-          aria-label={t.versionsOf(file.name)}
-          aria-expanded={open}
-          onClick={() => setOpen(!open)}
-        />
-      )}
+      <div class="row">
+        <PutBack stack={backup.stack} id={backup.id} file={file.path} />
+        {backup.form === 'repository' && (
+          <Button
+            kind="quiet"
+            icon="activity"
+            aria-label={t.versionsOf(file.name)}
+            aria-expanded={open}
+            onClick={() => setOpen(!open)}
+          />
+        )}
+      </div>
       {open && <Versions backup={backup} file={file} />}
     </li>
   );
@@ -212,7 +243,8 @@ function Versions({ backup, file }: { backup: Backup; file: BackupEntry }) {
                     <a href={fileOf(one.id, file.path)} download={file.name}>
                       {moment(one.modified)}
                     </a>{' '}
-                    <span class="dim">{bytes(one.size)}</span>
+                    <span class="dim">{bytes(one.size)}</span>{' '}
+                    <PutBack stack={backup.stack} id={one.id} file={file.path} />
                   </li>
                 ))}
               </ul>

@@ -5,7 +5,7 @@ import { moment } from '../i18n';
 import { useLive } from '../live';
 import { link } from '../router';
 import type { Role } from '../session';
-import type { UserInvitation, UserInvited } from '../types';
+import type { Module, UserInvitation, UserInvited } from '../types';
 import { Ago, Button, Card, Copy, Field } from '../ui';
 import { CodeOf } from '../ui/qr';
 import { people } from './people.lang';
@@ -16,17 +16,34 @@ export const invite = (body: { login?: string; role?: Role }) =>
 /** Whether other machines can open the address that this page has. */
 const isForOthers = !/^(localhost|127\.|\[::1\])/.test(location.hostname);
 
+/** Where people sign in on the home network, if apps open there. */
+function useHome(wanted: boolean): string | undefined {
+  const modules = useLive<{ modules: Module[] }>(wanted ? '/v1/modules' : undefined).value?.modules;
+  const runs = modules?.some(({ id, phase }) => id === 'web' && phase === 'running');
+  return useLive<{ home?: string }>(runs ? '/v1/modules/web/certificate' : undefined).value?.home;
+}
+
 /** What is sent to them, or read out. `page` is where it opens, if not at this address. */
 export function Invited({ invited, page }: { invited: UserInvited; page?: string | undefined }) {
   const t = people();
+  // A guest needs no dashboard, and so meets no warning about its certificate.
+  const home = useHome(invited.role === 'guest');
   const to = ['welcome', invited.code, ...(invited.login ? [invited.login] : [])];
-  const url = (page ?? location.origin + location.pathname) + link(...to);
+  const query = new URLSearchParams({
+    code: invited.code,
+    ...(invited.login && { login: invited.login }),
+  });
+  const url = home
+    ? `${home}.cloudy/welcome?${query}`
+    : (page ?? location.origin + location.pathname) + link(...to);
   const until = moment(invited.expires);
   return (
     <div class="spaced" role="status">
-      {isForOthers ? (
+      {isForOthers || home ? (
         <>
-          <p>{t.sendLink(until)}</p>
+          <p>
+            {t.sendLink(until)} {home && t.atHome}
+          </p>
           <p class="row">
             <code class="wrap">{url}</code>
             <Copy text={url} />

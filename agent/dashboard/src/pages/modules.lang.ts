@@ -2,9 +2,9 @@ import { plural, texts } from '../i18n';
 
 export const modules = texts(
   {
-    title: 'Built-in services',
+    title: 'Modules',
     lead: 'Turn one on: Cloudy sets it up, checks it and shares it with the community.',
-    back: 'All built-in services',
+    back: 'All modules',
     off: 'Off',
     turnOn: 'Turn on',
     turnOff: 'Turn off',
@@ -33,9 +33,9 @@ export const modules = texts(
     mayNot: 'Only admins can change the settings.',
   },
   {
-    title: 'Serveis integrats',
+    title: 'Mòduls',
     lead: 'Activeu-ne un: Cloudy el configura, el comprova i el comparteix amb la comunitat.',
-    back: 'Tots els serveis integrats',
+    back: 'Tots els mòduls',
     off: 'Desactivat',
     turnOn: 'Activa',
     turnOff: 'Desactiva',
@@ -64,9 +64,9 @@ export const modules = texts(
     mayNot: 'Només els administradors poden canviar la configuració.',
   },
   {
-    title: 'Servicios integrados',
+    title: 'Módulos',
     lead: 'Active uno: Cloudy lo configura, lo comprueba y lo comparte con la comunidad.',
-    back: 'Todos los servicios integrados',
+    back: 'Todos los módulos',
     off: 'Desactivado',
     turnOn: 'Activar',
     turnOff: 'Desactivar',

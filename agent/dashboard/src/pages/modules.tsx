@@ -103,6 +103,10 @@ function One({ id, below }: { id: string; below: boolean }) {
   const page = Object.hasOwn(rooms, id) ? rooms[id]!.page : undefined;
   const deep = below && live.value?.phase === 'running';
   const operator = useMay('operator');
+  // A panel stays through a failed probe, with what was chosen and typed in it.
+  const served = useRef('');
+  if (live.value?.phase !== 'running') served.current = '';
+  else if (live.value.serving) served.current = id;
   return (
     <>
       {!page && <Back to={['modules']}>{t.back}</Back>}
@@ -113,7 +117,7 @@ function One({ id, below }: { id: string; below: boolean }) {
               {module.enabled && !deep && module.health === 'failing' && (
                 <Status module={module} reload={live.reload} />
               )}
-              {module.phase === 'running' && (module.serving || rooms[id]?.alone) && (
+              {module.phase === 'running' && (served.current === id || rooms[id]?.alone) && (
                 <Panel id={id} />
               )}
               {module.enabled && !deep && module.health !== 'failing' && (

@@ -65,13 +65,18 @@ function App({ app }: { app: Installed }) {
       >
         <Picture name={app.name} title={title} src={app.icon} />
         {title}
-        {app.state !== 'ok' && <small>{wordOf(app.state)}</small>}
+        {app.state !== 'ok' && <small>{stateWord(app)}</small>}
         {app.state === 'ok' && app.own_account && <small>{overview().ownAccount}</small>}
         {app.state === 'ok' && needsSetup && <small>{overview().setUpDevice}</small>}
         {app.state === 'ok' && app.address && <Address text={hostAndPort(app.address)} />}
       </a>
     </li>
   );
+}
+
+/** Nobody has stopped an app whose installation failed. */
+export function stateWord(app: Pick<Installed, 'state' | 'install_failed'>): string {
+  return app.install_failed ? overview().notInstalled : wordOf(app.state);
 }
 
 /** A tile is narrow: the line breaks between numbers, never inside one. */
@@ -103,8 +108,9 @@ export function wayTo(url: string | undefined, byName: string | undefined): URL 
 function useWay(app: Installed): { url: URL | undefined; needsSetup: boolean } {
   const named = webAddress(app.by_name);
   const works = useOpens(app.state === 'ok' ? named?.origin : undefined);
-  if (works !== false)
-    return { url: works ? named : wayTo(app.url, app.by_name), needsSetup: false };
+  const home = webAddress(app.home_link);
+  if (works || home) return { url: works ? named : home, needsSetup: false };
+  if (works !== false) return { url: wayTo(app.url, app.by_name), needsSetup: false };
   const direct = webAddress(app.url);
   return { url: direct?.host === named?.host ? undefined : direct, needsSetup: true };
 }
@@ -125,8 +131,15 @@ export function Entrance({ app }: { app: Installed }) {
           <a class="button primary" href={url.href} target="_blank" rel="noopener noreferrer">
             <Icon name="open" /> {common().open}
           </a>
-          <span class="dim clip">{url.host}</span>
+          <span class="dim clip">
+            {(url.href === app.home_link ? new URL(app.home!) : url).host}
+          </span>
         </>
+      )}
+      {!url && app.home && (
+        <span class="dim">
+          {overview().onlyAtHome} <code>{app.home}</code>
+        </span>
       )}
       {needsSetup && (
         <a class="button" href={link('modules', 'web')}>

@@ -25,7 +25,10 @@ import {
   Search,
 } from '../ui';
 import { Picture } from '../ui/tile';
+import { Way } from '../ui/way';
 import { Invite } from './invite';
+import { Join } from './lone';
+import { lone } from './lone.lang';
 import type { Coordinate } from './map';
 import { Maps } from './maps';
 import { network } from './network.lang';
@@ -42,6 +45,7 @@ export function Network({ place }: { place: Place }) {
   const t = network();
   const name = place.parts[1];
   const [operator, admin] = [useMay('operator'), useMay('admin')];
+  const [joined, setJoined] = useState(false);
   const live = useLive<{ members: Member[] }>('/v1/members?limit=10000', ['member']);
   const where = useLive<{ coordinates: Coordinate[] }>(name ? undefined : '/v1/coordinates', [
     'member',
@@ -53,6 +57,12 @@ export function Network({ place }: { place: Place }) {
           <One name={name} member={members.find((one) => one.name === name)} />
         ) : (
           <Page title={t.title} lead={t.lead(count(members, 'alive'), count(members, 'failed'))}>
+            {admin && members.length === 1 && <Join joined={() => setJoined(true)} />}
+            {joined && (
+              <Card title={lone().joined}>
+                <Way to={['neighbours']} word={lone().backup} />
+              </Card>
+            )}
             <Maps members={members} coordinates={where.value?.coordinates ?? NONE} />
             <Members members={members} />
             {admin && <Invite />}

@@ -11,7 +11,7 @@ import { ask, Await, Back, Button, Card, Empty, Field, Page } from '../ui';
 import { apps } from './apps.lang';
 import { about, called, restore, sizeOf, useBackups } from './backup';
 import { Files } from './files';
-import { StackBackups } from './nightly';
+import { StackBackups } from './stackbackups';
 import { nightly } from './nightly.lang';
 import { nights } from './nights.lang';
 

@@ -4,17 +4,16 @@ import { useLive } from '../live';
 import { plain } from '../plain';
 import { link } from '../router';
 import { useMay } from '../session';
-import type { Agent, Member, Module, Service } from '../types';
+import type { Agent, GuideState, Member, Module, Service } from '../types';
 import { Await, Card, Empty, Icon, Page } from '../ui';
 import { Wall } from '../ui/tile';
+import { useAlone } from './alone';
 import { Attention } from './attention';
 import { MyApps, useInstalled, wayTo } from './myapps';
 import { overview } from './overview.lang';
 import { INFRASTRUCTURE, Recent } from './recent';
 import { noteUse, usedFirst } from './used';
 
-/** Set by the form of the first start, until the guide is finished or dismissed. */
-export const GUIDE = 'cloudy.guide';
 const NEARBY = 4;
 /** How many are read for these: one's own are among them, and those that are used. */
 const LOOKED_AT = 60;
@@ -22,16 +21,18 @@ const LOOKED_AT = 60;
 export function Overview() {
   const t = overview();
   const operator = useMay('operator');
-  const admin = useMay('admin');
+  const guide = useLive<GuideState>(useMay('admin') ? '/v1/guide' : undefined);
+  const alone = useAlone();
   const agent = useLive<Agent>('/v1/agent');
   const installed = useInstalled();
+  const apps = installed.value?.installed ?? [];
   const modules = useLive<{ modules: Module[] }>('/v1/modules', ['module']).value?.modules ?? [];
   return (
     <Page
       title={t.title}
       actions={
         <>
-          {admin && localStorage.getItem(GUIDE) && (
+          {guide.value?.open && (
             <a class="button primary" href={link('start')}>
               {t.guide}
             </a>
@@ -52,9 +53,9 @@ export function Overview() {
       <Await live={agent}>
         {({ name }) => (
           <>
-            <Attention node={name} apps={installed.value?.installed ?? []} modules={modules} />
-            <Nearby node={name} />
-            <Recent />
+            <Attention node={name} apps={apps} modules={modules} />
+            {!alone && <Nearby node={name} />}
+            <Recent node={name} apps={apps} modules={modules} />
           </>
         )}
       </Await>

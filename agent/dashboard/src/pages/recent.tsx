@@ -2,12 +2,14 @@
 import { useEffect, useState } from 'preact/hooks';
 import { get } from '../api';
 import { app } from '../app.lang';
+import { language } from '../i18n';
 import { isOver } from '../jobs';
 import { taskName } from '../jobs.lang';
 import { type NodeEvent, useEvents } from '../live';
 import { plain } from '../plain';
 import { link } from '../router';
 import { useMay } from '../session';
+import type { Installed, Member, Module } from '../types';
 import { Ago, Card, Empty, Outcome, State } from '../ui';
 import { overview } from './overview.lang';
 
@@ -16,12 +18,18 @@ const KEPT = 100;
 /** Types of services that nodes use, and people do not. */
 export const INFRASTRUCTURE = ['copies', 'dnsservice', 'door', 'ntp'];
 
-export function Recent() {
+interface Known {
+  node: string;
+  apps: Installed[];
+  modules: Module[];
+}
+
+export function Recent(known: Known) {
   const t = overview();
   const admin = useMay('admin');
   const [events, set] = useState<NodeEvent[]>([]);
   const read = async () => {
-    const types = Object.keys(t.events).map((type) => `&type=${type}`);
+    const types = told().map((type) => `&type=${type}`);
     const kept = await get<{ events: NodeEvent[] }>(`/v1/events?last=${KEPT}${types.join('')}`);
     set(kept.events.filter(isNews).reverse());
   };
@@ -30,6 +38,7 @@ export function Recent() {
     if (event === null) void read().catch(() => {});
     else if (isNews(event)) set((before) => [event, ...before].slice(0, KEPT));
   });
+  const lines = folded(events, known).slice(0, SHOWN);
   return (
     <Card
       title={t.recent}
@@ -46,24 +55,22 @@ export function Recent() {
         </div>
       }
     >
-      {events.length === 0 ? (
+      {lines.length === 0 ? (
         <Empty title={t.recentNone} />
       ) : (
         <ul class="list">
-          {folded(events)
-            .slice(0, SHOWN)
-            .map(({ event, count }) => (
-              <li key={event.id}>
-                <span class="grow">
-                  {textOf(event)}
-                  {count > 1 && <span class="dim"> · {t.times(count)}</span>}
-                </span>
-                <StateIn event={event} />
-                <span class="dim">
-                  <Ago time={event.time} />
-                </span>
-              </li>
-            ))}
+          {lines.map(({ event, text, count }) => (
+            <li key={event.id}>
+              <span class="grow">
+                {text}
+                {count > 1 && <span class="dim"> · {t.times(count)}</span>}
+              </span>
+              <StateIn event={event} />
+              <span class="dim">
+                <Ago time={event.time} />
+              </span>
+            </li>
+          ))}
         </ul>
       )}
     </Card>
@@ -72,43 +79,39 @@ export function Recent() {
 
 interface Line {
   event: NodeEvent;
+  text: string;
   count: number;
 }
 
 /** Puts like events into one line, which stands where the newest of them was. */
-function folded(events: NodeEvent[]): Line[] {
+function folded(events: NodeEvent[], known: Known): Line[] {
   const lines = new Map<string, Line>();
   for (const event of events) {
-    const container = event.type === 'container';
-    const like = container
-      ? nameIn(event)
-      : `${textOf(event)} ${event.data.health ?? event.data.state ?? ''}`;
+    const { type, data } = event;
+    if (type === 'member-join' && data.name === known.node) continue;
+    const text = overview().events[type]!(plain(nameIn(event, known)));
+    // Of a module or a service, how it is by now is enough.
+    const newestOnly = type === 'module' || type === 'service-change';
+    const like = newestOnly ? text : `${text} ${data.health ?? data.state ?? ''}`;
     const line = lines.get(like);
-    // Of a container, what became of it last is enough.
-    if (line) line.count += container ? 0 : 1;
-    else lines.set(like, { event, count: 1 });
+    if (line) line.count += newestOnly ? 0 : 1;
+    else lines.set(like, { event, text, count: 1 });
   }
-  return [...lines.values()];
-}
-
-function isNews(event: NodeEvent): boolean {
-  return (
-    Object.hasOwn(overview().events, event.type) &&
-    !INFRASTRUCTURE.includes(String(event.data.type)) &&
-    (event.type !== 'container' || deedOf(event) !== undefined) &&
-    (event.type !== 'job' || isOver(event.data))
+  return [...lines.values()].filter(
+    ({ event }) => event.type !== 'module' || event.data.health !== 'unknown',
   );
 }
 
-function textOf(event: NodeEvent): string {
-  return [overview().events[event.type]!(nameIn(event)), deedOf(event)].filter(Boolean).join(' ');
-}
+/** A member's tags change with each service, and those have events of their own. */
+const told = () => Object.keys(overview().events).filter((type) => type !== 'member-update');
 
-/** What became of a container; undefined of what is no news, such as that one was made. */
-function deedOf(event: NodeEvent): string | undefined {
-  const action = String(event.data.action).replace(/^health_status: /, '');
-  const { deeds } = overview();
-  return event.type === 'container' && Object.hasOwn(deeds, action) ? deeds[action] : undefined;
+function isNews({ type, data }: NodeEvent): boolean {
+  return (
+    told().includes(type) &&
+    !INFRASTRUCTURE.includes(String(data.type)) &&
+    (!type.startsWith('service') || data.name !== undefined) &&
+    (type !== 'job' || isOver(data))
+  );
 }
 
 function StateIn({ event }: { event: NodeEvent }) {
@@ -117,7 +120,12 @@ function StateIn({ event }: { event: NodeEvent }) {
   return event.type === 'job' ? <Outcome outcome={String(state)} /> : null;
 }
 
-function nameIn(event: NodeEvent): string {
-  const { name, node, action, object } = event.data;
-  return plain(String(name ?? node ?? taskName(String(action ?? ''), String(object ?? ''))));
+/** What an event is about, as the owner calls it. */
+function nameIn({ type, data }: NodeEvent, { apps, modules }: Known): string {
+  const name = String(data.object ?? data.name ?? data.node);
+  const ofModule = modules.find((one) => one.id === name)?.title[language()];
+  if (type === 'module') return ofModule ?? name;
+  if (type !== 'job') return (data.tags as Member['tags'] | undefined)?.['cloudy-title'] || name;
+  const ofApp = apps.find((one) => one.name === name)?.title;
+  return taskName(String(data.action), ofApp ?? ofModule ?? name);
 }

@@ -73,7 +73,9 @@ export function SheetCard({
           </div>
         </>
       ) : (
-        <Button onClick={show}>{t.show}</Button>
+        <div class="spaced">
+          <Button onClick={show}>{t.show}</Button>
+        </div>
       )}
     </Card>
   );

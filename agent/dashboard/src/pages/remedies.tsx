@@ -153,7 +153,7 @@ export function formFor({ code, seen }: Check, again: () => Promise<void>): Comp
       );
     case 'gossip-key':
       return <Ask label={t.key} hint={t.theirKey} word={t.useKey} send={useKey} />;
-    case 'gossip-alone':
+    case 'gossip-lost':
     case 'gossip-silent':
       return <Ask label={t.neighbour} hint={t.neighbourHint} word={t.join} send={join} />;
     case 'address-guessed':

@@ -76,22 +76,24 @@ function Form({ plan, changed }: { plan: RevocationPlan; changed: () => Promise<
         <legend>{t.recipients}</legend>
         <p>{t.unknown}</p>
         {plan.others.map((one) => (
-          <label class="tick field" key={one.node}>
-            <input
-              type="checkbox"
-              checked={!without.includes(one.node)}
-              onChange={({ currentTarget }) =>
-                setWithout(
-                  currentTarget.checked
-                    ? without.filter((it) => it !== one.node)
-                    : [...without, one.node],
-                )
-              }
-            />
-            <span class="wrap">
-              {plain(one.node)}: {outlook(one)}
-            </span>
-          </label>
+          <div key={one.node}>
+            <label class="tick">
+              <input
+                type="checkbox"
+                checked={!without.includes(one.node)}
+                onChange={({ currentTarget }) =>
+                  setWithout(
+                    currentTarget.checked
+                      ? without.filter((it) => it !== one.node)
+                      : [...without, one.node],
+                  )
+                }
+              />
+              <span class="wrap">
+                {plain(one.node)}: {outlook(one)}
+              </span>
+            </label>
+          </div>
         ))}
       </fieldset>
       {!plan.revoked && (

@@ -103,7 +103,7 @@ function Uses({ found }: { found: Space }) {
     ...[...byApp].map(([stack, bytes]) => ({
       name: stack ? t.data(stack) : t.loose,
       bytes,
-      to: stack ? ['stacks', 'of', stack] : ['stacks', 'volumes'],
+      to: stack ? ['stacks', 'of', stack, 'advanced'] : ['stacks', 'volumes'],
     })),
     {
       name: t.programs,

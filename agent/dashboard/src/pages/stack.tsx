@@ -1,75 +1,37 @@
-/** One stack: how its services are, its file, its versions, its log. */
+/** One stack: how it is and what its owner does with it, and the rest under Advanced. */
 import type { ComponentChildren } from 'preact';
-import { useRef, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import advanced from 'rooms:advanced.tsx';
 import cards from 'rooms:stack.tsx';
-import { call, path } from '../api';
+import { call, path, Problem } from '../api';
 import { common } from '../common.lang';
 import { begin, ended, Running, tellNotes, useWorkOn } from '../jobs';
 import { useLive } from '../live';
+import { noInternet, Offline } from '../offline';
 import { plain } from '../plain';
-import { link, onwards } from '../router';
+import { onwards } from '../router';
 import { said } from '../said';
 import { useMay } from '../session';
-import type {
-  Job,
-  Refusal,
-  Stack,
-  StackContainer,
-  StackFile,
-  StackVersion as Version,
-} from '../types';
-import { Ago, ask, Await, Back, Button, Card, Empty, Fold, Page, State, Table } from '../ui';
-import { Log } from '../ui/log';
-
+import type { AdoptedStack, Job, Stack } from '../types';
+import { ask, Await, Back, Button, Fold, Page, State, toast } from '../ui';
+import { dismiss, useNotices } from '../ui/notices';
 import { Picture } from '../ui/tile';
+import { AppNotes } from './appsettings';
 import { containers } from './containers.lang';
-import { Decision, useCheck } from './decision';
-import { useInstalled } from './myapps';
-import { StackBackups } from './nightly';
+import { stateWord, useInstalled } from './myapps';
 import { Calendar } from './safe';
+import { Sharing } from './sharing';
 import { MoveCard } from './space';
-import { AppCard } from './stackapp';
-
-/** What the policy says of a file, with the lines it means; nothing before it was asked. */
-export function Refusals({ found, text }: { found: Refusal[] | undefined; text: string }) {
-  const t = containers();
-  if (!found) return null;
-  if (found.length === 0) {
-    return (
-      <p role="status">
-        <State state="ok" word={t.allowed} />
-      </p>
-    );
-  }
-  const lines = text.split('\n');
-  return (
-    <ul class="needs" role="alert">
-      {found.map((one) => (
-        <li key={one.key + one.line}>
-          <State state="refused" word={one.line ? `${one.file ?? ''}:${one.line}` : one.key} />
-          <div>
-            {one.line && <code class="wrap">{lines[one.line - 1]}</code>}
-            <p>
-              {one.key}: {said(one.reason, one.reason_said)}
-            </p>
-          </div>
-          <p class="remedy">{said(one.remedy, one.remedy_said)}</p>
-        </li>
-      ))}
-    </ul>
-  );
-}
-
-/** One container of a service. */
-interface Part {
-  service: { name: string };
-  container: StackContainer;
-}
+import { AppCard, NewVersion } from './stackapp';
+import { StackBackups } from './stackbackups';
+import { Editor, Exceptions, Versions } from './stackfiles';
+import { Parts, StackLog } from './stackparts';
 
 /** Work at whose beginning there is no stack yet. */
 const MAKING = ['app.install', 'stack.create'];
 
-export function StackPage({ name }: { name: string }) {
+/** A link to the `part` "advanced" opens that. */
+export function StackPage({ name, part }: { name: string; part: string | undefined }) {
   const t = containers();
   const work = useWorkOn(name);
   const [made, setMade] = useState(false);
@@ -82,117 +44,38 @@ export function StackPage({ name }: { name: string }) {
       </Page>
     </>
   ) : (
-    <MadeStack name={name} work={work} />
+    <MadeStack name={name} part={part} work={work} />
   );
 }
 
-/** Its page begins with Open; Restart and Stop are at the end. */
-const isRunningApp = (stack: Stack) =>
-  stack.app !== undefined && stack.desired === 'up' && !stack.changed && !stack.problem;
-
-function MadeStack({ name, work }: { name: string; work: Job[] }) {
-  const t = containers();
+function MadeStack({ name, part, work }: { name: string; part: string | undefined; work: Job[] }) {
   const live = useLive<Stack>(path`/v1/stacks/${name}`, ['container', 'job']);
   const operator = useMay('operator');
-  const admin = useMay('admin');
-  const app = useInstalled().value?.installed.find((one) => one.name === name);
+  const installed = useInstalled();
+  const app = installed.value?.installed.find((one) => one.name === name);
+  const busy = work.length > 0;
   return (
     <>
-      <Back to={['stacks']}>{t.allApps}</Back>
+      <Back to={['stacks']}>{containers().allApps}</Back>
       <Await live={live} title={name}>
         {(stack) => (
           <Page
             picture={<Picture name={name} title={app?.title ?? name} src={app?.icon} size="l" />}
             // Who gave it a name knows it by that.
             title={app && stack.app?.id === name ? plain(app.title) : name}
-            lead={stack.problem && said(stack.problem, stack.problem_said)}
-            actions={
-              operator &&
-              work.length === 0 &&
-              !isRunningApp(stack) && <Deeds stack={stack} reload={live.reload} />
-            }
+            lead={<State state={stack.state} word={stateWord(stack)} />}
+            actions={operator && !busy && <Deeds stack={stack} reload={live.reload} />}
           >
+            {!busy && <StackProblem stack={stack} />}
             {work.map((job) => (
               <Running key={job.id} job={job} />
             ))}
             <div class="grid">
-              {stack.managed && (
-                <StackBackups
-                  stack={name}
-                  nights={(backups) => <Calendar backups={backups} only={name} />}
-                />
-              )}
-              {stack.app && <AppCard stack={stack} app={stack.app} busy={work.length > 0} />}
-              {Object.entries(cards).map(([id, OfModule]) => (
-                <OfModule key={id} stack={stack.name} />
-              ))}
-              {admin && stack.managed && !stack.swarm && <MoveCard stack={name} />}
-              <Card title={t.services} more={<State state={stack.state} />} wide>
-                <Table
-                  caption={t.services}
-                  rows={(stack.services ?? []).flatMap((service) =>
-                    service.containers.map((container) => ({ service, container })),
-                  )}
-                  id={({ container }) => container.id}
-                  columns={[
-                    { title: common().name, cell: ({ service }) => service.name },
-                    {
-                      title: common().state,
-                      cell: ({ container }) => (
-                        <State
-                          state={
-                            container.health && container.health !== 'none'
-                              ? container.health
-                              : container.state
-                          }
-                        />
-                      ),
-                    },
-                    ...(stack.swarm
-                      ? [
-                          { title: t.node, cell: ({ container }: Part) => container.node },
-                          { title: t.doing, cell: ({ container }: Part) => container.status },
-                        ]
-                      : [
-                          {
-                            title: t.image,
-                            cell: ({ container }: Part) => <code>{container.image}</code>,
-                          },
-                          {
-                            title: t.single,
-                            cell: ({ container }: Part) => (
-                              <a href={link('stacks', 'container', container.id)}>
-                                {container.name}
-                              </a>
-                            ),
-                          },
-                        ]),
-                  ]}
-                />
-              </Card>
-              {stack.managed && (
-                <Insides folded={stack.app !== undefined}>
-                  {operator && <Editor key={stack.version} name={name} busy={work.length > 0} />}
-                  <Versions stack={stack} />
-                  <Exceptions name={name} />
-                </Insides>
-              )}
-              {operator && (
-                <Log
-                  key={(stack.services ?? [])
-                    .flatMap((service) => service.containers)
-                    .filter((container) => container.state === 'running')
-                    .map((container) => container.id)
-                    .join()}
-                  path={path`/v1/stacks/${name}/logs?tail=200`}
-                />
-              )}
+              {!stack.install_failed && <Everyday stack={stack} busy={busy} />}
+              <Advanced stack={stack} asked={part === 'advanced'} busy={busy}>
+                {app && <Sharing app={app} reload={installed.reload} />}
+              </Advanced>
             </div>
-            {operator && stack.managed && work.length === 0 && (
-              <Removal name={name}>
-                {isRunningApp(stack) && <Deeds stack={stack} reload={live.reload} />}
-              </Removal>
-            )}
           </Page>
         )}
       </Await>
@@ -200,28 +83,125 @@ function MadeStack({ name, work }: { name: string; work: Job[] }) {
   );
 }
 
-/** Who installed an app from the store need not see its Compose file; who wrote one does. */
-function Insides({ folded, children }: { folded: boolean; children: ComponentChildren }) {
-  return folded ? (
-    <Fold title={containers().advanced}>
-      <div class="grid">{children}</div>
-    </Fold>
-  ) : (
-    <>{children}</>
+/** Why its last change failed. The failure of that job is then not shown a second time. */
+function StackProblem({
+  stack: { name, problem, problem_said, install_failed },
+}: {
+  stack: Stack;
+}) {
+  const cause = noInternet(problem_said);
+  const same = useNotices().troubles.find(
+    ({ job }) =>
+      problem &&
+      job?.object === name &&
+      (job.problem?.detail?.includes(problem) || (cause && noInternet(job.problem?.detail_said))),
+  );
+  useLayoutEffect(() => same && dismiss(same.id), [same]);
+  return problem ? (
+    <div class="failure" role="alert">
+      {cause ? (
+        <Offline cause={cause} installs={install_failed} />
+      ) : (
+        <p>{said(problem, problem_said)}</p>
+      )}
+    </div>
+  ) : null;
+}
+
+function Everyday({ stack, busy }: { stack: Stack; busy: boolean }) {
+  const operator = useMay('operator');
+  const { name, app } = stack;
+  return (
+    <>
+      {operator && app && <AppNotes stack={stack} busy={busy} />}
+      {app?.newest && <NewVersion stack={stack} app={app} newest={app.newest} busy={busy} />}
+      {Object.entries(cards).map(([id, OfModule]) => (
+        <OfModule key={id} stack={name} />
+      ))}
+      {stack.managed && (
+        <StackBackups
+          stack={name}
+          nights={(backups) => <Calendar backups={backups} only={name} />}
+        />
+      )}
+      {operator && isFailing(stack) && <StackLog stack={stack} />}
+    </>
   );
 }
 
+/** Its log and Restart are then not under Advanced. */
+const isFailing = (stack: Stack) => stack.state === 'failing';
+
+/** Who installed an app from the store need not see this; who wrote a Compose file does. */
+function Advanced({
+  stack,
+  asked,
+  busy,
+  children,
+}: {
+  stack: Stack;
+  asked: boolean;
+  busy: boolean;
+  children: ComponentChildren;
+}) {
+  const [operator, admin] = [useMay('operator'), useMay('admin')];
+  const { name, app, managed } = stack;
+  const place = useRef<HTMLDivElement>(null);
+  useEffect(() => void (asked && place.current!.scrollIntoView()), [asked]);
+  return (
+    <div class="wide advanced" ref={place}>
+      <Fold title={containers().advanced} opened={asked || !app}>
+        {operator && (
+          <div class="row">
+            {managed && !busy && <Controls stack={stack} />}
+            {children}
+          </div>
+        )}
+        <div class="grid">
+          {app && <AppCard stack={stack} app={app} busy={busy} />}
+          {admin && managed && !stack.swarm && <MoveCard stack={name} />}
+          {Object.entries(advanced).map(([id, OfModule]) => (
+            <OfModule key={id} stack={name} />
+          ))}
+          <Parts stack={stack} />
+          {managed && (
+            <>
+              {operator && <Editor key={stack.version} name={name} busy={busy} />}
+              <Versions stack={stack} />
+              <Exceptions name={name} />
+            </>
+          )}
+          {operator && !isFailing(stack) && <StackLog stack={stack} />}
+        </div>
+        {operator && managed && !busy && (
+          <div class="row">
+            {!stack.install_failed && <Remove name={name} data="keep" />}
+            <Remove name={name} data="remove" />
+          </div>
+        )}
+      </Fold>
+    </div>
+  );
+}
+
+const run = ({ name }: Stack, deed: string) => begin('POST', path`/v1/stacks/${name}/${deed}`);
+
+/** What it needs to run as it should; nothing while it does. */
 function Deeds({ stack, reload }: { stack: Stack; reload: () => Promise<void> }) {
   const t = containers();
   const admin = useMay('admin');
   const { name } = stack;
-  const run = (deed: string) => begin('POST', path`/v1/stacks/${name}/${deed}`);
-  const down = async () => {
-    if (await ask(t.bringDown, t.downLoses(name), t.bringDown)) await run('down');
-  };
-
   const adopt = async () => {
-    await call('POST', path`/v1/stacks/${name}/adopt`, {});
+    const post = (anyway: boolean) =>
+      call<AdoptedStack>('POST', path`/v1/stacks/${name}/adopt`, { anyway });
+    const adopted = await post(false).catch(async (error: unknown) => {
+      const refusal = error instanceof Problem ? error.said : undefined;
+      const differences = refusal?.code === 'adopt-would-change' && refusal.values?.[1];
+      if (!differences) throw error;
+      const loses = t.adoptChanges(said(differences.text, differences.said));
+      if (await ask(t.adopt, loses, t.adoptAnyway)) await post(true);
+    });
+    adopted?.notes_said?.forEach((note) => toast(said(note.text, note.said)));
     await reload();
   };
   if (!stack.managed) {
@@ -231,197 +211,69 @@ function Deeds({ stack, reload }: { stack: Stack; reload: () => Promise<void> })
       </Button>
     ) : null;
   }
+  const isDown = stack.desired !== 'up';
+  if (stack.install_failed) {
+    return (
+      <>
+        <Button kind="primary" onClick={() => run(stack, 'up')}>
+          {common().retry}
+        </Button>
+        <Remove name={name} data="keep" />
+      </>
+    );
+  }
   return (
     <>
       {stack.changed && (
-        <Button kind="primary" onClick={() => run('apply')}>
+        <Button kind="primary" onClick={() => run(stack, 'apply')}>
           {t.apply}
         </Button>
       )}
-      {stack.desired === 'up' ? (
-        <>
-          <Button onClick={() => run('restart')}>{t.restart}</Button>
-          <Button onClick={down}>{t.bringDown}</Button>
-        </>
-      ) : (
-        <Button kind="primary" onClick={() => run('up')}>
-          {stack.problem && stack.version === 0 ? common().retry : t.bringUp}
+      {isDown && (
+        <Button {...(!stack.changed && { kind: 'primary' })} onClick={() => run(stack, 'up')}>
+          {t.bringUp}
         </Button>
       )}
+      {isFailing(stack) && <Button onClick={() => run(stack, 'restart')}>{t.restart}</Button>}
     </>
   );
 }
 
-/** What is seldom wanted, or cannot be undone. */
-function Removal({ name, children }: { name: string; children: ComponentChildren }) {
+function Controls({ stack }: { stack: Stack }) {
   const t = containers();
+  const isUp = stack.desired === 'up';
+  const down = async () => {
+    if (await ask(t.bringDown, t.downLoses(stack.name), t.bringDown)) await run(stack, 'down');
+  };
   const update = async () => {
-    const job = await begin('POST', path`/v1/stacks/${name}/pull`, { update: true });
+    const job = await begin('POST', path`/v1/stacks/${stack.name}/pull`, { update: true });
     void ended(job).then(tellNotes, () => {});
   };
-  const remove = async (data: 'keep' | 'remove') => {
+  return (
+    <>
+      {isUp && !isFailing(stack) && (
+        <Button onClick={() => run(stack, 'restart')}>{t.restart}</Button>
+      )}
+      {isUp && <Button onClick={down}>{t.bringDown}</Button>}
+      <Button onClick={update}>{t.pull}</Button>
+    </>
+  );
+}
+
+function Remove({ name, data }: { name: string; data: 'keep' | 'remove' }) {
+  const t = containers();
+  const word = data === 'keep' ? t.remove : t.removeData;
+  const remove = async () => {
     const go = onwards();
     const loses = data === 'keep' ? t.removeStackLoses(name) : t.removeDataLoses(name);
-    const word = data === 'keep' ? t.remove : t.removeData;
     if (await ask(word, loses, word)) {
       await begin('DELETE', path`/v1/stacks/${name}` + `?data=${data}`, undefined);
       go('stacks');
     }
   };
   return (
-    <div class="row">
-      {children}
-      <Button onClick={update}>{t.pull}</Button>
-      <Button kind="danger" onClick={() => remove('keep')}>
-        {t.remove}
-      </Button>
-      <Button kind="danger" onClick={() => remove('remove')}>
-        {t.removeData}
-      </Button>
-    </div>
-  );
-}
-
-function Editor({ name, busy }: { name: string; busy: boolean }) {
-  const t = containers();
-  const live = useLive<{ files: StackFile[] }>(path`/v1/stacks/${name}/files`);
-  return (
-    <Card title={t.files} wide>
-      <Await live={live}>
-        {({ files }) => (
-          <EditorForm key={JSON.stringify(files)} name={name} files={files} busy={busy} />
-        )}
-      </Await>
-    </Card>
-  );
-}
-
-function EditorForm({ name, files, busy }: { name: string; files: StackFile[]; busy: boolean }) {
-  const t = containers();
-  const main = files.find(
-    (file) => file.text !== undefined && /^(docker-)?compose\.ya?ml$/.test(file.path),
-  );
-  const others = files.filter((file) => file !== main && file.text !== undefined);
-  const [text, setText] = useState(main?.text ?? '');
-  const decision = useCheck();
-  const { plan, check } = decision;
-  if (!main) return null;
-  const wanted = Object.fromEntries(
-    [{ ...main, text }, ...others].map((file) => [file.path, file.text ?? '']),
-  );
-  const save = async () => {
-    const answers = await check(name, wanted);
-    if (answers) {
-      await begin('PUT', path`/v1/stacks/${name}`, { files: wanted, ...answers });
-    }
-  };
-  return (
-    <>
-      <textarea
-        class="code"
-        rows={Math.min(24, text.split('\n').length + 2)}
-        spellcheck={false}
-        aria-label={t.files}
-        value={text}
-        onInput={(event) => setText(event.currentTarget.value)}
-      />
-      <Refusals found={plan?.refusals} text={text} />
-      <Decision {...decision} />
-      <div class="row end">
-        <Button onClick={() => check(name, wanted)}>{t.check}</Button>
-        <Button kind="primary" disabled={busy || text === main.text} onClick={save}>
-          {t.saveStack}
-        </Button>
-      </div>
-    </>
-  );
-}
-
-function Versions({ stack }: { stack: Stack }) {
-  const t = containers();
-  const operator = useMay('operator');
-  const live = useLive<{ versions: Version[] }>(path`/v1/stacks/${stack.name}/versions`, ['job']);
-  const back = async (version: number) => {
-    if (await ask(t.rollback, t.rollbackLoses(version), t.rollback)) {
-      await begin('POST', path`/v1/stacks/${stack.name}/rollback`, { version });
-    }
-  };
-  return (
-    <Card title={t.versions}>
-      <Await live={live}>
-        {({ versions }) => (
-          <ul class="list">
-            {[...versions].reverse().map((one) => (
-              <li key={one.version}>
-                <span class="grow">
-                  <strong>{one.version}</strong>{' '}
-                  <span class="dim">
-                    {one.by}, <Ago time={one.at} />{' '}
-                    {one.outcome === 'applied' ? t.applied : one.outcome}
-                  </span>
-                </span>
-                {one.version === stack.version ? (
-                  <State state="ok" word={t.current} />
-                ) : (
-                  operator && <Button onClick={() => back(one.version)}>{t.rollback}</Button>
-                )}
-              </li>
-            ))}
-          </ul>
-        )}
-      </Await>
-    </Card>
-  );
-}
-
-function Exceptions({ name }: { name: string }) {
-  const t = containers();
-  const admin = useMay('admin');
-  const live = useLive<{ exceptions: { exception: string; by: string; at: string }[] }>(
-    path`/v1/stacks/${name}/exceptions`,
-  );
-  const wanted = useRef<HTMLInputElement>(null);
-  const allow = async () => {
-    await call('POST', path`/v1/stacks/${name}/exceptions`, { exception: wanted.current!.value });
-    if (wanted.current) wanted.current.value = '';
-    await live.reload();
-  };
-  const revoke = async (exception: string) => {
-    await call('DELETE', path`/v1/stacks/${name}/exceptions?exception=${exception}`);
-    await live.reload();
-  };
-  return (
-    <Card title={t.exceptions}>
-      <Await live={live}>
-        {({ exceptions }) =>
-          exceptions.length === 0 ? (
-            <Empty title={t.noExceptions} />
-          ) : (
-            <ul class="list">
-              {exceptions.map((one) => (
-                <li key={one.exception}>
-                  <span class="grow">
-                    <code>{one.exception}</code>{' '}
-                    <span class="dim">
-                      {one.by}, <Ago time={one.at} />
-                    </span>
-                  </span>
-                  {admin && <Button onClick={() => revoke(one.exception)}>{t.revoke}</Button>}
-                </li>
-              ))}
-            </ul>
-          )
-        }
-      </Await>
-      {admin && (
-        <>
-          <div class="row">
-            <input class="short" ref={wanted} aria-label={t.exceptions} />
-            <Button onClick={allow}>{t.allow}</Button>
-          </div>
-          <p class="dim">{t.allowHint}</p>
-        </>
-      )}
-    </Card>
+    <Button kind="danger" onClick={remove}>
+      {word}
+    </Button>
   );
 }

@@ -11,13 +11,14 @@ import { ask, Await, Button, Card, Facts } from '../ui';
 import { AppControl, filledIn } from './appform';
 import { apps } from './apps.lang';
 import { Settings } from './appsettings';
-import { Updates } from './updates';
+import { containers } from './containers.lang';
+import { Tried, Updates } from './updates';
 
 export function AppCard({ stack, app, busy }: { stack: Stack; app: StackApp; busy: boolean }) {
   const t = apps();
   const operator = useMay('operator');
   return (
-    <Card title={t.app} more={app.newest && <span class="chip">{t.available(app.newest)}</span>}>
+    <Card title={t.app}>
       <Facts
         facts={[
           [t.app, <a href={link('apps', 'of', app.catalogue, app.id)}>{app.id}</a>],
@@ -26,9 +27,6 @@ export function AppCard({ stack, app, busy }: { stack: Stack; app: StackApp; bus
         ]}
       />
       <Updates stack={stack.name} />
-      {operator && app.newest && (
-        <Update key={app.newest} stack={stack} app={app} newest={app.newest} busy={busy} />
-      )}
       {operator && <Settings stack={stack} busy={busy} />}
     </Card>
   );
@@ -39,6 +37,16 @@ interface Updated {
   app: StackApp;
   newest: string;
   busy: boolean;
+}
+
+export function NewVersion(props: Updated) {
+  const operator = useMay('operator');
+  return (
+    <Card title={containers().newVersion}>
+      <Tried stack={props.stack.name} />
+      {operator && <Update key={props.newest} {...props} />}
+    </Card>
+  );
 }
 
 /** Asks for what the newest version needs and the stack does not have, and only then for more. */
@@ -79,7 +87,7 @@ function UpdateForm({ stack, app, newest, busy, fields }: Updated & { fields: Ap
       {fields.map((field) => (
         <AppControl field={field} key={field.name} />
       ))}
-      <Button kind="primary" type="submit" disabled={busy} onClick={update}>
+      <Button type="submit" disabled={busy} onClick={update}>
         {t.updateTo(newest)}
       </Button>
     </form>

@@ -3,6 +3,7 @@ import { useRef, useState } from 'preact/hooks';
 import { common } from '../common.lang';
 import { begin } from '../jobs';
 import { useLive } from '../live';
+import { briefly } from '../offline';
 import { link, onwards, type Place } from '../router';
 import { said } from '../said';
 import { useMay } from '../session';
@@ -13,10 +14,11 @@ import { ContainerPage, Containers } from './container';
 import { containers } from './containers.lang';
 import { Images, Volumes } from './images';
 import { Decision, useCheck } from './decision';
-import { useInstalled } from './myapps';
+import { stateWord, useInstalled } from './myapps';
 import { Picture } from '../ui/tile';
 import { overview } from './overview.lang';
-import { Refusals, StackPage } from './stack';
+import { StackPage } from './stack';
+import { Refusals } from './stackfiles';
 
 const EXAMPLE = `services:
   web:
@@ -28,10 +30,10 @@ const EXAMPLE = `services:
 
 export function Stacks({ place }: { place: Place }) {
   const t = containers();
-  const [, tab = 'stacks', name] = place.parts;
+  const [, tab = 'stacks', name, part] = place.parts;
   const operator = useMay('operator');
   const engine = useLive<Engine>('/v1/engine', ['engine']);
-  if (tab === 'of' && name) return <StackPage name={name} key={name} />;
+  if (tab === 'of' && name) return <StackPage name={name} part={part} key={name} />;
   if (tab === 'container' && name) return <ContainerPage id={name} key={name} />;
   const tabs: [string, string][] = [
     ['stacks', t.stacks],
@@ -97,11 +99,13 @@ function All() {
                     <a class="tile-name grow" href={link('stacks', 'of', stack.name)}>
                       {stack.name}
                     </a>
-                    <State state={stack.state} />
+                    <State state={stack.state} word={stateWord(stack)} />
                   </div>
                   <p class="meta">
                     {!stack.managed && <span class="chip">{t.notManaged}</span>}
-                    {stack.changed && <span class="chip">{t.changed}</span>}
+                    {stack.changed && !stack.install_failed && (
+                      <span class="chip">{t.changed}</span>
+                    )}
                     {stack.app?.newest && (
                       <span class="chip">{apps().available(stack.app.newest)}</span>
                     )}
@@ -111,7 +115,7 @@ function All() {
                       </span>
                     ))}
                   </p>
-                  {stack.problem && <p class="dim">{said(stack.problem, stack.problem_said)}</p>}
+                  {stack.problem && <p class="dim">{briefly(stack.problem, stack.problem_said)}</p>}
                 </li>
               ))}
             </ul>
@@ -169,7 +173,7 @@ function NewStack({ swarm }: { swarm: boolean }) {
           {t.inSwarm}
         </label>
       )}
-      <Refusals found={decision.plan?.refusals} text={text} />
+      <Refusals found={decision.plan?.refusals} files={files} />
       <Decision {...decision} />
       <div class="row end">
         <a class="button" href={link('stacks')}>

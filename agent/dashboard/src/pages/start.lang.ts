@@ -11,13 +11,16 @@ export const start = texts(
     toApps: 'Go to your apps',
     dismiss: 'Hide this guide',
     app: 'Your first app',
-    appHow: 'Photos, files, a wiki: each app gets its own name and a backup every night.',
-    chooseApp: 'Choose an app',
+    appHow: 'Pick one to install. You can add more later.',
+    chooseApp: 'See all apps',
     family: 'Your family',
     familyHow:
       'Each person gets a link and chooses a password. They see only the apps that they may open.',
+    notOpened: 'Nobody whom you invited has opened an app yet.',
     separate: 'That account does not sign in to these apps, which have accounts of their own:',
     invite: 'Invite somebody',
+    backupsHow:
+      'Each app is backed up on this box every night. For a copy that outlives the box, plug in a USB disk, or ask a neighbour below.',
     sheet: 'Keep the recovery sheet safe',
   },
   {
@@ -30,14 +33,16 @@ export const start = texts(
     toApps: 'Ves a les aplicacions',
     dismiss: 'Amaga aquesta guia',
     app: 'La primera aplicació',
-    appHow:
-      'Fotos, fitxers, una wiki: cada aplicació té el seu nom i una còpia de seguretat cada nit.',
-    chooseApp: 'Tria una aplicació',
+    appHow: 'Trieu-ne una per instal·lar-la. Després en podreu afegir més.',
+    chooseApp: 'Mostra-les totes',
     family: 'La família',
     familyHow:
       'Cada persona rep un enllaç i tria una contrasenya. Només veurà les aplicacions que pot obrir.',
+    notOpened: 'Cap de les persones convidades no ha obert encara cap aplicació.',
     separate: 'Aquest compte no serveix dins d’aquestes aplicacions, que tenen comptes propis:',
     invite: 'Convida algú',
+    backupsHow:
+      'Cada nit es fa una còpia de cada aplicació en aquest equip. Per tenir-ne una que el sobrevisqui, connecteu-hi un disc USB o demaneu-ho a un veí, més avall.',
     sheet: 'Guardeu el full de recuperació',
   },
   {
@@ -50,14 +55,16 @@ export const start = texts(
     toApps: 'Ir a las aplicaciones',
     dismiss: 'Ocultar esta guía',
     app: 'La primera aplicación',
-    appHow:
-      'Fotos, archivos, una wiki: cada aplicación tiene su nombre y una copia de seguridad cada noche.',
-    chooseApp: 'Elegir una aplicación',
+    appHow: 'Elija una para instalarla. Después podrá añadir más.',
+    chooseApp: 'Verlas todas',
     family: 'La familia',
     familyHow:
       'Cada persona recibe un enlace y elige una contraseña. Solo verá las aplicaciones que puede abrir.',
+    notOpened: 'Ninguna de las personas invitadas ha abierto aún una aplicación.',
     separate: 'Esa cuenta no sirve dentro de estas aplicaciones, que tienen cuentas propias:',
     invite: 'Invitar a alguien',
+    backupsHow:
+      'Cada noche se hace una copia de cada aplicación en este equipo. Para tener una que lo sobreviva, conecte un disco USB o pídaselo a un vecino, más abajo.',
     sheet: 'Guarde la hoja de recuperación',
   },
 );

@@ -1,32 +1,33 @@
 /** The guide for a new box. It stores no progress: each step is derived from what works now. */
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect } from 'preact/hooks';
 import offSite from 'rooms:backups.tsx';
 import ofModules from 'rooms:start.tsx';
+import { call } from '../api';
+import { begin, ended } from '../jobs';
 import { ofModule, useLive } from '../live';
-import { plain } from '../plain';
-import { useOpens, useOwnUrl, usePoll } from '../probe';
 import type { Step } from '../rooms';
-import { link } from '../router';
+import { link, onwards, type Place } from '../router';
 import { useMay } from '../session';
-import type { Module, NetworkStatus, User, UserInvited } from '../types';
-import { Await, Button, Empty, Icon, Page, State } from '../ui';
+import type { BackupVerdict, GuideState, Module, NetworkStatus } from '../types';
+import { Await, Button, Empty, Icon, Page } from '../ui';
 import { Way } from '../ui/way';
 import { AlertsForm, useAlerts } from './alerts';
 import { alerts } from './alerts.lang';
-import { invite, Invited } from './inviteuser';
-import { Entrance, useInstalled } from './myapps';
+import { useFamily } from './family';
+import { useFirstApp } from './firstapp';
+import { useInstalled } from './myapps';
 import { Reachability } from './neighbours';
-import { GUIDE } from './overview';
+import { nightly } from './nightly.lang';
 import { SheetCard, useVerdicts } from './recovery';
 import { RecoveryCodeCard } from './recoverycode';
 import { start } from './start.lang';
 
-export function Start() {
+export function Start({ place }: { place: Place }) {
   const t = start();
   const live = useLive<{ modules: Module[] }>('/v1/modules', ['module']);
   return useMay('admin') ? (
     <Await live={live} title={t.title}>
-      {({ modules }) => <Guide modules={modules} />}
+      {({ modules }) => <Guide modules={modules} asked={place.parts[1]} />}
     </Await>
   ) : (
     <Page title={t.title}>
@@ -35,7 +36,7 @@ export function Start() {
   );
 }
 
-function Guide({ modules }: { modules: Module[] }) {
+function Guide({ modules, asked }: { modules: Module[]; asked: string | undefined }) {
   const t = start();
   const recipients = useAlerts();
   // The same hooks in the same order each time: the list is made by the build.
@@ -43,6 +44,7 @@ function Guide({ modules }: { modules: Module[] }) {
     ...Object.values(ofModules).flatMap((useSteps) => useSteps(modules)),
     useFirstApp(),
     useFamily(modules),
+    useBackedUp(),
     {
       order: 50,
       title: alerts().title,
@@ -52,15 +54,26 @@ function Guide({ modules }: { modules: Module[] }) {
     useSheet(),
   ].sort((a, b) => a.order - b.order);
   const left = steps.filter((step) => !step.done);
-  const dismiss = () => localStorage.removeItem(GUIDE);
-  useEffect(() => void (left.length === 0 && dismiss()), [left.length]);
+  const linked = asked ? steps.find((step) => step.name === asked) : undefined;
+  useEffect(() => linked && document.querySelector('.guide > [open]')?.scrollIntoView(), [asked]);
+  const guide = useLive<GuideState>('/v1/guide');
+  const isOpen = guide.value?.open === true;
+  const close = () => call('PUT', '/v1/guide', { open: false });
+  const isOver = isOpen && left.length === 0;
+  // If that fails, the next visit closes it.
+  useEffect(() => void (isOver && close().then(guide.reload, () => {})), [isOver]);
+  const dismiss = async () => {
+    const go = onwards();
+    await close();
+    go();
+  };
   return (
     <Page title={left.length === 0 ? t.ready : t.title} lead={t.lead}>
       <RecoveryCodeCard inGuide />
       <Unreachable />
       <div class="card wide guide">
         {steps.map((step, index) => (
-          <details key={step.order} open={step === left[0]}>
+          <details key={step.order} open={step === (linked ?? left[0])}>
             <summary>
               <span
                 class={step.done ? 'number proved' : 'number'}
@@ -74,10 +87,15 @@ function Guide({ modules }: { modules: Module[] }) {
             <div class="flow">{step.body}</div>
           </details>
         ))}
-        <p>
-          <a class="button" href={link()} onClick={dismiss}>
-            {left.length === 0 ? t.toApps : t.dismiss}
+        <p class="row">
+          <a class="button" href={link()}>
+            {t.toApps}
           </a>
+          {isOpen && !isOver && (
+            <Button kind="quiet" onClick={dismiss}>
+              {t.dismiss}
+            </Button>
+          )}
         </p>
       </div>
     </Page>
@@ -90,63 +108,32 @@ function Unreachable() {
   return status?.way === 'unreachable' ? <Reachability /> : null;
 }
 
-function useFirstApp(): Step {
+function useBackedUp(): Step {
   const t = start();
-  const all = useInstalled().value?.installed ?? [];
-  const app = all.find((one) => one.state === 'ok') ?? all[0];
-  const named = app?.by_name?.startsWith('https:') ? app.by_name : undefined;
-  const works = useOpens(named);
-  return {
-    order: 30,
-    title: t.app,
-    done: app?.state === 'ok' && (!named || works === true),
-    body: app ? (
-      <div class="row">
-        <strong>{plain(app.title)}</strong> <State state={app.state} /> <Entrance app={app} />
-      </div>
-    ) : (
-      <>
-        <p>{t.appHow}</p>
-        <Way to={['apps']} word={t.chooseApp} />
-      </>
-    ),
+  const hasApp = useInstalled().value?.installed.some((one) => one.state === 'ok') === true;
+  const unsaved = useVerdicts().value?.stacks.filter((one) => !one.saved && isWanted(one));
+  const save = async () => {
+    for (const { stack } of unsaved!) await ended(await begin('POST', '/v1/backups', { stack }));
   };
-}
-
-function useFamily(modules: Module[]): Step {
-  const t = start();
-  const live = useLive<{ users: User[] }>('/v1/users');
-  const [invited, setInvited] = useState<UserInvited>();
-  const own = useOwnUrl(modules.some((one) => one.id === 'web' && one.phase === 'running'));
-  const byName = useLive<{ trusted: boolean }>(own && '/v1/modules/web/config').value?.trusted;
-  // That page has their phone install the certificate first, so it shows no warning.
-  const page =
-    useOpens(own) && byName && !new URL(own!).port
-      ? `http://${new URL(own!).host}/.cloudy/visit`
-      : undefined;
-  usePoll(invited, live.reload);
-  const separate = useInstalled().value?.installed.filter((one) => one.own_account) ?? [];
   return {
-    order: 40,
-    title: t.family,
-    done: (live.value?.users.length ?? 0) > 1,
+    order: 45,
+    title: nightly().title,
+    done: hasApp && unsaved?.length === 0,
     body: (
       <>
-        <p>{t.familyHow}</p>
-        {separate.length > 0 && (
-          <p>
-            {t.separate} {separate.map((one) => plain(one.title)).join(', ')}.
-          </p>
-        )}
-        {invited && <Invited invited={invited} page={page} />}
-        <Button onClick={async () => setInvited(await invite({ role: 'guest' }))}>
-          {t.invite}
-        </Button>
+        <p>{t.backupsHow}</p>
+        <div class="row">
+          {!!unsaved?.length && <Button onClick={save}>{nightly().now}</Button>}
+          <Way to={['apps', 'backups']} word={nightly().all} />
+        </div>
       </>
     ),
   };
 }
 
+const isWanted = ({ check }: BackupVerdict) => check.code !== 'backup-left-out';
+
+/** It comes after the neighbour, whom the sheet names. */
 function useSheet(): Step {
   const verdicts = useVerdicts();
   const places = Object.values(offSite).map((usePlace) => usePlace());

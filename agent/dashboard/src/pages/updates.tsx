@@ -6,6 +6,7 @@ import { useMay } from '../session';
 import type { Trial, UpdateList } from '../types';
 import { Failure, Field } from '../ui';
 import { useState } from 'preact/hooks';
+import { useAlone } from './alone';
 
 const words = texts(
   {
@@ -77,6 +78,13 @@ function told({ well, week, failed }: Trial) {
   return well > 0 ? t.some(well) : t.nobody;
 }
 
+export function Tried({ stack }: { stack: string }) {
+  const alone = useAlone();
+  const apps = useLive<UpdateList>('/v1/updates', ['job']).value?.apps;
+  const app = apps?.find((one) => one.stack === stack);
+  return app && !alone ? <p class="field">{told(app.trial)}</p> : null;
+}
+
 export function Updates({ stack }: { stack: string }) {
   const t = words();
   const operator = useMay('operator');
@@ -101,7 +109,6 @@ export function Updates({ stack }: { stack: string }) {
         </Field>
       )}
       {error !== undefined && <Failure error={error} />}
-      {app.newest && <p class="field">{told(app.trial)}</p>}
     </>
   ) : null;
 }

@@ -115,10 +115,22 @@ export function Card({
 }
 
 /** What few people look at: its title, and the rest when it is opened. */
-export function Fold({ title, children }: { title: string; children: ComponentChildren }) {
-  const [open, setOpen] = useState(false);
+export function Fold({
+  title,
+  opened = false,
+  children,
+}: {
+  title: string;
+  opened?: boolean;
+  children: ComponentChildren;
+}) {
+  const [open, setOpen] = useState(opened);
   return (
-    <details class="card wide fold" onToggle={(event) => setOpen(event.currentTarget.open)}>
+    <details
+      class="card wide fold"
+      open={opened}
+      onToggle={(event) => setOpen(event.currentTarget.open)}
+    >
       <summary>
         <h2>{title}</h2>
       </summary>

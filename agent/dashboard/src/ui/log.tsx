@@ -14,8 +14,11 @@ interface Line {
   text: string;
 }
 
-/** `path` streams lines; the last thousand are kept, and the newest stay in sight. */
-export function Log({ path }: { path: string }) {
+/**
+ * `path` streams lines; the last thousand are kept, and the newest stay in sight. Standard error is
+ * red unless it is `unmarked`: many healthy programs write everything there.
+ */
+export function Log({ path, unmarked }: { path: string; unmarked?: boolean }) {
   const t = containers();
   const [lines, setLines] = useState<Line[]>([]);
   const [wanted, setWanted] = useState('');
@@ -44,7 +47,7 @@ export function Log({ path }: { path: string }) {
         {shown.length === 0
           ? t.logEmpty
           : shown.map((line) => (
-              <span class={line.stream === 'stderr' ? 'removed' : ''}>
+              <span class={line.stream === 'stderr' && !unmarked ? 'removed' : ''}>
                 {`${line.at.slice(11, 19)} ${line.service ? `${line.service}: ` : ''}${plain(line.text)}\n`}
               </span>
             ))}

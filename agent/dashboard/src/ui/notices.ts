@@ -1,12 +1,15 @@
 /** What the page has to say by itself: what was done, and what went wrong. */
 
 import { useEffect, useState } from 'preact/hooks';
+import type { Job } from '../types';
 
 export interface Notice {
   id: string;
   text: string;
   /** Where it is shown on the page, too, until one leaves that. */
   place?: string | undefined;
+  /** The job that failed. */
+  job?: Job;
 }
 
 const DONE_MILLIS = 5_000;
@@ -41,7 +44,7 @@ export function dismiss(id?: string) {
 }
 
 addEventListener('hashchange', () =>
-  change({ troubles: notices.troubles.map(({ id, text }) => ({ id, text })) }),
+  change({ troubles: notices.troubles.map((one) => ({ ...one, place: undefined })) }),
 );
 
 export function useNotices() {
