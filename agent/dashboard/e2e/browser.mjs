@@ -19,7 +19,7 @@ export async function launch(more = []) {
     executablePath: process.env.CLOUDY_CHROMIUM ?? '/usr/bin/chromium-headless-shell',
     args: [
       '--no-sandbox',
-      // A camera that shows a clock, and may be used.
+      // A camera and a microphone that may be used.
       '--use-fake-device-for-media-stream',
       '--use-fake-ui-for-media-stream',
       ...more,
@@ -28,10 +28,18 @@ export async function launch(more = []) {
 }
 
 /** Opens a page of a size, language and colours, and signs in unless told otherwise. */
-export async function visit(
+export async function visit(browser, agent, options = {}) {
+  const page = await blank(browser, agent.url, options);
+  await page.goto(agent.url);
+  if (!options.state) await signIn(page, 'admin', agent.password);
+  return page;
+}
+
+/** Opens an empty tab, in which a request to another than `url` is a complaint. */
+export async function blank(
   browser,
-  agent,
-  { size = 'desk', locale = 'en', colors = 'light', state } = {},
+  url,
+  { size = 'desk', locale = 'en', colors = 'light', state },
 ) {
   const context = await browser.newContext({
     viewport: SIZES[size],
@@ -50,7 +58,7 @@ export async function visit(
   });
   page.on('pageerror', (error) => page.complaints.push(String(error)));
   page.on('request', (request) => {
-    if (!request.url().startsWith(agent.url) && !isProbe(request.url()))
+    if (!request.url().startsWith(url) && !isProbe(request.url()))
       page.complaints.push(`request to ${request.url()}`);
   });
   page.on('dialog', (dialog) => {
@@ -62,8 +70,6 @@ export async function visit(
       console.error(`policy: ${event.violatedDirective} ${event.blockedURI}`),
     );
   });
-  await page.goto(agent.url);
-  if (!state) await signIn(page, 'admin', agent.password);
   return page;
 }
 
@@ -87,8 +93,14 @@ export async function goTo(page, place) {
       }),
     `#/${place}`,
   );
-  await page.waitForSelector('main#main h1');
-  await page.waitForFunction(() => !document.querySelector('main .loading'));
+  // Asked by a timer: otherwise the browser makes sixty frames a second for as long as it waits.
+  await page.waitForFunction(
+    () =>
+      document.querySelector('main#main h1')?.checkVisibility() &&
+      !document.querySelector('main .loading'),
+    undefined,
+    { polling: 50 },
+  );
 }
 
 /** The button, or what acts as one, of exactly that name. */
@@ -111,6 +123,17 @@ export function row(within, text) {
   return within.locator('tr, li').filter({ hasText: text });
 }
 
+/** Opens Advanced on an app's page. */
+export async function advanced(page) {
+  await page.locator('.advanced > details:not([open]) > summary').click();
+}
+
+/** Returns the buttons of an app's page that are not under Advanced, without Open. */
+export function everydayButtons(page) {
+  const shown = ':is(button, a.button):not(.advanced *, .access > a[target]):visible';
+  return page.getByRole('main').locator(shown).allInnerTexts();
+}
+
 /** Presses a button that asks first, reads what will be lost, and goes on. */
 export async function sure(page, pressed, action, loses) {
   await pressed.click();
@@ -124,19 +147,22 @@ export async function audit(page) {
   // It stays until the page is loaded anew, and what is well is only counted.
   if (!(await page.evaluate(() => 'axe' in globalThis))) await page.evaluate(AXE);
   const run = () =>
-    page.evaluate(() =>
-      globalThis.axe.run(document, {
+    page.evaluate(async () => {
+      const { violations } = await globalThis.axe.run(document, {
         runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'],
         resultTypes: ['violations'],
-      }),
-    );
-  let { violations } = await run();
+        // None of these rules reads the style sheets that it would collect.
+        preload: { assets: ['media'] },
+      });
+      return violations;
+    });
+  let violations = await run();
   if (violations.some((one) => one.id === 'target-size')) {
     // A button that is scrolled half under a bar is not too small: look at all of the page.
     const size = page.viewportSize();
     const height = await page.evaluate(() => document.documentElement.scrollHeight);
     await page.setViewportSize({ ...size, height });
-    ({ violations } = await run());
+    violations = await run();
     await page.setViewportSize(size);
   }
   return violations.map(

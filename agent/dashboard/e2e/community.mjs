@@ -2,7 +2,7 @@
 import { execFile, spawn } from 'node:child_process';
 import { existsSync, mkdirSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 import { request } from 'node:http';
-import { createServer } from 'node:net';
+import { connect, createServer } from 'node:net';
 import { dirname, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
@@ -46,10 +46,17 @@ export async function until(what, probe, millis = Number(process.env.CLOUDY_PATI
   throw new Error(`${what}: not within ${millis} ms; ${last ?? ''}`);
 }
 
-/** Runs the command `cloudy`, which says what it prints. */
-export async function cloudy(args, env = {}) {
-  const { stdout } = await run(CLOUDY, args, { env: { ...process.env, ...env } });
-  return stdout;
+/** Runs the command `cloudy`, and returns what it prints: in DashboardIT's Java, if that listens. */
+export async function cloudy(args, socket = '/nonexistent') {
+  const { CLOUDY_COMMANDS: commands } = process.env;
+  if (!commands) {
+    const env = { ...process.env, CLOUDY_API: `unix:${socket}` };
+    return (await run(CLOUDY, args, { env })).stdout;
+  }
+  const answer = connect(commands).end(JSON.stringify([socket, ...args]));
+  const { out, failure } = JSON.parse(Buffer.concat(await answer.toArray()));
+  if (failure) throw new Error(`cloudy ${args.join(' ')}: ${failure}`);
+  return out;
 }
 
 /** One agent. */
@@ -97,7 +104,7 @@ export class Agent {
 
   /** Runs the command `cloudy` against it, as root does. */
   cloudy(...args) {
-    return cloudy(args, { CLOUDY_API: `unix:${this.folder}/sock` });
+    return cloudy(args, `${this.folder}/sock`);
   }
 
   /** Asks its API by its socket, as root does; fails if the answer is a refusal. */

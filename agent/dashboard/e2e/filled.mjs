@@ -12,9 +12,9 @@ const MODULES = [
   ...(STREAMER ? ['peerstreamer'] : []),
 ];
 
-/** Turns on all modules of attic. */
-export async function modulesOn() {
-  for (const id of MODULES) {
+/** Turns on modules of attic: these, or all. */
+export async function modulesOn(ids = MODULES) {
+  for (const id of ids) {
     const path = `/v1/modules/${id}/config`;
     const config = await stage.attic.get(path);
     if (!config.enabled) await stage.attic.call('PUT', path, { ...config, enabled: true });
@@ -38,9 +38,10 @@ export async function fill() {
   await docker('run', '-d', '--name', 'single', '--network', 'none', IMAGE, 'sleep', '10000');
 }
 
-/** Gives attic a catalogue, the app `recipes` from it, and a backup of that. */
+/** Gives attic a catalogue, the app `recipes` from it, and a backup of that, unless it has them. */
 export async function savedApp() {
   const { attic, web } = stage;
+  if ((await attic.get('/v1/stacks')).stacks.some((one) => one.name === 'recipes')) return;
   await attic.cloudy('catalogue', 'add', `http://127.0.0.1:${web.port}/`);
   const values = { OWNER: 'Maria', PASSWORD: 'long enough for it' };
   await attic.call('POST', '/v1/apps/notes/install', {

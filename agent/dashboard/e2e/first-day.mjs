@@ -2,12 +2,14 @@
 // The phone's files are in $HOME, with a line in `presses` for each press that the way takes.
 import assert from 'node:assert/strict';
 import { appendFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { connect } from 'node:net';
 import { audit, button, card, field, launch, overflow, signIn, SIZES } from './browser.mjs';
 import { until } from './community.mjs';
 import { words } from './words.mjs';
 
 const [home, step] = process.argv.slice(2);
-const BOX = `https://192.168.${home}.50:7000/`;
+const ADDRESS = `192.168.${home}.50`;
+const BOX = `https://${ADDRESS}:7000/`;
 const PASSWORD = 'four words of the valley';
 const PATIENCE = Number(process.env.CLOUDY_PATIENCE ?? 600_000);
 const t = words('en');
@@ -17,10 +19,10 @@ const browser = await launch(['--no-proxy-server']);
 const session = `session${home}`;
 const page = await tab(existsSync(session) ? session : undefined);
 
-async function tab(storageState) {
+async function tab(storageState, locale = 'en') {
   const context = await browser.newContext({
     viewport: SIZES.phone,
-    locale: 'en',
+    locale,
     reducedMotion: 'reduce',
     storageState,
   });
@@ -46,25 +48,32 @@ async function save(target, name, from = page) {
   await file.saveAs(name);
 }
 
-async function look(name) {
+async function look(name, at = page) {
   for (const size of process.env.CLOUDY_SHOTS ? ['desk', 'phone'] : []) {
-    await page.setViewportSize(SIZES[size]);
-    await page.evaluate(() => scrollTo(0, 0));
-    await page.screenshot({
+    await at.setViewportSize(SIZES[size]);
+    await at.evaluate(() => scrollTo(0, 0));
+    await at.screenshot({
       path: `${process.env.CLOUDY_SHOTS}/${name}-${size}.png`,
       fullPage: true,
     });
   }
-  assert.ok((await overflow(page)) <= 0, `${name} is wider than the phone`);
-  assert.deepEqual(await audit(page), [], name);
+  assert.ok((await overflow(at)) <= 0, `${name} is wider than the phone`);
+  assert.deepEqual(await audit(at), [], name);
 }
 
+/** Opens a step of the guide, unless it is the next one anyway. */
+async function openStep(title) {
+  await guide();
+  await isDone(t.start.app);
+  const summary = page.locator('.guide > details > summary', { hasText: title });
+  if (!(await summary.evaluate((one) => one.parentElement.open))) await press(summary);
+}
+
+/** As after scanning the QR code. */
 async function firstForm() {
-  await page.goto(`http://192.168.${home}.50/`);
-  await press(link('Continue'));
+  await page.goto(`${BOX}#${read(`code${home}`)}`);
   count('the browser’s warning: Advanced');
   count('the browser’s warning: Continue');
-  await page.fill('[name=code]', read(`code${home}`));
 }
 
 async function setUp(name) {
@@ -80,21 +89,21 @@ async function setUp(name) {
   await page.getByText(t.forgotten.keep).waitFor();
 }
 
-/** Her own password opens the app at its name. */
-async function nuriaReads() {
+/** Her own password opens the app at that URL. */
+async function nuriaReads(url) {
   const hers = await tab();
   await until(
     'the app asks who she is',
     async () => {
-      await hers.goto(read('app'));
+      await hers.goto(url);
       return hers.locator('[name=password]').isVisible();
     },
     PATIENCE,
   );
-  await hers.fill('[name=login]', 'nuria');
+  await hers.fill('[name=login]', 'Núria');
   await hers.fill('[name=password]', PASSWORD);
   await hers.keyboard.press('Enter');
-  await hers.waitForURL(read('app'));
+  await hers.waitForURL(url);
   await until(
     'she reads it',
     async () => /It works/.test(await (await hers.reload()).text()),
@@ -102,35 +111,126 @@ async function nuriaReads() {
   );
 }
 
-/** Without the name, Open uses the port, and that cannot be closed. */
-async function cannotLockOut() {
-  await page.context().clearCookies();
-  await page.goto('about:blank');
-  await page.goto(`${BOX}#/stacks/of/static-site`);
-  await signIn(page, 'admin', PASSWORD);
-  const access = card(page, t.access.title);
-  await access.getByRole('combobox').selectOption('everybody');
-  await button(access, t.access.save).click();
-  await button(access, t.access.reopen).click();
-  await page.route('**/.cloudy/door', (route) => route.abort());
-  await page.reload();
-  await page.locator('a.primary[href^="http://192.168.1.50:"]').waitFor();
-  await access.getByRole('combobox').selectOption('people');
-  await access.getByText(t.access.around).waitFor();
-  await button(access, t.access.save).click();
-  await page.getByText(t.access.lockedOut).waitFor();
+/** Returns the TCP ports of the box that take a connection from this device. */
+async function openPorts() {
+  const open = [];
+  const attempt = (port) =>
+    new Promise((done) => {
+      const socket = connect(port, ADDRESS, () => void (open.push(port), socket.destroy()));
+      socket.setTimeout(30_000, () => socket.destroy());
+      socket.on('error', () => {}).on('close', done);
+    });
+  for (let first = 1; first < 65_536; first += 255)
+    await Promise.all(Array.from({ length: 255 }, (_, more) => attempt(first + more)));
+  return open;
+}
+
+/** Returns what a program gets, without a browser's cookies; nothing if that is not HTTP. */
+async function fetched(url, cookie = '') {
+  const client = await browser.newContext({ ignoreHTTPSErrors: true });
+  const headers = { Accept: 'text/html', Cookie: cookie };
+  return client.request.get(url, { headers, timeout: 15_000 }).then(
+    (answer) => answer.text(),
+    () => '',
+  );
 }
 
 const STEPS = {
   async begin() {
     await firstForm();
-    await page.fill('[name=community]', 'Vall del Ter');
+    assert.equal(await page.locator('input:visible:not([type=checkbox])').count(), 3);
     await setUp('Cal Joan');
+    await look('guide');
+  },
+  async app() {
+    await guide();
+    // It is not among the few that the guide shows.
+    await press(link(t.start.chooseApp));
+    await press(page.locator('a[href$="/static-site"]'));
+    await page.getByText(t.apps.privateAtHome).waitFor();
+    await look('install');
+    await press(button(page, t.apps.forFamily));
+    const open = page.locator('a.primary[href*="/.cloudy/open"]');
+    await open.waitFor();
+    await page.locator('main').getByText(t.common.ok, { exact: true }).first().waitFor();
+    await look('app');
+    const [app] = await Promise.all([page.context().waitForEvent('page'), press(open)]);
+    await app.getByText('It works').waitFor();
+    writeFileSync('app', app.url());
+    await guide();
+    await isDone(t.start.app);
+  },
+  async inviteRelative() {
+    await openStep(t.start.family);
+    await press(button(page, t.start.invite));
+    writeFileSync('welcome', await page.locator('code', { hasText: '/welcome?' }).textContent());
+    await isOpen(t.start.family);
+    await look('family');
+  },
+  async relative() {
+    const hers = await tab(undefined, 'ca');
+    await hers.goto(read('welcome'));
+    await hers.fill('[name=login]', 'Núria');
+    await hers.fill('[name=password]', PASSWORD);
+    await look('welcome', hers);
+    await press(hers.getByRole('button'));
+    await hers.locator('.apps a').waitFor();
+    await look('her-apps', hers);
+    await guide();
+    await page.getByText(t.start.notOpened).waitFor();
+    await isOpen(t.start.family);
+    await press(hers.locator('.apps a'));
+    await hers.getByText('It works').waitFor();
+  },
+  relativeAgain: () => nuriaReads(read('app')),
+  async family() {
+    await guide();
+    await isDone(t.start.family);
+  },
+  async stranger() {
+    const ports = await openPorts();
+    assert.ok(ports.includes(Number(new URL(read('app')).port)), `only ${ports} are open`);
+    for (const url of ports.flatMap((port) =>
+      ['http', 'https'].map((scheme) => `${scheme}://${ADDRESS}:${port}/`),
+    ))
+      assert.doesNotMatch(await fetched(url), /It works/, url);
+    assert.match(await fetched(read('app')), /type="password"/);
+    assert.doesNotMatch(await fetched(`http://${ADDRESS}/?all`), /static-site/);
+  },
+  async outsider() {
+    assert.match(await fetched(read('app')), /only on this box's home network/);
+  },
+  async recorder() {
+    await page.goto(`http://${ADDRESS}/`);
+    await link('Recorder').click();
+    await page.waitForFunction(() => globalThis.attack);
+    const own = page.url();
+    const attack = (other) => page.evaluate((urls) => globalThis.attack(...urls), [BOX, other]);
+    await page.evaluate(() => fetch('/own', { method: 'POST' }));
+    assert.equal(await attack(read('app')), '');
+    assert.equal(read('by-proxy'), '');
+    await page.goto(`http://${ADDRESS}:8099/`);
+    assert.equal(await attack(own), '');
+    assert.equal(read('posted'), '/own');
+    assert.doesNotMatch(read('by-port'), /__Host-cloudy|cloudy_session/);
+    await page.goto(`${BOX}v1/users`);
+    assert.match(await page.innerText('body'), /nuria/);
+    assert.doesNotMatch(await page.innerText('body'), /planted/);
+  },
+  async replay() {
+    const [cookie] = read('by-port').split('\n');
+    assert.match(cookie, /cloudy-home=/);
+    assert.match(await fetched(read('app'), cookie), /type="password"/);
+    const [, pass] = /cloudy-home=([^;]+)/.exec(cookie);
+    assert.match(await fetched(`${BOX}v1/whoami`, `__Host-cloudy=${pass}`), /unauthenticated/);
   },
   async https() {
-    await guide();
+    await page.goto(`${BOX}#/apps/of/cloudy/vaultwarden`);
+    await page.getByText(t.apps.httpsFirst).waitFor();
+    await look('needs-https');
+    await press(link(t.apps.setUpHttps));
     await press(button(page, t.device.turnOn));
-    assert.equal(await field(page, t.web.name).inputValue(), 'Vall del Ter');
+    await field(page, t.web.name).fill('Vall del Ter');
     await field(page, t.web.passphrase).fill(PASSWORD);
     await field(page, t.web.again).fill(PASSWORD);
     await save(button(page, t.web.make), 'root.p12');
@@ -142,7 +242,7 @@ const STEPS = {
     await look('router');
   },
   async certificate() {
-    await guide();
+    await page.goto(`${BOX}#/start/names`);
     await page.getByText(t.device.routerWorks).waitFor();
     await isOpen(t.device.https);
     const [steps] = await Promise.all([
@@ -151,38 +251,37 @@ const STEPS = {
     ]);
     await save(link('Vall del Ter', steps), 'root.crt', steps);
   },
-  async app() {
+  async byName() {
     await guide();
     await isDone(t.device.https);
-    await press(link(t.start.chooseApp));
-    await press(page.locator('a[href$="/static-site"]'));
-    await page.getByLabel(t.apps.byDoor).waitFor();
-    await press(button(page, t.apps.install));
-    const access = card(page, t.access.title);
-    await access.getByRole('combobox').selectOption('people');
-    count(t.access.people);
-    await press(button(access, t.access.save));
-    await page.getByRole('status').getByText(t.access.saved).waitFor();
-    writeFileSync('app', await access.getByRole('link').getAttribute('href'));
-    await press(link(t.app.pages.overview, page.locator('#menu')));
-    await press(link(t.overview.guide));
-    await isDone(t.start.app);
+    await page.goto(BOX);
+    const url = await page.locator('.apps a[href^="https://static-site."]').getAttribute('href');
+    writeFileSync('name', url);
+    await look('home');
+    await nuriaReads(url);
   },
-  async family() {
-    await guide();
-    await press(button(page, t.start.invite));
-    const url = await page.locator('code', { hasText: '.cloudy/visit' }).textContent();
-    await isOpen(t.start.family);
-    const hers = await tab();
-    await hers.goto(url);
-    await hers.fill('[name=login]', 'Núria');
-    await hers.fill('[name=password]', PASSWORD);
-    await press(button(hers, t.app.signIn));
-    await isDone(t.start.family);
-    await nuriaReads();
+  /** Without the name and home network access, Open uses the port, and that stays open. */
+  async cannotLockOut() {
+    await page.context().clearCookies();
+    await page.goto('about:blank');
+    await page.goto(`${BOX}#/stacks/of/static-site`);
+    await signIn(page, 'admin', PASSWORD);
+    const access = card(page, t.access.title);
+    await access.getByRole('combobox').selectOption('everybody');
+    await button(access, t.access.save).click();
+    await button(access, t.access.reopen).click();
+    await page.route('**/.cloudy/door', (route) => route.abort());
+    await page.reload();
+    await page.locator('a.primary[href^="http://192.168.1.50:"]').waitFor();
+    await access.getByRole('combobox').selectOption('people');
+    await access.getByText(t.access.around).waitFor();
+    await button(access, t.access.save).click();
+    await page.getByText(t.access.atHomeHow).waitFor();
+    await page.keyboard.press('Escape');
+    await page.getByText(t.access.lockedOut).waitFor();
   },
   async alerts() {
-    await guide();
+    await openStep(t.alerts.title);
     await field(page, t.alerts.to).fill('http://10.66.0.1/cgi-bin/alerts');
     await press(button(page, t.alerts.send));
     await field(page, t.alerts.code).fill('0000');
@@ -194,28 +293,35 @@ const STEPS = {
     await press(button(page, t.alerts.confirm));
     await isDone(t.alerts.title);
   },
+  async beginCommunity() {
+    await firstForm();
+    await press(page.getByText('Advanced'));
+    await page.fill('[name=community]', 'Vall del Ter');
+    await setUp('Ca la Maria');
+  },
   async invite() {
     await guide();
+    await press(page.locator('summary', { hasText: t.backupNeighbour.title }));
     await press(button(page, t.network.inviteOne));
-    await page.getByText(t.network.inviteForward('7947', '192.168.1.50')).waitFor();
+    await page.getByText(t.network.inviteForward('7947', ADDRESS)).waitFor();
     await look('invite');
-    await field(page, t.network.inviteRouter).fill('10.66.0.1');
+    await field(page, t.network.inviteRouter).fill('10.66.0.2');
     await press(button(page, t.network.inviteUse));
     writeFileSync(
       'invitation',
-      await page.locator('code', { hasText: '10.66.0.1:' }).textContent(),
+      await page.locator('code', { hasText: '10.66.0.2:' }).textContent(),
     );
   },
   async join() {
-    await firstForm();
-    await press(page.getByLabel('I have an invitation'));
+    await openStep(t.backupNeighbour.title);
     await page.fill('[name=invitation]', read('invitation'));
-    await setUp('Ca la Maria');
-    await page.getByText(/forward 7946.tcp, 7946.udp, 7945.tcp.* to 192.168.2.50/).waitFor();
+    await look('join');
+    await press(button(page, t.lone.join));
+    await page.getByText(/forward 7946.tcp, 7946.udp, 7945.tcp.* to 192.168.1.50/).waitFor();
     await look('forward');
   },
   async ask() {
-    await guide();
+    await openStep(t.backupNeighbour.title);
     await press(button(page, t.backupNeighbour.ask));
     await page.getByText(t.backupNeighbour.waiting).waitFor();
     await isOpen(t.backupNeighbour.title);
@@ -228,7 +334,7 @@ const STEPS = {
     await page.getByText(t.neighbours.granted).first().waitFor();
   },
   async finish() {
-    await guide();
+    await openStep(t.backupNeighbour.title);
     await press(button(page, t.backupNeighbour.copyNow));
     await isDone(t.backupNeighbour.title);
     await isDone(t.watch.step);
@@ -244,6 +350,7 @@ const STEPS = {
   },
   async restore() {
     await firstForm();
+    await press(page.getByText('Advanced'));
     await press(page.getByLabel('This box replaces'));
     await press(page.getByLabel('The old box is off'));
     await page.fill('[name=sheet]', 'a shopping list');
@@ -256,8 +363,7 @@ const STEPS = {
     await look('restore');
     await press(button(page, 'Set up'));
     await page.getByText('being restored').waitFor();
-    await nuriaReads();
-    await cannotLockOut();
+    await nuriaReads(read('name'));
   },
 };
 

@@ -27,6 +27,10 @@ export async function openSettings(page, t) {
 
 /** Saves what was changed in a module's form. */
 export async function apply(page, t) {
-  await button(page, t.modules.save).click();
+  // The notice of an earlier change may still be shown.
+  await Promise.all([
+    page.waitForResponse((it) => it.request().method() === 'PUT' && it.url().endsWith('/config')),
+    button(page, t.modules.save).click(),
+  ]);
   await page.getByRole('status').getByText(t.modules.applied).first().waitFor();
 }

@@ -1,44 +1,18 @@
-// Does tasks from the first page to their aim, and counts the presses: with a mouse, on a phone, by keyboard.
+// Does tasks from the first page to their aim, and counts the presses: by keyboard, and on a phone.
 import assert from 'node:assert/strict';
 import { it } from 'node:test';
-import { goTo } from './browser.mjs';
-import { closed, open } from './stage.mjs';
+import { SIZES } from './browser.mjs';
+import { closed, looked, open } from './stage.mjs';
 
 const PHONE = { width: 390, height: 844 };
 const MOST_TABS = 400;
+const TABS_AT_ONCE = 6;
 
-/** A mouse, or a finger, with a keyboard to write; it counts what it presses. */
-class Pointer {
-  presses = 0;
-
-  constructor(page, kind) {
-    Object.assign(this, { page, kind });
-  }
-
-  async press(target) {
-    this.presses++;
-    await target.click();
-  }
-
-  async write(target, text) {
-    await target.fill(text);
-  }
-
-  /** Presses an entry of the menu, of which a phone shows the first. */
-  async go(entry) {
-    const link = this.page.locator('#menu').getByRole('link', { name: entry, exact: true });
-    if (!(await link.isVisible())) await this.press(this.page.locator('#menu summary'));
-    await this.press(link);
-  }
-
-  async tick(target) {
-    await this.press(target);
-  }
-
-  async choose(target, value) {
-    this.presses++;
-    await target.selectOption(value);
-  }
+/** Keeps the key Tab from leading away from a control, until the key is let go. */
+function stopTabAt(one) {
+  const hold = (event) => one === document.activeElement && event.preventDefault();
+  addEventListener('keydown', hold, true);
+  addEventListener('keyup', () => removeEventListener('keydown', hold, true), { once: true });
 }
 
 function focusOf(one) {
@@ -46,70 +20,128 @@ function focusOf(one) {
   return one === document.activeElement ? 'here' : 'elsewhere';
 }
 
-/** The same by keyboard alone. */
-class Keyboard extends Pointer {
-  async press(target) {
-    this.presses++;
-    await this.reach(target);
-    await this.page.keyboard.press('Enter');
+/** Keeps the next click from the page, and notes whether it was on what has the focus. */
+function holdBackClick() {
+  globalThis.clicked = false;
+  const hold = (event) => {
+    event.preventDefault();
+    event.stopImmediatePropagation();
+    globalThis.clicked = event.target === document.activeElement;
+  };
+  addEventListener('click', hold, { capture: true, once: true });
+}
+
+/**
+ * Takes each step twice: by keyboard alone on a desk, and with a finger on a phone. The click that
+ * a key makes is held back, so that the node does the work once.
+ */
+class Hand {
+  presses = 0;
+  /** Those that only a phone needs. */
+  menus = 0;
+
+  constructor(page) {
+    this.page = page;
+  }
+
+  async press(target, key = 'Enter') {
+    await this.strike(target, key);
+    await target.click();
+  }
+
+  tick(target) {
+    return this.press(target, 'Space');
+  }
+
+  /** Presses an entry of the menu, of which a phone shows the first. */
+  async go(entry) {
+    const link = this.page.locator('#menu').getByRole('link', { name: entry, exact: true });
+    await this.strike(link, 'Enter');
+    if (!(await link.isVisible())) {
+      this.menus++;
+      await this.page.locator('#menu summary').click();
+    }
+    await link.click();
   }
 
   async write(target, text) {
-    await this.reach(target);
-    await this.page.keyboard.press('Control+a');
-    await this.page.keyboard.type(text);
-  }
-
-  async tick(target) {
-    this.presses++;
-    await this.reach(target);
-    await this.page.keyboard.press('Space');
+    await target.click({ trial: true });
+    await this.byKeys(target, async (keyboard) => {
+      await keyboard.press('Control+a');
+      await keyboard.type(text);
+    });
   }
 
   async choose(target, value) {
     this.presses++;
-    await this.reach(target);
-    while ((await target.inputValue()) !== value) await this.page.keyboard.press('ArrowDown');
+    await target.click({ trial: true });
+    await this.byKeys(target, async (keyboard) => {
+      while ((await target.inputValue()) !== value) await keyboard.press('ArrowDown');
+    });
+  }
+
+  /** Does what `looked` does, at both sizes. */
+  async look(place) {
+    await this.onDesk(() => looked(this.page, place, 'desk'));
+    await looked(this.page, place, 'phone');
+  }
+
+  strike(target, key) {
+    this.presses++;
+    return this.byKeys(target, async (keyboard) => {
+      await this.page.evaluate(holdBackClick);
+      await keyboard.press(key);
+      assert.ok(await this.page.evaluate(() => globalThis.clicked), `${key} presses ${target}`);
+    });
+  }
+
+  byKeys(target, work) {
+    return this.onDesk(async () => {
+      await this.reach(target);
+      await work(this.page.keyboard);
+    });
+  }
+
+  async onDesk(work) {
+    await this.page.setViewportSize(SIZES.desk);
+    await work();
+    await this.page.setViewportSize(PHONE);
   }
 
   async reach(target) {
+    const { keyboard } = this.page;
     await target.waitFor();
     await this.page.evaluate(() => document.activeElement.blur());
-    // Finding it by its role takes longer than many keys: so only when it was drawn anew.
-    let found = await target.elementHandle();
-    for (let i = 0; i < MOST_TABS; i++) {
-      await this.page.keyboard.press('Tab');
-      let focus = await found.evaluate(focusOf);
+    let found;
+    let focus = 'gone';
+    for (let i = 0; i < MOST_TABS && focus !== 'here'; i += TABS_AT_ONCE) {
+      // Finding it by its role takes longer than many keys: so only when it was drawn anew.
       if (focus === 'gone') {
         found = await target.elementHandle();
-        focus = await found.evaluate(focusOf);
+        await found.evaluate(stopTabAt);
       }
-      if (focus === 'here') return;
+      // Held down, so that no picture is drawn between the steps.
+      await Promise.all(Array.from({ length: TABS_AT_ONCE }, () => keyboard.down('Tab')));
+      focus = await found.evaluate(focusOf);
     }
-    assert.fail(`${target} is not reached`);
+    await keyboard.up('Tab');
+    assert.equal(focus, 'here', `${target} is not reached`);
   }
 }
 
-/**
- * Makes a test of each task with each hand: [presses, work, what is done after it, and before].
- * A mouse has the keyboard's pages and the phone's presses: CLOUDY_HANDS=mouse counts with it.
- */
+/** Makes a test of each task: [presses, work, what is done before it]. */
 export function count(tasks) {
-  for (const kind of process.env.CLOUDY_HANDS?.split(',') ?? ['phone', 'keyboard']) {
-    for (const [name, [most, work, undo, ready]] of Object.entries(tasks)) {
-      it(`${name}, by ${kind}`, async (test) => {
-        await ready?.(kind);
-        const page = await open({ locale: 'en' });
-        if (kind === 'phone') await page.setViewportSize(PHONE);
-        await goTo(page, '');
-        const hand = new (kind === 'keyboard' ? Keyboard : Pointer)(page, kind);
-        await work(hand, page, kind);
-        test.diagnostic(`${hand.presses} presses`);
-        const menu = kind === 'phone' ? 1 : 0;
-        assert.ok(hand.presses <= most + menu, `${hand.presses} presses`);
-        await undo?.();
-        await closed(page, /40[49]|503/);
-      });
-    }
+  for (const [name, [most, work, ready]] of Object.entries(tasks)) {
+    it(name, async (test) => {
+      await ready?.();
+      const page = await open({ locale: 'en', size: 'phone' });
+      await page.setViewportSize(PHONE);
+      const hand = new Hand(page);
+      await work(hand, page);
+      const counted = `${hand.presses} presses, on a phone ${hand.presses + hand.menus}`;
+      test.diagnostic(counted);
+      assert.ok(hand.presses <= most && hand.menus <= 1, counted);
+      await closed(page, /40[49]|503/);
+    });
   }
 }

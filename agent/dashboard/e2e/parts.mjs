@@ -29,6 +29,19 @@ export async function webServer(folder) {
   return { port: server.address().port, stop: () => server.close() };
 }
 
+/** Writes what a camera sees: small pictures, five a second, each lighter than the one before. */
+export function scene(file) {
+  const [width, height] = [160, 120];
+  const pictures = Array.from({ length: 20 }, (_, i) => [
+    Buffer.from('FRAME\n'),
+    Buffer.alloc(width * height, 20 + 10 * i),
+    Buffer.alloc((width * height) / 2, 128),
+  ]);
+  const head = Buffer.from(`YUV4MPEG2 W${width} H${height} F5:1 Ip A1:1 C420jpeg\n`);
+  writeFileSync(file, Buffer.concat([head, ...pictures.flat()]));
+  return file;
+}
+
 /** Ends a program, and waits until it is gone. */
 async function end(program) {
   if (program.exitCode !== null || program.signalCode !== null) return;

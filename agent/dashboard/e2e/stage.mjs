@@ -1,4 +1,4 @@
-// What all tests of the dashboard share: three agents with all they manage, and one browser.
+// What all tests of the dashboard share: up to three agents with all they manage, and one browser.
 import assert from 'node:assert/strict';
 import {
   chmodSync,
@@ -11,9 +11,10 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { audit, launch, overflow, visit } from './browser.mjs';
+import { request } from 'playwright-core';
+import { audit, goTo, launch, overflow, visit } from './browser.mjs';
 import { Agent, cloudy, freePorts, until } from './community.mjs';
-import { ADDRESS, device, webServer } from './parts.mjs';
+import { ADDRESS, device, scene, webServer } from './parts.mjs';
 import * as tabs from './tabs.mjs';
 
 export const IMAGE = process.env.CLOUDY_IMAGE;
@@ -47,7 +48,7 @@ export function plugIn(mounted) {
 }
 
 /** Starts everything; `suite` is a number that no other suite has which runs beside. */
-export async function begin(suite) {
+export async function begin(suite, { cellar = true, roofShares = true, catalogue = true }) {
   const folder = process.env.CLOUDY_FOLDER ?? mkdtempSync(join(tmpdir(), 'dashboard-'));
   // The programs of modules give up their rights, and must still find their files.
   chmodSync(folder, 0o755);
@@ -60,7 +61,7 @@ export async function begin(suite) {
   stage.device = await device(join(folder, 'device'));
   stage.parts.push(stage.device);
   stage.page = `http://${ADDRESS}:${stage.web.port}/`;
-  const key = await catalogue(join(folder, 'site'));
+  const keys = catalogue ? [await firstCatalogue(join(folder, 'site'))] : [];
   const ports = await freePorts(6);
   const agent = (i, name, config) =>
     new Agent(join(folder, name), name, ports[i], ports[i + 3], config);
@@ -69,7 +70,7 @@ export async function begin(suite) {
     node: { latitude: 41.7, longitude: 2.2 },
     gossip: gossip(0),
     containers: { engine: '' },
-    services: await services(1, true),
+    services: await services(1, roofShares),
   });
   stage.agents = [stage.roof];
   await stage.roof.start();
@@ -80,31 +81,45 @@ export async function begin(suite) {
     discovery: { mdns: false, trusted_keys: [key_fingerprint] },
     containers: {
       engine: process.env.CLOUDY_ENGINE ?? '',
-      catalogues: { trusted_keys: [key], allowed_hosts: ['127.0.0.1'] },
+      catalogues: { trusted_keys: keys, allowed_hosts: ['127.0.0.1'] },
     },
     ...people(),
 
     services: { ...(await services(0)), ...(await servicesOfAttic()) },
   });
-  stage.cellar = agent(2, 'cellar', { gossip: gossip(0), containers: { engine: '' } });
-  stage.agents = [stage.attic, stage.roof, stage.cellar];
-  await Promise.all([stage.attic.start(), stage.cellar.start()]);
+  stage.agents.push(stage.attic);
+  if (cellar) {
+    stage.cellar = agent(2, 'cellar', { gossip: gossip(0), containers: { engine: '' } });
+    stage.agents.push(stage.cellar);
+  }
+  await Promise.all([stage.attic.start(), stage.cellar?.start()]);
   // What no honest node tells.
-  await stage.cellar.cloudy('tags', '--set', 'geo=1e308,NaN');
+  await stage.cellar?.cloudy('tags', '--set', 'geo=1e308,NaN');
   await stage.roof.announce('Page of the roof', stage.web.port, {
     description: 'What one sees from up there',
     endpoints: [{ scheme: 'http', host: ADDRESS, port: stage.web.port, path: '/' }],
     attributes: { season: 'all year' },
     check: { kind: 'http', interval: '2s' },
   });
-  // As a device whose router and certificate are set up.
   stage.browser = await launch([
+    // Its own pictures would be as large as the page asks for, and each is encoded, converted and decoded.
+    `--use-file-for-fake-video-capture=${scene(join(folder, 'scene.y4m'))}`,
+    // As a device whose router and certificate are set up.
     '--host-resolver-rules=MAP *.cloudy.internal 127.0.0.1',
     '--ignore-certificate-errors',
   ]);
-  const page = await visit(stage.browser, stage.attic);
-  stage.state = await page.context().storageState();
-  await page.context().close();
+  stage.state = await signedIn(stage.attic);
+}
+
+/** Returns what a browser keeps once the admin has signed in. */
+async function signedIn({ url, password }) {
+  const client = await request.newContext();
+  const data = { login: 'admin', password };
+  await client.post(`${url}/v1/login`, { data, timeout: 0, failOnStatusCode: true });
+  const { cookies } = await client.storageState();
+  await client.dispose();
+  const localStorage = [{ name: 'cloudy.signed-in', value: 'yes' }];
+  return { cookies, origins: [{ origin: url, localStorage }] };
 }
 
 function people() {
@@ -183,7 +198,7 @@ async function servicesOfAttic() {
 }
 
 /** Makes and signs a catalogue with one small app; returns the key by which it is trusted. */
-async function catalogue(site) {
+async function firstCatalogue(site) {
   const trusted = (await cloudy(['catalogue', 'key', join(site, '..', 'signer.pem')])).trim();
   await sign(site, 1, APP);
   return trusted;
@@ -314,17 +329,17 @@ export async function end() {
   for (const one of ends) if (one.reason) throw one.reason;
 }
 
-/**
- * Opens a page of attic as its admin, or as `visit` is told. Unless it is to be `fresh`, or has a
- * `state` of its own, it may be in a tab that another test has left.
- */
-export async function open({ fresh = false, ...options } = {}) {
-  const plain = !fresh && !options.state;
-  const all = { state: stage.state, ...options };
-  stage.last = plain
-    ? await tabs.visit(stage.browser, stage.attic, all)
-    : await visit(stage.browser, stage.attic, all);
+/** Opens a tab as `visit` is told. Unless it is to be `fresh`, it may be one that another test has left. */
+async function tab({ fresh = false, ...options }) {
+  stage.last = await (fresh ? visit : tabs.visit)(stage.browser, stage.attic, options);
   return stage.last;
+}
+
+/** Opens a place of attic as its admin. */
+export async function open({ at = '', ...options } = {}) {
+  const page = await tab({ state: stage.state, ...options });
+  await goTo(page, at);
+  return page;
 }
 
 /** Returns once nothing is in progress on attic. */
@@ -338,7 +353,7 @@ export function workOver() {
 
 /** Opens one on which nobody is signed in. */
 export function openSignedOut(options = {}) {
-  return open({ state: { cookies: [], origins: [] }, ...options });
+  return tab({ state: { cookies: [], origins: [] }, ...options });
 }
 
 /** Says what the last page shows, if it is still open, for then a test failed; and closes it. */

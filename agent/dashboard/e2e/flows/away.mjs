@@ -1,6 +1,6 @@
 // The agent restarts under an open page.
 import { describe, it } from 'node:test';
-import { goTo, signIn } from '../browser.mjs';
+import { signIn } from '../browser.mjs';
 import { closed, open, stage } from '../stage.mjs';
 
 const LOST = /Failed to load resource|ERR_/;
@@ -8,8 +8,7 @@ const LOST = /Failed to load resource|ERR_/;
 describe('the agent', () => {
   it('may be away: the page says so, and is caught up with by itself', async () => {
     const { attic, roof } = stage;
-    const page = await open();
-    await goTo(page, 'services');
+    const page = await open({ at: 'services' });
     await attic.stop();
     await page.locator('.banner').waitFor();
     await roof.announce('Page from meanwhile', 9301);
@@ -21,8 +20,7 @@ describe('the agent', () => {
 
   it('may be killed: whoever signs in again goes on where they were', async () => {
     const { attic } = stage;
-    const page = await open();
-    await goTo(page, 'services');
+    const page = await open({ at: 'services' });
     await attic.stop('SIGKILL');
     await page.locator('.banner').waitFor();
     await attic.start();

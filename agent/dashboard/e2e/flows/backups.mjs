@@ -57,7 +57,27 @@ async function download(page, pressed) {
   const begun = page.waitForEvent('download');
   await pressed.click();
   const file = await begun;
-  return [file.suggestedFilename(), readFileSync(await file.path())];
+  const content = readFileSync(await file.path());
+  await resumes(page, file.url(), content);
+  return [file.suggestedFilename(), content];
+}
+
+/** Asks for the rest as a browser does after a broken connection. */
+async function resumes(page, url, content) {
+  const [rest, changed] = await page.evaluate(async (at) => {
+    const read = async (headers) => {
+      const answer = await fetch(at, { headers });
+      const bytes = [...new Uint8Array(await answer.arrayBuffer())];
+      return { status: answer.status, bytes, ...Object.fromEntries(answer.headers) };
+    };
+    const { etag = '' } = await read({});
+    const from3 = (tag) => read({ Range: 'bytes=3-', 'If-Range': tag });
+    return [await from3(etag), await from3('"another"')];
+  }, url);
+  assert.equal(rest.status, 206);
+  assert.equal(rest['content-range'], `bytes 3-${content.length - 1}/${content.length}`);
+  assert.deepEqual(rest.bytes, [...content.subarray(3)]);
+  assert.deepEqual([changed.status, changed.bytes], [200, [...content]]);
 }
 
 describe('backups', { skip: IMAGE ? false : 'needs a container engine' }, () => {
@@ -81,8 +101,7 @@ describe('backups', { skip: IMAGE ? false : 'needs a container engine' }, () => 
 
   it('give one photo back in a few presses', async () => {
     const t = words('ca').nights;
-    const page = await open({ locale: 'ca', size: 'phone' });
-    await goTo(page, 'apps/backups');
+    const page = await open({ at: 'apps/backups', locale: 'ca', size: 'phone' });
     await looked(page, 'backups all', 'phone');
     await follow(page, page.getByRole('main'), /^album/);
     const nights = card(page, t.kept).getByRole('listitem');
@@ -106,14 +125,21 @@ describe('backups', { skip: IMAGE ? false : 'needs a container engine' }, () => 
 
     const [, zip] = await download(page, button(files, t.folder));
     assert.equal(zip.subarray(0, 2).toString(), 'PK');
+
+    await button(files, t.putBackOf(PHOTO)).first().click();
+    await looked(page, 'backups put back', 'phone');
+    await button(page.getByRole('dialog'), t.putBack).click();
+    const beside = PHOTO.replace('.jpg', '-restored.jpg');
+    await page.getByText(t.isBeside(beside)).waitFor();
+    assert.equal(await inAlbum(`cd /photos/2026; cat '${beside}' '${PHOTO}'`), 'tiles\nrepaired\n');
+    await inAlbum(`rm '/photos/2026/${beside}'`);
     await closed(page);
   });
 
   it('find a file by a part of its name, in archives, too', async () => {
     const t = words('en').nights;
-    const page = await open({ locale: 'en' });
     const old = (await saved()).at(-1);
-    await goTo(page, `apps/backups/album/${old.id}`);
+    const page = await open({ at: `apps/backups/album/${old.id}`, locale: 'en' });
     const files = card(page, t.files);
     await files.getByLabel(t.find).fill('TEULADA');
     await button(files, words('en').common.search).click();
@@ -139,9 +165,8 @@ describe('backups', { skip: IMAGE ? false : 'needs a container engine' }, () => 
 
   it('bring a whole app back, which can be undone later, on its page', async () => {
     const t = words('es').nights;
-    const page = await open({ locale: 'es', size: 'phone' });
     const [, first] = await saved();
-    await goTo(page, `apps/backups/album/${first.id}`);
+    const page = await open({ at: `apps/backups/album/${first.id}`, locale: 'es', size: 'phone' });
     await looked(page, 'backups night', 'phone');
     await button(page, t.replace).click();
     const dialog = page.getByRole('dialog');
@@ -163,8 +188,10 @@ describe('backups', { skip: IMAGE ? false : 'needs a container engine' }, () => 
 
   it('make a copy of an app that runs beside it', async () => {
     const t = words('en').nights;
-    const page = await open({ locale: 'en' });
-    await goTo(page, `apps/backups/album/${(await saved()).at(-1).id}`);
+    const page = await open({
+      at: `apps/backups/album/${(await saved()).at(-1).id}`,
+      locale: 'en',
+    });
     await looked(page, 'backups night', 'desk');
     await page.getByLabel(t.copyName).fill('album-old');
     await button(page, t.copy).click();

@@ -10,7 +10,7 @@ import { words } from '../words.mjs';
 const BASE = '/v1/modules/copies';
 
 describe(
-  'Copies at neighbours',
+  'Off-site backups',
   { skip: existsSync('/usr/bin/restic') ? false : 'needs restic' },
   () => {
     it('has copies on a disk that is plugged in, by one press', async () => {
@@ -36,7 +36,7 @@ describe(
 
     it('asks a neighbour, copies once it agrees, and says what was not proved', async () => {
       const t = words('en').copies;
-      const page = await open({ locale: 'en' });
+      const page = await open({ at: 'modules/copies', locale: 'en' });
       await turnOn(page, 'copies', words('en'));
       await card(page, t.own).getByText(t.none).waitFor();
       const ask = card(page, t.ask);
@@ -58,8 +58,7 @@ describe(
 
     it('shows the recovery sheet to print, and forgets it', async () => {
       const t = words('es').recovery;
-      const page = await open({ locale: 'es', size: 'phone' });
-      await goTo(page, 'modules/copies');
+      const page = await open({ at: 'modules/copies', locale: 'es', size: 'phone' });
       await button(card(page, t.sheet), t.show).click();
       const paper = page.locator('.paper');
       await paper.getByText(t.sheetOf('attic')).waitFor();
@@ -78,8 +77,7 @@ describe(
 
     it('asks for the recovery sheet until it is saved', async () => {
       const t = words('en').recovery;
-      const page = await open({ locale: 'en' });
-      await goTo(page, 'doctor');
+      const page = await open({ at: 'doctor', locale: 'en' });
       await page.getByRole('link', { name: t.sheet }).click();
       const sheet = card(page, t.sheet);
       await sheet.getByText(t.notSaved).waitFor();

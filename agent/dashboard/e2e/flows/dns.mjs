@@ -1,8 +1,10 @@
 // Names: a zone and its records by the form, looked up and removed again.
+import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { button, card, field, goTo, row } from '../browser.mjs';
+import { button, card, field, row } from '../browser.mjs';
+import { until } from '../community.mjs';
 import { apply, openSettings, settings, titled, turnOn } from '../forms.mjs';
-import { closed, open } from '../stage.mjs';
+import { closed, open, stage } from '../stage.mjs';
 import { words } from '../words.mjs';
 
 /** What a module tells of is not there while it starts. */
@@ -11,7 +13,7 @@ const RESTARTS = /409|503/;
 describe('the DNS server', () => {
   it('serves a zone that the form made, tells its records, and answers', async () => {
     const t = words('en');
-    const page = await open({ locale: 'en' });
+    const page = await open({ at: 'modules/bind', locale: 'en' });
     await turnOn(page, 'bind', t);
     await openSettings(page, t);
     await page.locator('summary', { hasText: t.modules.advanced }).click();
@@ -36,6 +38,8 @@ describe('the DNS server', () => {
     await apply(page, t);
 
     const served = row(card(page, t.bind.zones), 'garden.example');
+    // A list that was read in the midst of the change has it once for each view.
+    await until('the zone is listed', async () => (await served.count()) === 1);
     await button(served, 'garden.example').click();
     const shown = card(page, `${t.bind.records}: garden.example`);
     await row(shown, 'www').getByText('10.1.2.3').waitFor();
@@ -47,15 +51,28 @@ describe('the DNS server', () => {
     const lookup = card(page, t.bind.lookup);
     await lookup.getByLabel(t.bind.name).fill('www.garden.example');
     await lookup.getByLabel(t.bind.type).selectOption('A');
-    await button(lookup, t.bind.ask).click();
-    await row(lookup, 'www.garden.example').getByText('10.1.2.3').waitFor();
+    // An answer stays as it came, and named may still be reloading.
+    await until('the name is found', async () => {
+      await button(lookup, t.bind.ask).click();
+      await row(lookup, 'www.garden.example').getByText('10.1.2.3').waitFor({ timeout: 10_000 });
+      return true;
+    });
+
+    // One probe that fails, as when named reloads, must not take away what is being looked at.
+    const failing = { serving: false, health: 'failing', evidence: 'silent', evidence_said: null };
+    await page.route(/modules\/bind$/, async (route) => {
+      const now = await stage.attic.get('/v1/modules/bind');
+      await route.fulfill({ json: { ...now, ...failing } });
+    });
+    await page.evaluate(() => document.dispatchEvent(new Event('visibilitychange')));
+    await card(page, t.modules.status).getByText('silent').waitFor();
+    assert.equal(await row(shown, 'note').count(), 1);
     await closed(page, RESTARTS);
   });
 
   it('serves no longer what the form has removed', async () => {
     const t = words('en');
-    const page = await open({ locale: 'en' });
-    await goTo(page, 'modules/bind');
+    const page = await open({ at: 'modules/bind', locale: 'en' });
     await openSettings(page, t);
     await page.locator('summary', { hasText: t.modules.advanced }).click();
     const { zones: setting } = await settings('bind');

@@ -1,8 +1,8 @@
 // Behind the padlock: passkeys and codes, passwords for devices, a name on the Internet.
 import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
-import { after, before, describe, it } from 'node:test';
-import { button, card, field, goTo, launch, row, signIn, sure, visit } from '../browser.mjs';
+import { before, describe, it } from 'node:test';
+import { button, card, field, goTo, row, signIn, sure, visit } from '../browser.mjs';
 import { run, until } from '../community.mjs';
 import { apply, openSettings, turnOn } from '../forms.mjs';
 import { closed, looked, open, stage } from '../stage.mjs';
@@ -15,17 +15,11 @@ const lacking = PROGRAMS.find((one) => !existsSync(one));
 const { app, factors: t, outside, people, relay } = words('en');
 
 describe('The front door', { skip: lacking ? `needs ${lacking}` : false }, () => {
-  let browser;
   let url;
   before(async () => {
-    // FrontDoorIT has browsers check the certificates.
-    browser = await launch([
-      `--host-resolver-rules=MAP ${NAME} 127.0.0.1`,
-      '--ignore-certificate-errors',
-    ]);
+    // The stage's browser takes any certificate; FrontDoorIT has browsers check them.
     url = `https://${NAME}:${stage.secure}`;
-    const page = await open();
-    await goTo(page, 'modules/web');
+    const page = await open({ at: 'modules/web' });
     await openSettings(page, words('en'));
     await page.getByLabel(words('en').webForm.trusted[0]).check();
     await apply(page, words('en'));
@@ -34,12 +28,11 @@ describe('The front door', { skip: lacking ? `needs ${lacking}` : false }, () =>
     await stage.attic.announce('Shop', stage.web.port);
     await until('it is closed', () => stage.attic.cloudy('web', 'allow', 'shop', '--people'));
   });
-  after(() => browser.close());
 
   async function newcomer(name, size, role = 'viewer') {
     await stage.attic.call('POST', '/v1/users', { name, role, password: PASSWORD });
     const state = { cookies: [], origins: [] };
-    const page = (stage.last = await visit(browser, { url }, { size, state }));
+    const page = (stage.last = await visit(stage.browser, { url }, { size, state }));
     await signIn(page, name, PASSWORD);
     await goTo(page, 'people/me');
     return page;
@@ -123,8 +116,7 @@ describe('The front door', { skip: lacking ? `needs ${lacking}` : false }, () =>
       await page.keyboard.press('Enter');
       await isIn(page);
     }
-    const admin = await open({ size: 'phone' });
-    await goTo(admin, 'people/users');
+    const admin = await open({ at: 'people/users', size: 'phone' });
     await admin.getByLabel(t.require).click();
     await admin.getByRole('alert').getByText('your own account first').waitFor();
     await field(admin, t.lost).fill('pau');
@@ -168,7 +160,7 @@ describe('The front door', { skip: lacking ? `needs ${lacking}` : false }, () =>
   });
 
   it('asks a relay for a public name, which agrees, and one press ends it', async () => {
-    const page = await open({ size: 'phone' });
+    const page = await open({ at: 'modules/relay', size: 'phone' });
     await turnOn(page, 'relay', words('en'));
     await goTo(page, 'modules/web');
     const names = card(page, outside.title);
@@ -201,7 +193,7 @@ describe('The front door', { skip: lacking ? `needs ${lacking}` : false }, () =>
 
 describe('The time', { skip: existsSync('/usr/sbin/chronyd') ? false : 'needs chrony' }, () => {
   it('is compared, and the page says how this clock goes', async () => {
-    const page = await open({ size: 'phone' });
+    const page = await open({ at: 'modules/time', size: 'phone' });
     await turnOn(page, 'time', words('en'));
     await page.getByText('It is right.').waitFor();
     await looked(page, 'modules/time', 'phone');

@@ -1,7 +1,7 @@
 // Single containers, images and volumes.
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { button, card, goTo, row, sure } from '../browser.mjs';
+import { button, card, row, sure } from '../browser.mjs';
 import { docker, pushed } from '../parts.mjs';
 import { closed, IMAGE, open, stage } from '../stage.mjs';
 import { words } from '../words.mjs';
@@ -21,8 +21,7 @@ describe('a container', { skip }, () => {
   it('is followed, frozen, stopped, started, killed and removed', async () => {
     await stage.attic.cloudy('run', '--name', 'counter', IMAGE, 'sh', '-c', COUNT);
     const t = words('es').containers;
-    const page = await open({ locale: 'es' });
-    await goTo(page, 'stacks/containers');
+    const page = await open({ at: 'stacks/containers', locale: 'es' });
     await row(page, 'counter').getByRole('meter', { name: t.used }).waitFor();
     await page.getByRole('link', { name: 'counter' }).click();
     await page.getByRole('meter', { name: t.used }).waitFor();
@@ -51,8 +50,7 @@ describe('images and volumes', { skip }, () => {
     for (const name of names) await pushed(name, stage.folder);
     await stage.attic.cloudy('run', '--name', 'user', IMAGE, 'sleep', '10000');
     const t = words('en').containers;
-    const page = await open({ locale: 'en', size: 'phone' });
-    await goTo(page, 'stacks/images');
+    const page = await open({ at: 'stacks/images', locale: 'en', size: 'phone' });
     await card(page, t.disk).getByText(t.volumes).waitFor();
     for (const name of names) {
       await page.getByRole('textbox', { name: t.pullImage }).fill(name);
@@ -71,8 +69,7 @@ describe('images and volumes', { skip }, () => {
   it('that hold data are removed only after a question', async () => {
     await docker('volume', 'create', 'seeds');
     const t = words('ca').containers;
-    const page = await open({ locale: 'ca' });
-    await goTo(page, 'stacks/volumes');
+    const page = await open({ at: 'stacks/volumes', locale: 'ca' });
     const seeds = row(page, 'seeds');
     await sure(page, button(seeds, t.remove), t.remove, t.removeVolumeLoses('seeds'));
     await seeds.waitFor({ state: 'detached' });

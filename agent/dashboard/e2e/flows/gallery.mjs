@@ -65,8 +65,7 @@ describe('the gallery', { skip: IMAGE && SHOTS ? false : 'needs an engine and a 
     await take(page, 'graphs');
     // Of what has just begun there are no figures yet, and no log.
     await closed(page, /404.*\/series|503.*\/logs/);
-    const night = await open({ locale: 'en', colors: 'dark' });
-    await goTo(night, 'apps');
+    const night = await open({ at: 'apps', locale: 'en', colors: 'dark' });
     await night.getByText('Jellyfin').waitFor();
     await night.waitForFunction(() =>
       [...document.images]
@@ -75,8 +74,7 @@ describe('the gallery', { skip: IMAGE && SHOTS ? false : 'needs an engine and a 
     );
     await take(night, 'apps');
     await closed(night);
-    const phone = await open({ locale: 'ca', size: 'phone', colors: 'dark' });
-    await goTo(phone, 'network');
+    const phone = await open({ at: 'network', locale: 'ca', size: 'phone', colors: 'dark' });
     await take(phone, 'phone-network');
     await goTo(phone, '');
     await phone.getByText(words('ca').overview.title).waitFor();

@@ -21,7 +21,7 @@ function secondOf(time) {
 describe('the graph server', () => {
   it('watches devices, and tests one step by step', async () => {
     const t = words('es').graphs;
-    const page = await open({ locale: 'es' });
+    const page = await open({ at: 'modules/graphs', locale: 'es' });
     await turnOn(page, 'graphs', words('es'));
     await until('something is measured', async () => {
       const query = 'measure=ping&port=0&from=-3600&points=600';
@@ -45,8 +45,7 @@ describe('the graph server', () => {
 
   it('draws charts of a time that one chooses, zooms into, compares and takes along', async () => {
     const t = words('ca').graphs;
-    const page = await open({ locale: 'ca' });
-    await goTo(page, 'modules/graphs');
+    const page = await open({ at: 'modules/graphs', locale: 'ca' });
     await button(row(card(page, t.devices), 'This machine'), 'This machine').click();
     await page.getByLabel(t.range, { exact: true }).selectOption('3600');
     const chart = page.getByRole('img', { name: t.latency });
@@ -98,8 +97,7 @@ describe('the graph server', () => {
 
   it('lists the links, and goes on from device to device by a key', async () => {
     const t = words('en').graphs;
-    const page = await open({ locale: 'en' });
-    await goTo(page, 'modules/graphs');
+    const page = await open({ at: 'modules/graphs', locale: 'en' });
     const links = card(page, t.links);
     await until('a port has traffic', async () => {
       await goTo(page, 'modules');
@@ -120,8 +118,7 @@ describe('the graph server', () => {
 
   it('takes another device by name, address and community, and lets it go', async () => {
     const t = words('en').graphs;
-    const page = await open({ locale: 'en', size: 'phone' });
-    await goTo(page, 'modules/graphs');
+    const page = await open({ at: 'modules/graphs', locale: 'en', size: 'phone' });
     const form = card(page, t.addDevice);
     await form.getByLabel(t.name).fill('Ràdio del terrat');
     await form.getByLabel(t.address).fill('roof.example');

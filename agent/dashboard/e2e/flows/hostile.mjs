@@ -118,7 +118,7 @@ describe('what others write', () => {
       ),
     );
     const all = await known();
-    const page = await open({ size: 'phone', locale: 'en' });
+    const page = await open({ at: 'services', size: 'phone', locale: 'en' });
     await inert(page, 'services', 'a'.repeat(64));
     for (const one of all.filter((one) => one.node !== 'attic')) {
       await inert(page, `services/${encodeURIComponent(one.node)}/${one.id}`, one.type);
@@ -143,7 +143,7 @@ describe('what others write', () => {
         body: JSON.stringify({ login, password: MARKUP }),
       });
     }
-    const page = await open({ size: 'phone', locale: 'ca' });
+    const page = await open({ at: 'activity', size: 'phone', locale: 'ca' });
     await inert(page, 'activity', words('ca').activity.deeds.login);
     await inert(page, 'people/sessions');
     await inert(page, 'people/users');
@@ -159,7 +159,7 @@ describe('what others write', () => {
       ...['--label', `com.docker.compose.project=${SCRIPT}`, '-v', `/tmp/${SCRIPT}:/${MARKUP}`],
       ...['-e', `NOTE=${MARKUP}`, IMAGE, 'sh', '-c', `${lines}; ${word}`],
     );
-    const page = await open({ size: 'phone', locale: 'es' });
+    const page = await open({ at: 'stacks/containers', size: 'phone', locale: 'es' });
     await inert(page, 'stacks/containers', 'hostile');
     const { containers } = await stage.attic.get('/v1/containers');
     const { id } = containers.find((one) => one.name === 'hostile');
@@ -206,7 +206,7 @@ describe('what others write', () => {
         },
       },
     });
-    const page = await open({ size: 'phone', locale: 'en' });
+    const page = await open({ at: 'modules/graphs', size: 'phone', locale: 'en' });
     await inert(page, 'modules/graphs', MARKUP);
     await page.getByRole('button', { name: MARKUP }).click();
     await page.getByRole('heading', { level: 2, name: MARKUP }).first().waitFor();
@@ -235,6 +235,9 @@ describe('what others write', () => {
     };
     const { own: theirs } = await roof.get(`${base}/devices`);
     const { own: ours } = await attic.get(`${base}/devices`);
+    // An earlier flow may have let roof in.
+    if (JSON.stringify(await attic.get(`${base}/devices`)).includes(theirs))
+      await attic.call('DELETE', `${base}/devices/${theirs}`);
     await until('roof pairs with attic', async () => {
       await roof.call('POST', `${base}/sync`, { node: 'attic', folder: 'bait' });
       return true;
@@ -251,7 +254,7 @@ describe('what others write', () => {
         await roof.call('POST', `${base}/devices/${ours}/${deed}`, {});
       return (await attic.get(`${base}/pending`)).devices.length;
     });
-    const page = await open({ size: 'phone', locale: 'ca' });
+    const page = await open({ at: 'modules/syncthing', size: 'phone', locale: 'ca' });
     await inert(page, 'modules/syncthing', theirs.slice(0, 7));
     await attic.call('POST', `${base}/pending/accept`, { device: theirs });
     await until('the folder is offered', async () =>

@@ -89,14 +89,14 @@ describe(
       key = join(stage.folder, 'gossip.key');
       writeFileSync(key, await cloudy(['keygen']), { mode: 0o600 });
       await listen(ports.hook, webhook);
-      const agent = (name, other, more) =>
+      const agent = (name, others, more) =>
         new Agent(join(stage.folder, name), name, ports[name], ports[`${name}Api`], {
-          gossip: { join: [`127.0.0.1:${ports[other]}`], encrypt_key_file: key },
+          gossip: { join: others, encrypt_key_file: key },
           containers: { engine: '' },
           ...more,
         });
-      mill = agent('mill', 'barn');
-      barn = agent('barn', 'mill', {
+      mill = agent('mill', [`127.0.0.1:${ports.barn}`]);
+      barn = agent('barn', [], {
         alerts: { to: [`http://127.0.0.1:${ports.hook}/`] },
         services: {
           graphs: { enabled: true, snpservices: { port: ports.graphs } },
@@ -105,7 +105,7 @@ describe(
       });
       // Home would offer the disk that an earlier flow has plugged in.
       const options = `-Dcloudy.pace=30 -Dcloudy.devices=${barn.folder}/devices`;
-      await Promise.all([mill.start(), barn.start(options)]);
+      await barn.start(options);
       page = await visit(stage.browser, barn, { locale: 'ca', size: 'phone' });
       rmSync(`${barn.folder}/state/auth/first-admin-password`);
       await page.reload();
@@ -118,7 +118,16 @@ describe(
       await Promise.all([barn.stop(), mill.stop()]);
     });
 
-    it('is empty on a healthy node, though a module has nothing to do', allWell);
+    it('is empty on a box that has no neighbours yet', async () => {
+      await allWell();
+      assert.equal(await card(page, t.nearby).count(), 0);
+    });
+
+    it('is empty on a healthy node, though a module has nothing to do', async () => {
+      await mill.start();
+      await card(page, t.nearby).waitFor();
+      await allWell();
+    });
 
     it('offers to end the agreements of a key that was replaced', async () => {
       const pin = { node: 'shed', key_fingerprint: 'old', claimed_fingerprint: 'new' };

@@ -31,13 +31,12 @@ describe('a community of hundreds', () => {
         '',
         'services',
         `services/${services[0].node}/${services[0].id}`,
-        'network',
         `network/${longest.name}`,
+        'network',
       ]) {
         await goTo(page, place);
         await looked(page, place, `large-${size}-${colors}`);
       }
-      await goTo(page, 'network');
       await page.getByText(words(locale).network.shown(MEMBERS), { exact: true }).waitFor();
       await closed(page);
     });

@@ -13,8 +13,7 @@ const RESTARTS = /409|503/;
 describe('a module', () => {
   it('is turned on and off by one button, and restarted', async () => {
     const t = words('es');
-    const page = await open({ locale: 'es' });
-    await goTo(page, 'modules');
+    const page = await open({ at: 'modules', locale: 'es' });
     await page
       .locator('.tile', { hasText: 'squid' })
       .or(page.locator('.tile', { hasText: 'proxy' }))
@@ -39,8 +38,7 @@ describe('a module', () => {
 
   it('that will not have its settings says why, and stays as it was', async () => {
     const t = words('en');
-    const page = await open({ locale: 'en' });
-    await goTo(page, 'modules/squid');
+    const page = await open({ at: 'modules/squid', locale: 'en' });
     await openSettings(page, t);
     const title = titled((await settings('squid')).name_servers);
     await page.locator('summary', { hasText: t.modules.advanced }).click();
@@ -59,7 +57,7 @@ describe('a module', () => {
 describe('the watch', () => {
   it('shows who asks for it on the first page, and one press agrees', async () => {
     const { watch: t } = words('es');
-    const page = await open({ locale: 'es', size: 'phone' });
+    const page = await open({ at: 'modules/watch', locale: 'es', size: 'phone' });
     await turnOn(page, 'watch', words('es'));
     await stage.cellar.cloudy('module', 'enable', 'watch');
     await stage.cellar.cloudy('module', 'config', 'watch', 'watchers=attic', 'to=ana@example.org');
@@ -107,7 +105,7 @@ describe('the tally', () => {
 
   it('shows totals, and what only one side says as that', async () => {
     const { tally: t } = words('ca');
-    const page = await open({ locale: 'ca', size: 'phone' });
+    const page = await open({ at: 'modules/tally', locale: 'ca', size: 'phone' });
     await turnOn(page, 'tally', words('ca'));
     await row(card(page, t.totals), 'attic').waitFor();
     await card(page, t.lines).getByText(t.nothing).waitFor();
@@ -145,8 +143,7 @@ describe('the proxy', { skip: LDAP ? false : 'needs a directory' }, () => {
     await until('it lets somebody through', async () => (await fetched(login)) === '200');
     for (let i = 0; i < 2; i++) assert.equal(await fetched(login), '200');
     assert.equal(await fetched(`${PEOPLE.operator}:wrong`), '407');
-    const page = await open({ locale: 'ca' });
-    await goTo(page, 'modules/squid');
+    const page = await open({ at: 'modules/squid', locale: 'ca' });
     const traffic = card(page, t.traffic);
     const hits = () => traffic.locator('dd').nth(1).textContent();
     await until('it has counted', async () => /[1-9]/.test(await hits()));

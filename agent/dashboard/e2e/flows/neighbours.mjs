@@ -1,6 +1,6 @@
 // Requests in both directions, a yes, and the end of all of it.
 import { describe, it } from 'node:test';
-import { button, card, goTo, row, sure } from '../browser.mjs';
+import { button, card, row, sure } from '../browser.mjs';
 import { until } from '../community.mjs';
 import { closed, looked, open, stage } from '../stage.mjs';
 import { words } from '../words.mjs';
@@ -15,8 +15,7 @@ describe('agreements', () => {
   ]) {
     it(`are asked for, granted and ended on a ${size}`, async () => {
       const t = words(locale).neighbours;
-      const page = await open({ locale, size });
-      await goTo(page, 'neighbours');
+      const page = await open({ at: 'neighbours', locale, size });
       await until('roof asks', () =>
         stage.roof.call('POST', '/v1/agreements', { node: 'attic', kind: 'tunnel' }).then(
           () => true,

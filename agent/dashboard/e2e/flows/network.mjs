@@ -37,8 +37,7 @@ describe('home', () => {
 describe('the network', () => {
   it('leads from its map and its list to a node, and from there to what it offers', async () => {
     const t = words('ca').network;
-    const page = await open({ locale: 'ca' });
-    await goTo(page, 'network');
+    const page = await open({ at: 'network', locale: 'ca' });
     const map = page.getByRole('group', { name: t.map });
     await map.getByRole('link', { name: /^roof/ }).locator('circle').click();
     await page.getByRole('heading', { level: 1, name: 'roof' }).waitFor();
@@ -64,8 +63,7 @@ describe('the network', () => {
 
   it('lets a new node in by a code that an admin makes, and takes back', async () => {
     const t = words('en').network;
-    const page = await open({ locale: 'en' });
-    await goTo(page, 'network');
+    const page = await open({ at: 'network', locale: 'en' });
     const invite = card(page, t.invite);
     await button(invite, t.inviteOne).click();
     await invite.getByText(/^\S+:\d+\/[0-9a-z]{6}-/).waitFor();
@@ -80,8 +78,7 @@ describe('the network', () => {
   it('puts up a notice that a neighbour sees at once, and takes it down', async () => {
     const text = 'Saturday at 10 the mast is off for two hours';
     const theirs = await visit(stage.browser, stage.cellar, { size: 'phone', locale: 'ca' });
-    const page = await open({ locale: 'en' });
-    await goTo(page, 'network');
+    const page = await open({ at: 'network', locale: 'en' });
     const form = card(page, 'A notice to everybody');
     await form.getByLabel('Notice').fill(text);
     await looked(page, 'network', 'notice');
@@ -97,8 +94,7 @@ describe('the network', () => {
 
   it('has a map of places for who tells theirs, and lists who does not', async () => {
     const t = words('en').network;
-    const page = await open({ locale: 'en' });
-    await goTo(page, 'network');
+    const page = await open({ at: 'network', locale: 'en' });
     await button(page, t.byPlace).click();
     const map = page.getByRole('group', { name: t.ground });
     await map.getByRole('link').nth(1).waitFor();
@@ -125,8 +121,7 @@ describe('the network', () => {
       (await stage.attic.get('/v1/members')).members.some((one) => one.name === 'shed'),
     );
     const t = words('en').network;
-    const page = await open({ locale: 'en', size: 'phone' });
-    await goTo(page, 'network/shed');
+    const page = await open({ at: 'network/shed', locale: 'en', size: 'phone' });
     const state = card(page, words('en').common.state);
     await state.getByText(words('en').common.alive).waitFor();
     await old.stop();

@@ -10,8 +10,7 @@ import { words } from '../words.mjs';
 describe('the doctor', () => {
   it('looks again, and hands out what helps from afar, without a secret', async () => {
     const t = words('es').doctor;
-    const page = await open({ locale: 'es' });
-    await goTo(page, 'doctor');
+    const page = await open({ at: 'doctor', locale: 'es' });
     await page.locator('.needs li').first().waitFor();
     const answer = page.waitForResponse('**/v1/doctor');
     await button(page, t.again).click();
@@ -30,8 +29,7 @@ describe('the doctor', () => {
 
 describe('what the doctor finds', () => {
   it('is said in the language of the reader', async () => {
-    const page = await open({ locale: 'ca' });
-    await goTo(page, 'doctor');
+    const page = await open({ at: 'doctor', locale: 'ca' });
     await page.getByText('gossip no va xifrat: qui arriba al port s’hi pot unir').waitFor();
     await closed(page);
   });
@@ -54,8 +52,7 @@ describe('what the doctor advises', () => {
 
 describe('what the node refuses', () => {
   it('is said in the language of the reader', async () => {
-    const page = await open({ locale: 'ca' });
-    await goTo(page, 'modules/none');
+    const page = await open({ at: 'modules/none', locale: 'ca' });
     await page.getByText('No hi ha cap mòdul none. Hi ha: ').waitFor();
     await closed(page, /404.*\/modules\/none/);
   });
@@ -64,8 +61,7 @@ describe('what the node refuses', () => {
 describe('the settings', () => {
   it('tell where each key is written and what the dashboard wrote, and are read again', async () => {
     const t = words('ca').settings;
-    const page = await open({ locale: 'ca', size: 'phone' });
-    await goTo(page, 'settings');
+    const page = await open({ at: 'settings', locale: 'ca', size: 'phone' });
     await row(page, 'node.latitude')
       .filter({ hasText: /41\.6523.*cloudy\.yaml:\d+/ })
       .waitFor();

@@ -33,7 +33,7 @@ async function refusesInCatalan() {
 describe('A padlock', { skip: existsSync('/usr/bin/caddy') ? false : 'needs caddy' }, () => {
   it('is made and given without a terminal', async () => {
     const t = words('en').web;
-    const page = await open({ locale: 'en', size: 'phone' });
+    const page = await open({ at: 'modules/web', locale: 'en', size: 'phone' });
     await turnOn(page, 'web', words('en'));
     await card(page, t.asks).getByLabel('attic').waitFor();
     await looked(page, 'modules/web', 'phone');
@@ -58,8 +58,7 @@ describe('A padlock', { skip: existsSync('/usr/bin/caddy') ? false : 'needs cadd
   it("in the community's domain says what it waits for, and can be given up", async () => {
     const t = words('ca').domain;
     await stage.attic.cloudy('web', 'domain', 'net.valley.invalid');
-    const page = await open({ locale: 'ca', size: 'phone' });
-    await goTo(page, 'modules/web');
+    const page = await open({ at: 'modules/web', locale: 'ca', size: 'phone' });
     const domain = card(page, t.title);
     await domain.getByText('Cap servidor DNS de la comunitat no serveix').waitFor();
     await looked(page, 'modules/web-domain', 'phone');
@@ -75,7 +74,7 @@ describe('A padlock', { skip: existsSync('/usr/bin/caddy') ? false : 'needs cadd
     const browser = await launch(['--host-resolver-rules=MAP *.cloudy.internal ~NOTFOUND']);
     try {
       const page = await visit(browser, stage.attic, { locale: 'es', size: 'phone' });
-      await goTo(page, 'start');
+      await goTo(page, 'start/names');
       await page.getByText(t.device.notHere).waitFor();
       await page.locator('summary', { hasText: t.device.https }).getByLabel(t.start.toDo).waitFor();
       await looked(page, 'start-unresolved', 'phone');

@@ -11,8 +11,7 @@ const SECOND = 'a long enough password 3';
 describe('users of this node', () => {
   it('are added, get another password, are locked out and let in, and removed', async () => {
     const t = words('es').people;
-    const page = await open({ locale: 'es', size: 'phone' });
-    await goTo(page, 'people/users');
+    const page = await open({ at: 'people/users', locale: 'es', size: 'phone' });
     const form = card(page, t.add);
     await form.getByLabel(words('es').common.name).fill('joana');
     await form.getByLabel(t.role).selectOption('operator');
@@ -97,8 +96,7 @@ describe('users of this node', () => {
 
   it('with too short a password are refused, with the reason', async () => {
     const t = words('en').people;
-    const page = await open();
-    await goTo(page, 'people/users');
+    const page = await open({ at: 'people/users' });
     const form = card(page, t.add);
     await form.getByLabel(words('en').common.name).fill('short');
     await form.getByLabel(t.password).fill('short');
@@ -114,8 +112,7 @@ describe('users of this node', () => {
 describe('people who are invited', () => {
   it('choose a name and a password themselves, and another one when they forgot it', async () => {
     const { app, people: t } = words('ca');
-    const page = await open({ locale: 'ca' });
-    await goTo(page, 'people/users');
+    const page = await open({ at: 'people/users', locale: 'ca' });
     await button(card(page, t.invite), t.invite).click();
     const codeIn = (place) => place.locator('code.invitation').textContent();
     const code = await codeIn(card(page, t.invite));
@@ -163,8 +160,7 @@ describe(
       const { app, people: t } = words('en');
       const theirs = await openSignedOut({ locale: 'en' });
       await signIn(theirs, PEOPLE.viewer, PEOPLE.password);
-      const page = await open();
-      await goTo(page, 'people/users');
+      const page = await open({ at: 'people/users' });
       const user = row(page, PEOPLE.viewer).filter({ hasText: t.meansOf.ldap });
       await button(user, t.lock).click();
       await button(theirs, app.signIn).waitFor();
@@ -209,9 +205,8 @@ describe('one’s own password', () => {
 describe('tokens', () => {
   it('are made, shown once, and ended', async () => {
     const t = words('ca').people;
-    const page = await open({ locale: 'ca' });
+    const page = await open({ at: 'people/me', locale: 'ca' });
     await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
-    await goTo(page, 'people/me');
     await page.getByLabel(t.tokenName).fill('backup');
     await card(page, t.tokens).getByLabel(t.role).selectOption('viewer');
     await page.getByLabel(t.days).fill('7');
@@ -234,8 +229,7 @@ describe('tokens', () => {
 describe('what people changed', () => {
   it('is told with who, and how it ended', async () => {
     const t = words('en').activity;
-    const page = await open();
-    await goTo(page, 'people/audit');
+    const page = await open({ at: 'people/audit' });
     await row(page, t.deeds['user.remove'].replace('#', 'joana')).waitFor();
     await page.getByLabel(t.outcome, { exact: true }).selectOption('failed');
     await row(page, t.deeds['user.add'].replace('#', 'short'))

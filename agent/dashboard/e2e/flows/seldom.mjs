@@ -5,10 +5,10 @@ import { join } from 'node:path';
 import { before, describe } from 'node:test';
 import { button, card, field, row } from '../browser.mjs';
 import { run, until } from '../community.mjs';
-import { savedApp } from '../filled.mjs';
+import { modulesOn, savedApp } from '../filled.mjs';
 import { count } from '../hands.mjs';
 import { docker, pushed } from '../parts.mjs';
-import { IMAGE, looked, plugIn, publish, stage, workOver } from '../stage.mjs';
+import { IMAGE, plugIn, publish, stage, workOver } from '../stage.mjs';
 import { words } from '../words.mjs';
 
 const t = words('en');
@@ -117,7 +117,7 @@ async function pairPhone() {
 async function prepare() {
   const { attic, folder } = stage;
   await savedApp();
-  for (const id of ['web', 'graphs', 'syncthing']) await attic.cloudy('module', 'enable', id);
+  await modulesOn(['web', 'graphs', 'syncthing']);
   writeFileSync(`${folder}/words`, 'bread and honey\n');
   const root = [`${folder}/root.p12`, `--password-file=${folder}/words`];
   await attic.cloudy('web', 'root', 'create', ...root);
@@ -145,27 +145,26 @@ async function toApp(hand, page, name) {
 const TASKS = {
   'free disk space': [
     4,
-    async (hand, page, id) => {
+    async (hand, page) => {
       await hand.go(t.app.pages.box);
       await hand.press(link(page.getByRole('main'), t.app.pages.space));
       await row(page, t.space.data('album')).waitFor();
-      await looked(page, 'space', id);
+      await hand.look('space');
       await hand.press(button(page, t.space.prune));
       await confirm(hand, page, t.containers.prune);
       await page.getByText(/MiB were freed/).waitFor();
     },
-    undefined,
-    async (id) => {
-      await pushed(`127.0.0.1:5000/old/${id}:1`, stage.folder);
-      await done('/v1/images', { image: `127.0.0.1:5000/old/${id}:1` });
+    async () => {
+      await pushed('127.0.0.1:5000/old/radio:1', stage.folder);
+      await done('/v1/images', { image: '127.0.0.1:5000/old/radio:1' });
     },
   ],
   'get one file out of a backup': [
     3,
-    async (hand, page, id) => {
+    async (hand, page) => {
       await hand.go(t.app.pages.backups);
       await page.locator('.night:not(.gap)').first().waitFor();
-      await looked(page, 'backups', id);
+      await hand.look('backups');
       await hand.press(link(page, `${t.nights.oneFile}: album`));
       const begun = page.waitForEvent('download');
       await hand.press(link(page, /roof/));
@@ -174,7 +173,7 @@ const TASKS = {
   ],
   'update all apps': [
     3,
-    async (hand, page, id) => {
+    async (hand, page) => {
       const update = button(page, t.overview.updateAll);
       const more = page.locator('.near').getByRole('button', { name: /\d more/ });
       // The doctor's lines come last, and may push the button under "more".
@@ -184,7 +183,8 @@ const TASKS = {
         .first()
         .waitFor();
       await update.or(more).waitFor();
-      await looked(page, 'home', id);
+      await page.locator('.glance time').waitFor();
+      await hand.look('home');
       if (await more.isVisible()) await hand.press(more);
       await hand.press(update);
       await confirm(hand, page, t.overview.updateAll);
@@ -194,38 +194,37 @@ const TASKS = {
       );
       await workOver();
     },
-    undefined,
     newEdition,
   ],
   'rename the box': [
     2,
-    async (hand, page, id) => {
+    async (hand, page) => {
       await hand.go(t.app.pages.box);
-      await hand.write(field(page, t.doctor.called), `Cal ${id}`);
+      await hand.write(field(page, t.doctor.called), 'Cal Pere');
       await hand.press(button(card(page, t.doctor.node), t.common.save));
-      await link(page.getByRole('banner'), `Cal ${id}`).waitFor();
+      await link(page.getByRole('banner'), 'Cal Pere').waitFor();
       await until('a neighbour knows', async () =>
-        (await stage.roof.text('/v1/members')).includes(`Cal ${id}`),
+        (await stage.roof.text('/v1/members')).includes('Cal Pere'),
       );
     },
   ],
   'let a friend into one app': [
     4,
-    async (hand, page, id) => {
+    async (hand, page) => {
       await toApp(hand, page, 'album');
       const access = card(page, t.access.title);
       await hand.choose(access.getByRole('combobox'), 'some');
-      await hand.write(field(access, t.access.friend), `Joan-${id}`);
+      await hand.write(field(access, t.access.friend), 'Joan');
       await hand.press(button(access, t.access.invite));
       const code = await access.locator('.invitation').innerText();
-      await looked(page, 'app', id);
+      await hand.look('app');
       await stage.attic.call('POST', '/v1/welcome', {
         code,
-        login: `joan-${id}`,
+        login: 'joan',
         password: PASSWORD,
       });
       const { sites } = await stage.attic.get('/v1/modules/web/sites');
-      assert.ok(sites.find((one) => one.stack === 'album').allow.logins.includes(`joan-${id}`));
+      assert.ok(sites.find((one) => one.stack === 'album').allow.logins.includes('joan'));
     },
   ],
   'help with a forgotten password': [
@@ -238,27 +237,27 @@ const TASKS = {
   ],
   'take photos from a phone, keep them, and have them as of yesterday': [
     6,
-    async (hand, page, id) => {
+    async (hand, page) => {
       const [here, phone] = [stage.attic, stage.roof].map(
-        (one) => `${one.folder}/state/services/syncthing/data/camera-${id}`,
+        (one) => `${one.folder}/state/services/syncthing/data/camera`,
       );
-      const scan = () => stage.roof.call('POST', `${SYNC}/folders/camera-${id}/scan`, {});
+      const scan = () => stage.roof.call('POST', `${SYNC}/folders/camera/scan`, {});
       const shows = (text) => until(text, () => readFileSync(`${here}/feast.jpg`, 'utf8') === text);
       for (const name of ['feast.jpg', 'roof.jpg']) {
         writeFileSync(`${phone}/${name}`, 'good');
         utimesSync(`${phone}/${name}`, LAST_WEEK, LAST_WEEK);
       }
       await scan();
-      await hand.press(link(page.locator('.apps'), 'Folders'));
+      await hand.press(link(page.locator('.apps'), 'Folder sync'));
       await page.getByRole('img', { name: t.syncthing.scanIt }).waitFor();
-      await hand.press(button(row(page, `camera-${id}`), t.syncthing.take));
-      const folder = row(card(page, t.syncthing.folders), `camera-${id}`);
+      await hand.press(button(row(page, 'camera'), t.syncthing.take));
+      const folder = row(card(page, t.syncthing.folders), 'camera');
       await shows('good');
       await until('both are here', () => existsSync(`${here}/roof.jpg`));
       await hand.tick(folder.getByLabel(t.syncthing.keep));
       await until('it keeps', async () =>
         (await stage.attic.get(`${SYNC}/folders`)).folders.some(
-          (one) => one.label === `camera-${id}` && one.keeps,
+          (one) => one.label === 'camera' && one.keeps,
         ),
       );
       rmSync(`${phone}/roof.jpg`);
@@ -267,22 +266,21 @@ const TASKS = {
       await scan();
       await shows('spoilt');
       await hand.press(folder.locator('summary', { hasText: t.syncthing.past }));
-      await looked(page, 'folders', id);
+      await hand.look('folders');
       await hand.press(button(folder, t.syncthing.bringBack));
       await confirm(hand, page, t.syncthing.bringBack);
       await shows('good');
       assert.ok(existsSync(`${here}/roof.jpg`));
     },
-    undefined,
-    (id) => stage.roof.call('POST', `${SYNC}/sync`, { node: 'attic', folder: `camera-${id}` }),
+    () => stage.roof.call('POST', `${SYNC}/sync`, { node: 'attic', folder: 'camera' }),
   ],
   'see which link is busiest, and what goes over it': [
     2,
-    async (hand, page, id) => {
-      await hand.go('Links');
+    async (hand, page) => {
+      await hand.go('Network graphs');
       const first = row(card(page, t.graphs.links), 'bit/s').first();
       await first.waitFor();
-      await looked(page, 'links', id);
+      await hand.look('links');
       await hand.press(first.getByRole('button'));
       await page
         .getByRole('region', { name: 'lo', exact: true })
@@ -293,35 +291,27 @@ const TASKS = {
   ],
   'move an app to a bigger disk': [
     4,
-    async (hand, page, id) => {
-      await toApp(hand, page, `big-${id}`);
+    async (hand, page) => {
+      await toApp(hand, page, 'large');
       await hand.press(button(row(card(page, t.space.where), 'Big'), t.space.move));
       await confirm(hand, page, t.space.move);
       await card(page, t.space.where).locator('> p').getByText('Big').waitFor();
       await workOver();
-      const { stdout } = await run('find', [disk, '-path', `*big-${id}*/roof.txt`]);
+      const { stdout } = await run('find', [disk, '-path', '*large*/roof.txt']);
       assert.equal(readFileSync(stdout.trim(), 'utf8'), 'tiles\n');
     },
-    undefined,
-    (id) => stack(`big-${id}`, { network_mode: 'none' }),
+    () => stack('large', { network_mode: 'none' }),
   ],
   'install an app from a stick, without Internet': [
     3,
-    async (hand, page, id) => {
+    async (hand, page) => {
       await hand.press(link(page, t.overview.add));
       await row(page, t.apps.onStick).waitFor();
-      await looked(page, 'store', id);
+      await hand.look('store');
       await hand.press(link(row(page, t.apps.onStick), 'Radio'));
       await hand.press(button(page, t.apps.install));
-      await card(page, t.containers.services)
-        .getByText(t.common.ok, { exact: true })
-        .first()
-        .waitFor();
+      await page.locator('.lead').getByText(t.common.ok).waitFor();
       await workOver();
-    },
-    async () => {
-      await done('/v1/stacks/radio?data=remove', {}, 'DELETE');
-      await docker('rmi', CARRIED);
     },
   ],
 };

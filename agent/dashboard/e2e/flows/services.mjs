@@ -1,7 +1,7 @@
 // What the community offers: found, looked at, used.
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
-import { button, card, field, goTo, row, sure } from '../browser.mjs';
+import { button, card, field, row, sure } from '../browser.mjs';
 import { until } from '../community.mjs';
 import { closed, open, stage } from '../stage.mjs';
 import { words } from '../words.mjs';
@@ -20,8 +20,7 @@ describe('services', () => {
       check: { kind: 'tcp', interval: '1s', timeout: '1s', down: 1 },
     });
     const t = words('ca').services;
-    const page = await open({ locale: 'ca' });
-    await goTo(page, 'services');
+    const page = await open({ at: 'services', locale: 'ca' });
     const tile = (name) => page.locator('.tile', { hasText: name });
     await tile('Proxy of the cellar').waitFor();
     await tile('Page that is down').getByText(words('ca').common.failing).waitFor();
@@ -52,9 +51,8 @@ describe('services', () => {
 
   it('are used by one click: a page opens, an address is copied, Syncthing is set up', async () => {
     const t = words('es').services;
-    const page = await open({ locale: 'es' });
+    const page = await open({ at: 'services', locale: 'es' });
     await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
-    await goTo(page, 'services');
     const tile = (name) => page.locator('.tile', { hasText: name });
     const popup = page.waitForEvent('popup');
     await tile('Page of the roof').getByRole('link', { name: t.open }).click();
@@ -66,15 +64,14 @@ describe('services', () => {
     const copied = await page.evaluate(() => navigator.clipboard.readText());
     assert.equal(copied, '10.1.2.3:3128');
     await tile('Syncthing of roof').getByRole('link', { name: 'Syncthing', exact: true }).click();
-    await page.getByRole('heading', { level: 1, name: 'Carpetas' }).waitFor();
+    await page.getByRole('heading', { level: 1, name: 'Carpetas sincronizadas' }).waitFor();
     await closed(page);
   });
 
   it('tell why they are shown so, where they answer, and what programs read of them', async () => {
     const t = words('en').services;
-    const page = await open({ locale: 'en', size: 'phone' });
+    const page = await open({ at: 'services', locale: 'en', size: 'phone' });
     await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
-    await goTo(page, 'services');
     const tile = page.locator('.tile', { hasText: 'Page of the roof' });
     await tile.getByRole('link', { name: t.details }).click();
     await page.getByRole('heading', { level: 1, name: 'Page of the roof' }).waitFor();
@@ -93,8 +90,7 @@ describe('services', () => {
 
   it('are shared by a short form, and kept to the node again', async () => {
     const t = words('en').services;
-    const page = await open({ locale: 'en', size: 'phone' });
-    await goTo(page, 'services');
+    const page = await open({ at: 'services', locale: 'en', size: 'phone' });
     await page.getByRole('link', { name: t.share }).click();
     await field(page, words('en').common.name).fill('Photos of the village');
     await field(page, t.port).fill(String(stage.web.port));
@@ -114,8 +110,7 @@ describe('services', () => {
 
   it('appear, change and go without the page being loaded again', async () => {
     const { cellar } = stage;
-    const page = await open({ locale: 'en' });
-    await goTo(page, 'services');
+    const page = await open({ at: 'services', locale: 'en' });
     const tile = page.locator('.tile', { hasText: 'Fresh from the cellar' });
     const { id } = await cellar.announce('Fresh from the cellar', 9003, {
       check: { kind: 'pushed', down: 1 },
@@ -133,8 +128,7 @@ describe('services', () => {
     const ids = Array.from({ length: SHOWN_AT_ONCE + 1 }, (_, i) => `many-${i}`);
     await Promise.all(ids.map((id) => attic.announce(`Many ${id}`, 9004, { id })));
     const t = words('ca').services;
-    const page = await open({ locale: 'ca' });
-    await goTo(page, 'services');
+    const page = await open({ at: 'services', locale: 'ca' });
     await page.getByLabel(t.search).fill('Many');
     await page.getByText(t.shown(ids.length)).waitFor();
     assert.equal(await page.locator('.tile').count(), SHOWN_AT_ONCE);

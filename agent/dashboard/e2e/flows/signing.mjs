@@ -30,12 +30,12 @@ describe('signing in', () => {
 
   it('ends on every browser at once, if that is wanted', async () => {
     await stage.attic.call('POST', '/v1/users', {
-      name: 'pau',
+      name: 'pol',
       role: 'operator',
       password: 'a long enough password 1',
     });
     const pages = [await openSignedOut({ locale: 'es' }), await openSignedOut({ locale: 'es' })];
-    for (const page of pages) await signIn(page, 'pau', 'a long enough password 1');
+    for (const page of pages) await signIn(page, 'pol', 'a long enough password 1');
     const t = words('es').people;
     await goTo(pages[0], 'people/me');
     await sure(pages[0], button(pages[0], t.everywhere), t.everywhere, t.everywhereLoses);
@@ -78,8 +78,7 @@ describe('a session that ends', () => {
 describe('what goes wrong', () => {
   it('stands behind the button, and follows to no other page', async () => {
     const t = words('en');
-    const page = await open();
-    await goTo(page, 'people/users');
+    const page = await open({ at: 'people/users' });
     const form = card(page, t.people.add);
     await field(form, t.common.name).fill('admin');
     await field(form, t.people.password).fill('a long enough password 3');
@@ -96,8 +95,7 @@ describe('what goes wrong', () => {
     async () => {
       const t = words('en');
       const other = await open();
-      const page = await open();
-      await goTo(page, 'stacks/images');
+      const page = await open({ at: 'stacks/images' });
       await page.getByLabel(t.containers.pullImage).fill('127.0.0.1:5000/none:1');
       await button(page, t.containers.pullImage).click();
       await page.getByRole('main').getByRole('alert').waitFor();
@@ -159,8 +157,7 @@ describe('the directory', { skip: LDAP ? false : 'needs a directory' }, () => {
     const t = words('en').people;
     const theirs = await openSignedOut();
     await signIn(theirs, PEOPLE.viewer, PEOPLE.password);
-    const page = await open();
-    await goTo(page, 'people/sessions');
+    const page = await open({ at: 'people/sessions' });
     const session = row(page, PEOPLE.viewer).first();
     await session.getByText(t.meansOf.ldap).waitFor();
     await sure(page, button(session, t.end), t.end, t.endLoses(PEOPLE.viewer));

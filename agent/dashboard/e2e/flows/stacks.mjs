@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { describe, it } from 'node:test';
 import { button, card, goTo, row, sure } from '../browser.mjs';
 import { run } from '../community.mjs';
+import * as keys from '../keys.mjs';
 import { closed, IMAGE, open, stage, workOver } from '../stage.mjs';
 import { words } from '../words.mjs';
 
@@ -26,8 +27,7 @@ const idle = (page) => page.locator('main .job').waitFor({ state: 'detached' });
 describe('a stack', { skip }, () => {
   it('is refused with the line, then made, changed, and rolled back', async () => {
     const t = words('en').containers;
-    const page = await open({ locale: 'en' });
-    await goTo(page, 'stacks');
+    const page = await open({ at: 'stacks', locale: 'en' });
     await page.getByRole('link', { name: t.make }).click();
     await page.getByRole('link', { name: words('en').common.cancel }).click();
     await page.getByRole('link', { name: t.make }).click();
@@ -65,8 +65,7 @@ describe('a stack', { skip }, () => {
 
   it('is restarted, taken down and up, gets its images anew, and an exception', async () => {
     const t = words('ca').containers;
-    const page = await open({ locale: 'ca', size: 'phone' });
-    await goTo(page, 'stacks/of/pad');
+    const page = await open({ at: 'stacks/of/pad', locale: 'ca', size: 'phone' });
     for (const [name, deed] of [
       [t.restart, 'restart'],
       [t.pull, 'pull'],
@@ -91,8 +90,7 @@ describe('a stack', { skip }, () => {
     const file = `${stage.attic.folder}/state/stacks/pad/compose.yaml`;
     writeFileSync(file, readFileSync(file, 'utf8').replace('echo one', 'echo by hand'));
     const t = words('es').containers;
-    const page = await open({ locale: 'es' });
-    await goTo(page, 'stacks');
+    const page = await open({ at: 'stacks', locale: 'es' });
     const tile = page.locator('.tile', { hasText: 'pad' });
     await tile.getByText(t.changed).waitFor();
     await tile.getByRole('link', { name: 'pad' }).click();
@@ -108,13 +106,18 @@ describe('a stack', { skip }, () => {
     const t = words('en').containers;
     await run('mkdir', ['-p', theirs]);
     writeFileSync(join(theirs, 'docker-compose.yml'), `version: "2.4"\n${compose('theirs')}`);
+    const override = join(theirs, 'docker-compose.override.yml');
+    const site = (word) => `version: "2.4"\nservices:\n  web:\n    environment: {WORD: ${word}}\n`;
+    writeFileSync(override, site('started'));
     await run('docker-compose', ['-H', process.env.CLOUDY_ENGINE, 'up', '-d'], { cwd: theirs });
-    const page = await open({ locale: 'en' });
-    await goTo(page, 'stacks');
+    writeFileSync(override, site('edited'));
+    const page = await open({ at: 'stacks', locale: 'en' });
     const tile = page.locator('.tile', { hasText: 'theirs' });
     await tile.getByText(t.notManaged).waitFor();
     await tile.getByRole('link', { name: 'theirs' }).click();
-    await button(page, t.adopt).click();
+    await sure(page, button(page, t.adopt), t.adoptAnyway, 'another value of WORD');
+    await page.getByLabel(t.shownFile).selectOption('docker-compose.override.yml');
+    assert.equal(await page.getByRole('textbox', { name: t.files }).inputValue(), site('edited'));
     let answer;
     const asked = new Promise((answered) => (answer = answered));
     await page.route('**/v1/stacks/theirs?*', (route) => asked.then(() => route.continue()));
@@ -125,21 +128,26 @@ describe('a stack', { skip }, () => {
     await begun;
     await workOver();
     // Whoever has gone elsewhere meanwhile stays there.
-    await sure(page, button(page, t.removeData), t.removeData, t.removeDataLoses('pad'));
+    await button(page, t.removeData).click({ trial: true });
+    await keys.press(page, t.removeData);
+    await page.getByRole('dialog').getByText(t.removeDataLoses('pad')).waitFor();
+    await keys.press(page, t.removeData);
+    await page.getByRole('link', { name: t.make }).first().waitFor();
     await page.getByText(t.noStacks).waitFor();
-    await closed(page);
+    await closed(page, /400 .*\/theirs\/adopt/);
   });
 });
 
 describe('long work', { skip }, () => {
-  it('shows how far it is on any page, and can be stopped there', async () => {
+  it('that the keyboard has begun shows how far it is on any page, and can be stopped there', async () => {
     const t = words('ca');
-    const page = await open({ locale: 'ca', size: 'phone' });
+    const page = await open({ at: 'stacks', locale: 'ca', size: 'phone' });
     const slow = '    healthcheck: {test: ["CMD", "false"], interval: 1s, retries: 200}\n';
-    await goTo(page, 'stacks/new');
-    await page.getByLabel(t.containers.stackName).fill('slow');
-    await page.getByRole('textbox', { name: t.containers.files }).fill(compose('slow', slow));
-    await button(page, t.containers.saveStack).click();
+    await keys.press(page, t.containers.make);
+    await keys.fill(page, t.containers.stackName, 'slow');
+    await keys.fill(page, t.containers.files, '#');
+    await page.keyboard.insertText(`\n${compose('slow', slow)}`);
+    await keys.press(page, t.containers.saveStack);
     await page.getByRole('heading', { level: 1, name: 'slow' }).waitFor();
     await goTo(page, 'people');
     await page.getByLabel(t.app.jobs).click();

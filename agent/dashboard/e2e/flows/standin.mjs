@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { describe, it } from 'node:test';
-import { button, card, field, goTo, row, sure, visit } from '../browser.mjs';
+import { button, card, field, row, sure, visit } from '../browser.mjs';
 import { Agent, freePorts, until } from '../community.mjs';
 import { closed, IMAGE, looked, open, stage, workOver } from '../stage.mjs';
 import { words } from '../words.mjs';
@@ -51,8 +51,7 @@ describe('standing in', () => {
       files: { 'compose.yaml': COMPOSE },
     });
     await workOver();
-    const page = await open({ locale: 'ca', size: 'phone' });
-    await goTo(page, 'stacks/of/pad');
+    const page = await open({ at: 'stacks/of/pad', locale: 'ca', size: 'phone' });
     const own = card(page, t.title);
     await button(own, t.turnOn).click();
     await own.getByText(t.reads('mill')).waitFor();

@@ -1,7 +1,7 @@
 // Syncthing: folders, and pairing with the real one of another node.
 import { existsSync, writeFileSync } from 'node:fs';
 import { describe, it } from 'node:test';
-import { button, card, goTo, row, sure } from '../browser.mjs';
+import { button, card, row, sure } from '../browser.mjs';
 import { until } from '../community.mjs';
 import { turnOn } from '../forms.mjs';
 import { closed, open, stage } from '../stage.mjs';
@@ -15,7 +15,7 @@ describe(
   () => {
     it('shares a folder, pauses it, goes on, looks for changes, and forgets it', async () => {
       const t = words('en').syncthing;
-      const page = await open({ locale: 'en', size: 'phone' });
+      const page = await open({ at: 'modules/syncthing', locale: 'en', size: 'phone' });
       await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
       await turnOn(page, 'syncthing', words('en'));
       const folders = card(page, t.folders);
@@ -46,8 +46,7 @@ describe(
 
     it('shows a folder that is shared elsewhere, and that it is no more', async () => {
       const t = words('es').syncthing;
-      const page = await open({ locale: 'es' });
-      await goTo(page, 'modules/syncthing');
+      const page = await open({ at: 'modules/syncthing', locale: 'es' });
       const recipes = row(card(page, t.folders), 'recipes');
       await stage.attic.call('POST', `${BASE}/folders`, { folder: 'recipes' });
       await recipes.waitFor();
@@ -58,8 +57,7 @@ describe(
 
     it('syncs a folder with a node, which lets this one in', async () => {
       const t = words('ca').syncthing;
-      const page = await open({ locale: 'ca' });
-      await goTo(page, 'modules/syncthing');
+      const page = await open({ at: 'modules/syncthing', locale: 'ca' });
       const pair = card(page, t.sync);
       await pair.getByLabel(t.node).selectOption('roof');
       await pair.getByLabel(t.folder).fill('photos');
@@ -81,8 +79,7 @@ describe(
     it('has an inbox for devices and folders, which are let in, taken, or not', async () => {
       const { attic } = stage;
       const t = words('es').syncthing;
-      const page = await open({ locale: 'es' });
-      await goTo(page, 'modules/syncthing');
+      const page = await open({ at: 'modules/syncthing', locale: 'es' });
       const devices = card(page, t.devices);
       const inbox = card(page, t.inbox);
       const forget = () =>

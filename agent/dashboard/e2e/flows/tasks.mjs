@@ -1,6 +1,7 @@
-// The tasks of every day, each from the first page to its aim, in few presses: with a mouse, on a phone, by keyboard.
+// The tasks of every day, each from the first page to its aim, in few presses: by keyboard, and on a phone.
+import assert from 'node:assert/strict';
 import { before, describe } from 'node:test';
-import { button, card, field, row } from '../browser.mjs';
+import { button, card, everydayButtons, field, row } from '../browser.mjs';
 import { until } from '../community.mjs';
 import { savedApp } from '../filled.mjs';
 import { count } from '../hands.mjs';
@@ -13,7 +14,6 @@ const heading = (page, name) => page.getByRole('heading', { level: 1, name }).wa
 
 /**
  * Each with the presses that it may take from the first page on; opening the menu of a phone is one more.
- * `id` tells apart what is made with each kind of hand.
  */
 const TASKS = {
   'find out why a service does not work': [
@@ -28,42 +28,44 @@ const TASKS = {
   ],
   'share a service': [
     3,
-    async (hand, page, id) => {
+    async (hand, page) => {
       await hand.go(t.app.pages.community);
       await hand.press(page.getByRole('link', { name: t.services.share }));
-      await hand.write(field(page, t.common.name), `Choir ${id}`);
+      await hand.write(field(page, t.common.name), 'Choir');
       await hand.write(field(page, t.services.port), `${stage.web.port}`);
       await hand.press(button(page, t.services.shareIt));
       await until('another node knows it', async () =>
-        (await stage.cellar.get('/v1/services')).services.some((one) => one.name === `Choir ${id}`),
+        (await stage.roof.get('/v1/services')).services.some((one) => one.name === 'Choir'),
       );
     },
   ],
   'install an app and open it': [
     4,
-    async (hand, page, id) => {
+    async (hand, page) => {
       await hand.press(page.getByRole('link', { name: t.overview.add }));
-      // Those that were installed before have that name on the page that is just being left.
-      await hand.press(
-        page.getByRole('link', { name: 'Pinboard' }).and(page.locator(':not([target])')),
-      );
+      await hand.press(page.getByRole('link', { name: 'Pinboard' }));
       const form = card(page, t.apps.install);
-      await hand.write(field(form, t.apps.stackName), `board-${id}`);
-      await hand.write(field(form, 'Port'), `${18_081 + id.length}`);
-      await hand.press(button(form, t.apps.install));
-      await heading(page, `board-${id}`);
+      // Not counted: only this test needs another name and port.
+      await form.getByText(t.apps.advanced).click();
+      await hand.write(field(form, t.apps.stackName), 'board');
+      await hand.write(field(form, 'Port'), '18081');
+      await hand.press(button(form, t.apps.forEverybody));
+      await heading(page, 'board');
       const popup = page.waitForEvent('popup');
       await hand.press(page.getByRole('link', { name: t.common.open }));
       // The engine of the tests has a network of its own, which no browser reaches.
       await (await popup).close();
+      await page.locator('main .job').waitFor({ state: 'detached' });
+      const buttons = await everydayButtons(page);
+      assert.ok(buttons.length <= 4, buttons.join());
     },
   ],
   'run a Compose file with a variable': [
     4,
-    async (hand, page, id) => {
+    async (hand, page) => {
       await hand.press(page.getByRole('link', { name: t.overview.manage }));
       await hand.press(page.getByRole('link', { name: t.containers.make }));
-      await hand.write(field(page, t.containers.stackName), `pasted-${id}`);
+      await hand.write(field(page, t.containers.stackName), 'pasted');
       const file =
         `services: {a: {image: "${IMAGE}", network_mode: none, stop_grace_period: 1s, ` +
         'environment: {WORD: "${WORD:?what it says}"}, command: [sh, -c, "echo $$WORD; sleep 9999"]}}';
@@ -71,19 +73,19 @@ const TASKS = {
       await hand.press(button(page, t.containers.saveStack));
       await hand.write(field(page, 'WORD'), 'hello');
       await hand.press(button(page, t.containers.saveStack));
-      await heading(page, `pasted-${id}`);
+      await heading(page, 'pasted');
       await page.getByLabel(t.containers.log, { exact: true }).getByText('hello').first().waitFor();
     },
   ],
   'add somebody': [
     2,
-    async (hand, page, id) => {
+    async (hand, page) => {
       await hand.go(t.app.pages.people);
       const form = card(page, t.people.add);
-      await hand.write(field(form, t.common.name), `rosa-${id}`);
+      await hand.write(field(form, t.common.name), 'rosa');
       await hand.write(field(form, t.people.password), 'a long enough password 7');
       await hand.press(button(form, t.people.add));
-      await row(page, `rosa-${id}`).getByText(t.people.active).waitFor();
+      await row(page, 'rosa').getByText(t.people.active).waitFor();
     },
   ],
   'see who changed what': [
@@ -101,11 +103,6 @@ const TASKS = {
       await hand.press(tile.getByRole('link', { name: t.modules.turnOn }));
       await hand.press(button(page, t.modules.turnOn));
       await button(page, t.modules.restart).waitFor();
-    },
-    async () => {
-      const path = '/v1/modules/squid/config';
-      const config = await stage.attic.get(path);
-      await stage.attic.call('PUT', path, { ...config, enabled: false });
     },
   ],
   'restore an app': [
@@ -145,9 +142,9 @@ const ENGINE = { skip: IMAGE ? false : 'needs a container engine' };
 
 describe('everyday tasks', ENGINE, () => {
   before(async () => {
-    const { attic, cellar } = stage;
+    const { attic, roof } = stage;
     const check = { kind: 'tcp', interval: '1s', timeout: '1s', down: 1 };
-    await cellar.announce('Weather of the valley', 9, { check });
+    await roof.announce('Weather of the valley', 9, { check });
     await attic.announce('Broken radio', 9, { check });
     await savedApp();
   });

@@ -18,9 +18,9 @@ async function film(agent) {
   mkdirSync(media, { recursive: true });
   const file = `${media}/film.ts`;
   await run(FFMPEG, [
-    ...'-v error -f lavfi -i testsrc=size=320x240:rate=25'.split(' '),
+    ...'-v error -f lavfi -i testsrc=size=160x120:rate=10'.split(' '),
     ...'-f lavfi -i sine=frequency=440 -t 20 -c:v libx264 -preset ultrafast'.split(' '),
-    ...'-pix_fmt yuv420p -g 50 -c:a aac -f mpegts'.split(' '),
+    ...'-pix_fmt yuv420p -g 20 -c:a aac -f mpegts'.split(' '),
     file,
   ]);
   return `file:${file}`;
@@ -50,7 +50,7 @@ async function moves(page) {
 describe('video', { skip }, () => {
   it('is published, and ended', async () => {
     const t = words('ca').video;
-    const page = await open({ locale: 'ca' });
+    const page = await open({ at: 'modules/peerstreamer', locale: 'ca' });
     await turnOn(page, 'peerstreamer', words('ca'));
     const form = card(page, t.publish);
     await form.getByLabel(t.id).fill('garden');
@@ -121,13 +121,13 @@ describe('video', { skip }, () => {
     await sure(page, button(channel, t.stop), t.stop, t.stopLoses('The sky'));
     await channel.waitFor({ state: 'detached' });
     await closed(page, /hls/);
+    await roof.call('DELETE', `${BASE}/channels/sky`);
   });
 
   it('of a browser goes live, and is watched on another node by the link that it shows', async () => {
     const { roof, attic, browser } = stage;
     const t = words('es').video;
-    const page = await open({ locale: 'es' });
-    await goTo(page, 'modules/peerstreamer');
+    const page = await open({ at: 'modules/peerstreamer', locale: 'es' });
     const live = card(page, t.goLive);
     await live.getByLabel(t.title, { exact: true }).fill('La fiesta');
     await button(live, t.goLive).click();

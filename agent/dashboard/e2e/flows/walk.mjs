@@ -45,7 +45,9 @@ async function unreached(page) {
     return globalThis.controls.length;
   });
   const leftAfter = async (presses) => {
-    for (let i = 0; i < presses; i++) await page.keyboard.press('Tab');
+    // Held down, so that no picture is drawn between the steps.
+    await Promise.all(Array.from({ length: presses }, () => page.keyboard.down('Tab')));
+    await page.keyboard.up('Tab');
     return page.evaluate(() =>
       globalThis.controls
         .filter((one) => one.isConnected && !globalThis.reached.has(one))
