@@ -34,6 +34,7 @@ final class AgreementsIT {
   private int peerPort;
   private int port;
   private int cellarPort;
+  private boolean hasty;
 
   @BeforeEach
   void start() throws Exception {
@@ -49,8 +50,11 @@ final class AgreementsIT {
             });
     port = Ports.free();
     peerPort = Ports.free();
-    attic = start("attic", port, port, "");
     cellarPort = Ports.free();
+  }
+
+  private void startBoth() throws Exception {
+    attic = start("attic", port, port, "");
     cellar = start("cellar", cellarPort, port, "peers: {port: " + peerPort + "}");
   }
 
@@ -74,13 +78,10 @@ final class AgreementsIT {
                 shared,
                 Ports.free(),
                 Ports.free());
-    return RunningAgent.hasty(
-        5,
-        name,
-        port,
-        home,
-        ", profile: local, join: ['127.0.0.1:%d']".formatted(join),
-        sections + more);
+    String gossip = ", profile: local, join: ['127.0.0.1:%d']".formatted(join);
+    return hasty
+        ? RunningAgent.hasty(5, name, port, home, gossip, sections + more)
+        : RunningAgent.embedded(name, port, home, gossip, sections + more);
   }
 
   @AfterEach
@@ -101,6 +102,7 @@ final class AgreementsIT {
 
   @Test
   void aPlugInAsksIsAllowedCallsAndRaisesAnIssue() throws Exception {
+    startBoth();
     says(attic, "share at cellar", "has not agreed yet");
     says(cellar, "doctor", "attic asks for");
     PeerCaller caller = new PeerCaller("attic", attic.folder().resolve("state"), peerPort);
@@ -124,6 +126,9 @@ final class AgreementsIT {
 
   @Test
   void oneYesMakesABackupNeighbourAndOneCommandEndsIt() throws Exception {
+    // It waits for alerts.
+    hasty = true;
+    startBoth();
     says(attic, "agreements ask cellar backup --room plenty", "The room must");
     says(attic, "agreements ask cellar backup --room 2g", "backup +you +asked");
     says(cellar, "agreements", "backup +them +asked");

@@ -46,7 +46,7 @@ final class AlertRulesIT {
   @Test
   void anAgentTellsWhatTheRulesAskFor() throws Exception {
     String modules = "services: {graphs: {enabled: true, snpservices: {enabled: false}}}";
-    try (RunningAgent agent = RunningAgent.start(folder, "", modules)) {
+    try (RunningAgent agent = RunningAgent.embedded(folder, "", modules)) {
       agent.run("announce", "--type", "website", "--name", "Shop", "--port=" + Ports.free());
 
       await()

@@ -13,7 +13,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,16 +27,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(900)
 final class AppContractIT {
   private static final String METADATA =
-      """
+      AppMetadata.REQUIRED
+          + """
       id: %s
       version: "%s"
       title: {en: Pad}
-      tagline: {en: Write things down}
-      description: {en: A place for notes.}
-      category: documents
-      licence: MIT
-      memory: 16m
-      disk: 1m
       fields:
         - {name: HTTP_PORT, type: port, label: {en: Port}, default: "%d"}
         - {name: TITLE, type: string, label: {en: Title}, default: Notes}
@@ -54,9 +51,52 @@ final class AppContractIT {
           command: [sh, -c, "echo $$VERSION >>/data/versions; exec httpd -f -h /www"]
           init: true
           volumes: ["data:/data", "./page:/www/cgi-bin/page:ro"]
-          healthcheck: {test: [CMD, sh, -c, "echo the title is $$PAGE | grep -v Broken || ! echo no such title"], interval: 2s, retries: 2}
           labels: {cloudy.service.type: %s, cloudy.service.port: "80", cloudy.service.path: /cgi-bin/page}
+          %s
       volumes: {data: {}}
+      """;
+
+  /** An app that people log in to: a stand-in that shows what it was given. */
+  private static final String DOOR_METADATA =
+      AppMetadata.REQUIRED
+          + """
+      id: pad
+      version: "1.0"
+      title: {en: Pad}
+      fields:
+        - {name: HTTP_PORT, type: port, label: {en: Port}, default: "18080"}
+      announces:
+        - {service: web, type: pad, name: Pad, port: HTTP_PORT, path: /}
+      openid: {issuer: ISSUER, client: CLIENT, secret: SECRET, host: ISSUER_HOST}
+      """;
+
+  private static final String DOOR_COMPOSE =
+      """
+      services:
+        web:
+          image: %s
+          ports: ["${HTTP_PORT}:8080"]
+          environment: {GIVEN: "<${ISSUER} ${CLIENT} ${SECRET}>"}
+          extra_hosts: ["${ISSUER_HOST:-none.invalid}:host-gateway"]
+          command:
+            - sh
+            - -c
+            - mkdir /www; (echo "$$GIVEN"; cat /etc/hosts) > /www/index.html; exec httpd -f -p 8080 -h /www
+          init: true
+          secrets: [community_root]
+          labels:
+            cloudy.service.type: pad
+            cloudy.service.name: Pad
+            cloudy.service.port: "8080"
+            cloudy.service.path: /
+            cloudy.service.openid: /callback
+      secrets: {community_root: {file: ./secrets/community_root}}
+      """;
+
+  /** Only for the app whose answers may break it, because each check is a process. */
+  private static final String CHECK =
+      """
+      healthcheck: {test: [CMD, sh, -c, "echo the title is $$PAGE | grep -v Broken || ! echo no such title"], interval: 3s, retries: 2}
       """;
 
   @TempDir private static Path folder;
@@ -73,14 +113,34 @@ final class AppContractIT {
           "127.0.0.1:5000/pad:" + version);
     }
     node.engine.docker("push", "-a", "127.0.0.1:5000/pad");
+    // A given certificate needs neither a DNS server nor a root. RealAppsIT has those.
+    new Bash(folder).certificate(AppNode.NAME);
+    Files.copy(folder.resolve("c.pem"), folder.resolve("root.pem"));
+    Files.writeString(
+        Files.createDirectory(folder.resolve("conf.d")).resolve("20-web.yaml"),
+        "services: {web: {enabled: true, domain: %s, certificates: [{certificate: %s/c.pem, key: %2$s/k.pem}]}}"
+            .formatted(AppNode.NAME, folder));
     node.startAt("10.9.8.7");
-    node.turnHttpsOn();
+    eventually(
+        () -> assertThat(node.cloudy("module show web")).contains("https://" + AppNode.NAME));
   }
 
   @AfterAll
   static void stop() throws IOException {
     if (node != null) {
       node.close();
+    }
+  }
+
+  /** The node would go on visiting them, and name them in what the next test reads. */
+  @AfterEach
+  void removeStacks() throws Exception {
+    for (String stack :
+        node.engine
+            .docker("ps", "--format={{.Label \"com.docker.compose.project\"}}")
+            .lines()
+            .toList()) {
+      node.cloudy("stack rm --data --no-backup " + stack);
     }
   }
 
@@ -95,7 +155,7 @@ final class AppContractIT {
                 "app.yaml",
                 METADATA.formatted(id, version, port(id)) + more,
                 "compose.yaml",
-                COMPOSE.formatted(image, id),
+                COMPOSE.formatted(image, id, id.equals("made") ? CHECK : ""),
                 "page",
                 page)));
   }
@@ -142,6 +202,42 @@ final class AppContractIT {
   }
 
   @Test
+  void anAppForTheHouseholdIsPrivateFromTheStartAndTheInstallersUntilItHasItsAdmin()
+      throws Exception {
+    publish("kin", "1.0", "1.0", "claim: true");
+    node.cloudy("app install kin --catalogue near --for household");
+    assertThat(node.browser().get(url("kin")))
+        .contains("/.cloudy/login")
+        .doesNotContain("Notes at");
+    assertThat(node.cloudy("web allow kin")).contains("admin");
+
+    node.cloudy("app open kin");
+
+    assertThat(node.cloudy("web allow kin")).contains("tenants").doesNotContain("admin");
+    assertThatThrownBy(() -> byPort("kin")).hasMessageContaining("Failed to connect");
+
+    node.cloudy("app update kin --no-backup --set HTTP_PORT=18095");
+    node.cloudy("app open-port kin");
+
+    assertThat(node.variable("kin", "HTTP_PORT")).isEqualTo("127.0.0.1:18095");
+    assertThatThrownBy(() -> node.browser().get("http://10.9.8.7:18095/"))
+        .hasMessageContaining("Failed to connect");
+    assertThat(node.browser().get(url("kin")))
+        .contains("/.cloudy/login")
+        .doesNotContain("Notes at");
+    eventually(() -> assertThat(node.browser().loggedIn().get(url("kin"))).contains("Notes at"));
+
+    node.cloudy("stack down kin");
+    publish("other", "1.0", "1.0", "");
+    assertThat(node.tries("app install other --catalogue near --set HTTP_PORT=18095").output())
+        .contains("HTTP_PORT", "18095");
+    node.cloudy("stack rm kin");
+    publish("kin", "1.0", "1.0", "claim: true");
+    assertThat(node.cloudy("app install kin --catalogue near --for me"))
+        .contains("have an access rule");
+  }
+
+  @Test
   void anAppThatMakesItsAdminIsOpenedAndTakesOtherAnswersAtAnyTime() throws Exception {
     install("made", "setup: {service: web, command: [touch, /data/admin]}");
     assertThat(byPort("made")).contains("Notes at");
@@ -163,6 +259,55 @@ final class AppContractIT {
     Exec.run("rm", "-r", folder + "/state/stacks/.removed");
     assertThat(node.tries("app install made --catalogue near").output())
         .contains("old values of: DB_PASSWORD");
+  }
+
+  @Test
+  void anAppIsReachedByItsNameAloneAndGetsATokenWithWhatItWasGiven() throws Exception {
+    String compose = DOOR_COMPOSE.formatted(Dockerd.BUSYBOX);
+    node.publish("near", List.of(Map.of("app.yaml", DOOR_METADATA, "compose.yaml", compose)));
+    assertThat(node.cloudy("app show pad --catalogue near"))
+        .contains("People log in with their account of this node.");
+    assertThat(node.cloudy("app install pad --catalogue near --by-door --set HTTP_PORT=18090"))
+        .contains("The app runs as the stack pad.");
+    String port = "http://10.9.8.7:18090/";
+    eventually(() -> showsItsClient(url("pad")));
+    String page = node.browser().get(url("pad"));
+    String[] given = AppNode.found("<([^>]+)>", page).split(" ", -1);
+    assertThat(page).containsPattern("[0-9.]+\\s+" + Pattern.quote(AppNode.NAME));
+    showsItsClient("http://127.0.0.1:18090/");
+    assertThat(node.browser().get("http://10.9.8.7/", "--no-location")).contains("\n200 ");
+    assertThatThrownBy(() -> node.browser().get(port)).hasMessageContaining("Failed to connect");
+
+    AppNode.Browser admin = node.browser().loggedIn();
+    assertThat(token(admin, given)).contains("\n200 ", "\"id_token\"");
+
+    node.cloudy("backup create pad");
+    String backup = AppNode.found("(?m)^(pad_\\S+)", node.cloudy("backup ls"));
+    node.cloudy("stack rm --data --no-backup pad");
+    eventually(() -> assertThat(node.cloudy("web client list")).doesNotContain("app-pad"));
+    node.cloudy("backup restore " + backup);
+    eventually(() -> showsItsClient(url("pad")));
+    assertThat(token(admin, given)).contains("\n200 ", "\"id_token\"");
+
+    node.cloudy("app open-port pad");
+    eventually(() -> showsItsClient(port));
+    assertThat(node.cloudy("app by-door pad")).contains("only through the reverse proxy");
+    assertThatThrownBy(() -> node.browser().get(port)).hasMessageContaining("Failed to connect");
+    eventually(() -> showsItsClient(url("pad")));
+  }
+
+  private static void showsItsClient(String place) throws Exception {
+    assertThat(node.browser().get(place)).contains("app-pad");
+  }
+
+  /** Has the node ask who this is for the app, which trades the answer as itself. */
+  private static String token(AppNode.Browser person, String[] given) throws Exception {
+    String back = url("pad") + "/callback";
+    String ask = "%s/authorize?response_type=code&scope=openid&client_id=%s&redirect_uri=%s";
+    String answer = person.get(ask.formatted(given[0], given[1], back), "-i", "--no-location");
+    String code = AppNode.found("[?&]code=([^&\\s]+)", answer);
+    String form = "grant_type=authorization_code&code=%s&redirect_uri=%s".formatted(code, back);
+    return node.browser().get(given[0] + "/token", "-u", given[1] + ":" + given[2], "-d", form);
   }
 
   @Test
@@ -313,7 +458,7 @@ final class AppContractIT {
                 "app.yaml",
                 metadata,
                 "compose.yaml",
-                COMPOSE.formatted("1.0", "huge"),
+                COMPOSE.formatted("1.0", "huge", ""),
                 "page",
                 "")));
 
@@ -327,7 +472,7 @@ final class AppContractIT {
   void aMaintainerSeesTheNewerTagsOfARegistry() throws Exception {
     Path app = Files.createDirectory(folder.resolve("tags"));
     Files.writeString(app.resolve("app.yaml"), METADATA.formatted("tags", "1.0", 18000));
-    Files.writeString(app.resolve("compose.yaml"), COMPOSE.formatted("1.0", "tags"));
+    Files.writeString(app.resolve("compose.yaml"), COMPOSE.formatted("1.0", "tags", ""));
     assertThat(
             node.engine.inside(
                 "target/cloudy/bin/cloudy",

@@ -271,7 +271,8 @@ final class AppNode implements AutoCloseable {
     RunningAgent.endServices(folder);
     helpers.forEach(Process::destroy);
     engine.close();
-    // JUnit would warn of each symbolic link in the images.
+    // JUnit would warn of each symbolic link in the images and the registry.
     SafeFile.deleteTree(folder.resolve("engine/data"));
+    SafeFile.deleteTree(folder.resolve("engine/registry"));
   }
 }

@@ -215,6 +215,11 @@ record AppUser(AppNode node, String app, String stack) {
             "title=Soon",
             "date_gmt=" + Instant.now().plusSeconds(80).truncatedTo(ChronoUnit.SECONDS));
     assertThat(answer).contains("\"status\":\"future\"");
+    // A run of wp-cron.php that began earlier writes its list of events back without this one.
+    String forget =
+        "require 'wp-load.php'; wp_unschedule_hook('publish_future_post'); echo 'lost';";
+    assertThat(node.exec(stack, "app", "cd /var/www/html; php -r \"" + forget + "\""))
+        .contains("lost");
   }
 
   /** Waits for what {@link #useTheRest} left to the app's own scheduler. */

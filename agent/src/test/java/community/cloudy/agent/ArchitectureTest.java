@@ -8,10 +8,12 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyP
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaCall;
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.Location;
@@ -92,6 +94,13 @@ final class ArchitectureTest {
         .should()
         .dependOnClassesThat()
         .resideInAPackage(face + ".*..");
+  }
+
+  /** The two that do not are daemons, whose output is a log or Squid's protocol. */
+  @ArchTest
+  static void everyCommandPrintsJsonOnRequest(JavaClasses classes) {
+    assertThat(SilentCommands.among(classes))
+        .containsExactlyInAnyOrder("AgentCommand.call", "SquidAuthCommand.run");
   }
 
   private static ArchRule onlyThese(String classes, String methods) {

@@ -30,7 +30,7 @@ final class CopiesIT {
         app:
           image: %s
           entrypoint: [sh, -c, "trap 'exit 0' TERM; sleep 10000 & wait"]
-          healthcheck: {test: [CMD, test, -f, /data/diary], interval: 1s, retries: 60}
+          healthcheck: {test: [CMD, test, -f, /data/diary], interval: 5s, retries: 60}
           volumes: ["data:/data"]
       volumes: {data: {}}
       """
@@ -63,7 +63,7 @@ final class CopiesIT {
   private RunningAgent cellar() throws Exception {
     String offer =
         "services: {copies: {enabled: true, offer: {room: 1g, port: %d}}}".formatted(Ports.free());
-    return RunningAgent.start(
+    return RunningAgent.embedded(
         "cellar",
         cellarPort,
         Files.createDirectories(folder.resolve("cellar")),
@@ -72,17 +72,16 @@ final class CopiesIT {
   }
 
   /** Starts the attic, whose state lies beside its configuration as on a real box. */
-  private RunningAgent attic() throws Exception {
+  private RunningAgent attic(boolean embedded) throws Exception {
     Files.writeString(
         Files.createDirectories(etc().resolve("conf.d")).resolve("10-places.yaml"),
         "node: {data: '%s'}\ncontainers: {engine: '%s'}\n"
             .formatted(folder.resolve("attic/state"), dockerd.host()));
-    return RunningAgent.start(
-        "attic",
-        Ports.free(),
-        etc(),
-        ", join: ['127.0.0.1:%d'], profile: local".formatted(cellarPort) + key(etc()),
-        "services: {copies: {enabled: true}}");
+    String gossip = ", join: ['127.0.0.1:%d'], profile: local".formatted(cellarPort) + key(etc());
+    String copies = "services: {copies: {enabled: true}}";
+    return embedded
+        ? RunningAgent.embedded(etc(), gossip, copies)
+        : RunningAgent.start(etc(), gossip, copies);
   }
 
   /** Returns the setting that names the community's key, which lies beside it, as on a real box. */
@@ -113,7 +112,7 @@ final class CopiesIT {
   void aNewBoxBecomesTheOldOneWithTheSheetAndANeighbour() throws Exception {
     Path sheet = folder.resolve("sheet.txt");
     try (RunningAgent cellar = cellar()) {
-      try (RunningAgent attic = attic()) {
+      try (RunningAgent attic = attic(true)) {
         Path compose = Files.writeString(folder.resolve("compose.yaml"), COMPOSE);
         Thread writer = new Thread(this::write);
         writer.start();
@@ -160,7 +159,8 @@ final class CopiesIT {
       Process restore = restore(sheet);
       until(() -> Files.exists(folder.resolve("attic/state/identity/node.key")));
       until(() -> Files.readString(folder.resolve("restore.log")).contains("Start the agent now"));
-      try (RunningAgent attic = attic()) {
+      // The restore and the new box are processes, with the memory that the launcher gives them.
+      try (RunningAgent attic = attic(false)) {
         assertThat(restore.waitFor(5, TimeUnit.MINUTES)).isTrue();
         assertThat(Files.readString(folder.resolve("restore.log")))
             .contains("the node attic", "is back", "stack and data of garden", "are back");

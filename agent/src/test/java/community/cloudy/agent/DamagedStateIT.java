@@ -29,6 +29,7 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -116,29 +117,62 @@ final class DamagedStateIT {
     oneOfEach.keySet().removeIf(it -> it.kind() == StateEntry.Kind.IDENTITY);
     assertThat(oneOfEach).hasSizeGreaterThan(15);
 
-    for (Path name : oneOfEach.values()) {
-      Path file = state.resolve(name);
-      byte[] good = Files.readAllBytes(file);
-      damage.apply(file);
-      boolean isClosed = check.damaged().contains(name);
-      String before = stamp(file);
+    for (List<Path> names : rounds(oneOfEach.values())) {
+      Map<Path, byte[]> good = new TreeMap<>();
+      for (Path name : names) {
+        good.put(name, Files.readAllBytes(state.resolve(name)));
+        damage.apply(state.resolve(name));
+      }
+      Map<Path, String> closed = new TreeMap<>();
+      for (Path name : check.damaged()) {
+        closed.put(name, stamp(state.resolve(name)));
+      }
+      closed.keySet().retainAll(names);
+
       try (Agent agent = start()) {
-        assertThat(agent.isWell()).as("with %s", name).isTrue();
-        if (isClosed) {
-          assertThat(cloudy("doctor")).contains("cloudy state restore " + name);
-          if (!name.toString().equals(Inventory.TENANTS)) {
-            assertThat(cloudy("stack ls")).as("with %s", name).contains("NAME", "wiki");
+        assertThat(agent.isWell()).as("with %s", names).isTrue();
+        if (!closed.isEmpty()) {
+          assertThat(cloudy("doctor"))
+              .contains(closed.keySet().stream().map(it -> "cloudy state restore " + it).toList());
+          if (!names.contains(Path.of(Inventory.TENANTS))) {
+            assertThat(cloudy("stack ls")).as("with %s", names).contains("NAME", "wiki");
           }
         }
       }
-      if (isClosed) {
-        assertThat(stamp(file)).as("%s", name).isEqualTo(before);
-        restore(name);
-        assertThat(file).hasBinaryContent(good);
+
+      for (Path name : names) {
+        Path file = state.resolve(name);
+        if (closed.containsKey(name)) {
+          assertThat(stamp(file)).as("%s", name).isEqualTo(closed.get(name));
+          restore(name);
+          assertThat(file).hasBinaryContent(good.get(name));
+        }
+        Files.write(file, good.get(name));
       }
-      Files.write(file, good);
     }
     assertThat(cloudy("state check --config " + config)).matches("\\d+ files checked, 0 damaged. ");
+  }
+
+  /**
+   * Returns the files to damage at each start. One could hide another of the same part from its
+   * reader, so a start has one of each part. The tenants close all that needs the engine.
+   */
+  private static List<List<Path>> rounds(Collection<Path> names) {
+    List<List<Path>> rounds = new ArrayList<>();
+    Map<String, Integer> taken = new TreeMap<>();
+    for (Path name : names) {
+      if (!name.toString().equals(Inventory.TENANTS)) {
+        String part = name.toString().replaceFirst("[/.-].*", "");
+        int round = taken.merge(part, 1, Integer::sum);
+        if (round > rounds.size()) {
+          rounds.add(new ArrayList<>());
+        }
+        rounds.get(round - 1).add(name);
+      }
+    }
+    rounds.add(List.of(Path.of(Inventory.TENANTS)));
+
+    return rounds;
   }
 
   /** Files that close others with them are damaged apart, so that the others are read. */

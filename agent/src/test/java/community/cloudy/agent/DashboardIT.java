@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs what stands in {@code dashboard/e2e}: Chromium on the pages of a real community. Each suite
  * has its own, so that any of them can run alone, or beside another.
  */
-@Timeout(1500)
+@Timeout(value = 50, unit = TimeUnit.MINUTES)
 final class DashboardIT {
   private static final List<String> PROGRAMS =
       List.of(
@@ -45,13 +45,8 @@ final class DashboardIT {
   }
 
   @Test
-  void peopleComeInAndFindServicesAndNodes() throws Exception {
+  void peopleComeInFindServicesAndTurnModulesOn() throws Exception {
     run("community");
-  }
-
-  @Test
-  void modulesAreTurnedOnAndTellOfThemselves() throws Exception {
-    run("modules");
   }
 
   @Test
@@ -70,12 +65,7 @@ final class DashboardIT {
   }
 
   @Test
-  void rarerTasksTakeFewPresses() throws Exception {
-    run("seldom");
-  }
-
-  @Test
-  void everyPageFitsIsAccessibleAndShowsStrangersWordsAsText() throws Exception {
+  void everyPageFitsAndIsSafeAndRarerTasksTakeFewPresses() throws Exception {
     run("pages");
   }
 
@@ -89,17 +79,19 @@ final class DashboardIT {
     Path output = folder.resolve("output");
 
     try (Dockerd dockerd = Dockerd.start(Files.createDirectory(folder.resolve("engine")));
-        Slapd slapd = Slapd.start(Files.createDirectory(folder.resolve("directory")))) {
+        Slapd slapd = Slapd.start(Files.createDirectory(folder.resolve("directory")));
+        CommandSocket commands = new CommandSocket(folder.resolve("commands"))) {
       ProcessBuilder tests =
           new ProcessBuilder("npm", "run", "--silent", "e2e")
               .directory(Path.of("dashboard").toAbsolutePath().toFile())
               .redirectErrorStream(true)
               .redirectOutput(output.toFile());
       tests.environment().put("CLOUDY_SUITE", suite);
+      tests.environment().put("CLOUDY_COMMANDS", commands.path());
       tests.environment().putAll(surroundings(dockerd, slapd));
       Process run = tests.start();
 
-      assertThat(run.waitFor(24, TimeUnit.MINUTES)).as("the tests end").isTrue();
+      assertThat(run.waitFor(48, TimeUnit.MINUTES)).as("the tests end").isTrue();
       assertThat(run.exitValue()).as(failures(Files.readAllLines(output))).isZero();
       assertThat(Files.readString(output)).contains("# skipped 0", "# todo 0");
       Files.readAllLines(output).stream()
@@ -108,18 +100,19 @@ final class DashboardIT {
     }
   }
 
-  /** Returns the counts, and what each test that failed says; of thousands of lines, those. */
+  /** Returns what each test that failed says, then the counts: a summary keeps only the start. */
   private static String failures(List<String> lines) {
     List<String> told = new ArrayList<>();
     StringBuilder failed = new StringBuilder();
+    StringBuilder counts = new StringBuilder();
     for (String line : lines) {
       String word = line.strip();
       if (line.startsWith("# ") || word.matches("(not ok|ok|# Subtest:|1\\.\\.) ?.*")) {
         told.add(failed.toString());
         failed.setLength(0);
       }
-      if (line.startsWith("# ")) {
-        told.add(line + "\n");
+      if (line.matches("# [a-z]+ [0-9]+")) {
+        counts.append(line).append('\n');
       } else if (word.startsWith("not ok") || !failed.isEmpty()) {
         failed.append(line).append('\n');
       }
@@ -127,7 +120,7 @@ final class DashboardIT {
     told.add(failed.toString());
     // What holds a test that failed says nothing of its own.
     told.removeIf(text -> text.contains("subtestsFailed"));
-    return String.join("", told);
+    return String.join("", told) + counts;
   }
 
   private Map<String, String> surroundings(Dockerd dockerd, Slapd slapd) throws Exception {

@@ -37,8 +37,11 @@ final class Documented {
               "(journalctl|install|systemctl (status|reload|restart)) .*",
               "needs systemd and the package; packaging/install-test does it"),
           new Untyped(
+              "*",
+              "cloudy box (open|close|paths).*",
+              "needs the unit; packaging/scenarios does it"),
+          new Untyped(
               "*", "\\./install|cloudy box .*", "needs a box; packaging/install-test does it"),
-          new Untyped("install.md", "systemctl edit cloudy", "opens an editor"),
           new Untyped(
               "contributing.md",
               "(PARTS=tutorial )?packaging/(install-test( trixie)?|record-release NAME)",

@@ -9,6 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -34,7 +36,7 @@ final class DocumentedCallsIT {
 
   @Test
   void theCallsOfTheApiAreAnswered() throws Exception {
-    try (RunningAgent agent = RunningAgent.start(folder)) {
+    try (RunningAgent agent = RunningAgent.embedded(folder)) {
       Typist typist = new Typist(folder, agent);
       typist.type("cloudy token create backup --role viewer --days 90 > backup.token");
       assertThat(typist.page("api.md")).isGreaterThan(6);
@@ -46,7 +48,10 @@ final class DocumentedCallsIT {
     Path keyring = Files.writeString(own.resolve("keyring"), "[\"" + KEY + "\"]");
     Files.setPosixFilePermissions(keyring, PosixFilePermissions.fromString("rw-------"));
     String more = ", keyring_file: %s, profile: local, join: [%s]".formatted(keyring, join);
-    return RunningAgent.start(name, gossip, own, more, "");
+    // The attic will be killed.
+    return name.equals("attic")
+        ? RunningAgent.start(name, gossip, own, more, "")
+        : RunningAgent.embedded(name, gossip, own, more, "");
   }
 
   private static boolean isAttic(RunningAgent agent, String status) throws Exception {
@@ -75,6 +80,9 @@ final class DocumentedCallsIT {
           // It finds that nobody serves what the page on services has announced.
           .before("cloudy doctor", () -> until(() -> isFailing(roof, "Garden")))
           .isRefused("cloudy doctor")
+          .before(
+              "cloudy why node2",
+              () -> until(() -> roof.run("services").output().contains("Page of node2")))
           .before("cloudy rtt", () -> until(() -> isAttic(roof, "alive")))
           .before(
               "cloudy force-leave",
@@ -98,7 +106,7 @@ final class DocumentedCallsIT {
         Files.isExecutable(Path.of("/usr/bin/script")), "needs script, to ask at a terminal");
     Path own = Files.createDirectory(folder.resolve("attic"));
     try (Slapd slapd = Slapd.start(Files.createDirectory(folder.resolve("directory")))) {
-      Typist typist = new Typist(folder, RunningAgent.start(own, "", directory(slapd)));
+      Typist typist = new Typist(folder, RunningAgent.embedded(own, "", directory(slapd)));
       typist
           .reads("10.1.2.3", "127.0.0.1")
           .answers("cloudy user passwd", PASSWORD, PASSWORD)
@@ -134,21 +142,24 @@ final class DocumentedCallsIT {
     Files.writeString(
         Files.createDirectories(own.resolve("conf.d")).resolve("20-tls.yaml"),
         "api: {tls: {certificate: %1$s/api.pem, key: %1$s/api.key}}\n".formatted(folder));
-    return RunningAgent.start(own, "", sections);
+    return RunningAgent.embedded(own, "", sections);
   }
 
   @Test
   void whatMeasuresTakesTheOptionsThatThePageSays() throws Exception {
-    try (RunningAgent agent = RunningAgent.start(folder)) {
+    try (RunningAgent agent = RunningAgent.embedded(folder)) {
       Typist typist = new Typist(folder, agent);
       typist.reads("packaging/bench", Path.of("../packaging/bench").toRealPath().toString());
+      Map<String, String> helps = new HashMap<>();
       int scripts = 0;
       for (String line : Documented.typed("performance.md")) {
         String[] words = line.replaceFirst("\\s+#.*", "").split("\\s+", -1);
-        String help = typist.type(words[0] + " --help");
+        if (!helps.containsKey(words[0])) {
+          helps.put(words[0], typist.type(words[0] + " --help"));
+        }
         for (String word : words) {
           if (word.startsWith("-")) {
-            assertThat(help).as(line).contains(word);
+            assertThat(helps.get(words[0])).as(line).contains(word);
           }
         }
         scripts++;

@@ -91,7 +91,7 @@ final class DocumentedContainersIT {
   @BeforeEach
   void startAgent() throws Exception {
     configure("");
-    agent = RunningAgent.start(folder, ", advertise: '" + ADDRESS + ":7946'", "");
+    agent = RunningAgent.embedded(folder, ", advertise: '" + ADDRESS + ":7946'", "");
     typist = new Typist(folder, agent).reads("10.1.2.3", "127.0.0.1");
   }
 
@@ -126,7 +126,12 @@ final class DocumentedContainersIT {
   void aStackIsSavedBroughtBackAndSavedByItself() throws Exception {
     Files.writeString(folder.resolve("compose.yaml"), COMPOSE);
     String create = "cloudy stack create %s -f compose.yaml";
-    typist.type((create + " & " + create + " && wait $!").formatted("forgejo", "nextcloud"));
+    String steps =
+        typist.type((create + " & " + create + " && wait $!").formatted("forgejo", "nextcloud"));
+    assertThat(steps.lines())
+        .anyMatch(it -> it.matches("(Checking|Setting|Starting|Waiting).*"))
+        .doesNotContain("judge");
+    assertThat(typist.type("cloudy app logs forgejo -o json")).contains("\"lines\"");
 
     dockerd.docker(
         "exec",
@@ -144,7 +149,7 @@ final class DocumentedContainersIT {
           line.replaceAll("nextcloud_[0-9TZ]+", saved()).replace("--as-of tuesday", "--as-of now"));
     }
 
-    assertThat(agent.run("stack", "ls").output()).contains("nextcloud", "trial");
+    assertThat(agent.run("apps").output()).contains("nextcloud", "trial");
   }
 
   /** Leaves of the stack what the backup of a node brings to a new box: its files. */
@@ -196,7 +201,7 @@ final class DocumentedContainersIT {
         typist.type("openssl pkey -in signer.pem -pubout -outform DER | base64 -w 0").strip();
     agent.close();
     configure(", catalogues: {trusted_keys: ['%s'], allowed_hosts: [127.0.0.1]}".formatted(key));
-    agent = RunningAgent.start(folder, ", advertise: '" + ADDRESS + ":7946'", "");
+    agent = RunningAgent.embedded(folder, ", advertise: '" + ADDRESS + ":7946'", "");
     typist.at(agent);
   }
 

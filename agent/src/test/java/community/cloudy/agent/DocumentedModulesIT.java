@@ -63,7 +63,7 @@ final class DocumentedModulesIT {
 
   private static RunningAgent pair(String name, int gossip, Path own, String more, String sections)
       throws Exception {
-    return RunningAgent.start(name, gossip, own, more + ", profile: local", sections);
+    return RunningAgent.embedded(name, gossip, own, more + ", profile: local", sections);
   }
 
   private static void until(Callable<Boolean> condition) {
@@ -73,6 +73,15 @@ final class DocumentedModulesIT {
   private static boolean says(RunningAgent agent, String words, String... command)
       throws Exception {
     return agent.run(command).output().contains(words);
+  }
+
+  /** A module is on before its program answers. */
+  private static void awaitOk(RunningAgent agent, String module) {
+    await()
+        .atMost(SOON)
+        .untilAsserted(
+            () ->
+                assertThat(agent.run("module").output()).containsPattern(module + " +running +ok"));
   }
 
   /** Writes what the page says into the configuration. */
@@ -109,6 +118,7 @@ final class DocumentedModulesIT {
           .isRefused("cloudy module config syncthing crash_reports=maybe")
           .before("install ", () -> Files.createDirectory(folder.resolve("plugins")));
       typist.type("cloudy module enable syncthing");
+      awaitOk(one, "syncthing");
       assertThat(typist.page("modules.md")).isGreaterThan(4);
       typist.type("cloudy module disable syncthing");
 
@@ -117,6 +127,7 @@ final class DocumentedModulesIT {
       other.run("module", "enable", "syncthing");
       Files.writeString(attic.resolve("syncthing.password"), "a long password\n");
       typist
+          .before("cloudy services", () -> awaitOk(one, "syncthing"))
           .before(
               "cloudy sync with",
               () -> until(() -> says(one, "Syncthing of cellar", "services", "--health", "ok")))
@@ -142,7 +153,7 @@ final class DocumentedModulesIT {
     needs("/usr/sbin/chronyd");
     String settings =
         "services: {time: {internet: false, battery: true, port: %d}}".formatted(Ports.free());
-    try (RunningAgent agent = RunningAgent.start(attic, "", settings)) {
+    try (RunningAgent agent = RunningAgent.embedded(attic, "", settings)) {
       Typist typist =
           new Typist(folder, agent)
               .before(
@@ -160,7 +171,7 @@ final class DocumentedModulesIT {
   void imagesTellWhatWasShared() throws Exception {
     String ports =
         "services: {images: {port: %d, engine_port: %d}}".formatted(Ports.free(), Ports.free());
-    try (RunningAgent agent = RunningAgent.start(attic, "", ports)) {
+    try (RunningAgent agent = RunningAgent.embedded(attic, "", ports)) {
       Typist typist = new Typist(folder, agent);
 
       assertThat(typist.page("images.md")).isEqualTo(2);
@@ -188,14 +199,15 @@ final class DocumentedModulesIT {
     int port = web.getAddress().getPort();
     String origin = "http://%s:%d/".formatted(here.getHostAddress(), port);
     String sections = "services: {squid: {destinations: {own_ports: [%d], homes: true}}}";
-    try (RunningAgent agent = RunningAgent.start(attic, "", sections.formatted(port))) {
+    try (RunningAgent agent = RunningAgent.embedded(attic, "", sections.formatted(port))) {
       Typist typist = new Typist(folder, agent);
       typist
           .reads("port: 3128", "port: " + Ports.free())
           .reads("http://example.org/", origin)
           .reads("http://guifi.net/", origin)
           .answers("cloudy user add", "a long password")
-          .answers("cloudy proxy test", "a long password");
+          .answers("cloudy proxy test", "a long password")
+          .before("cloudy proxy status", () -> awaitOk(agent, "squid"));
       typist.type("cloudy user add maria --role viewer --password-file -");
       configure(attic, typist, "squid.md", "enabled: true, port:");
       typist.type("cloudy reload");
@@ -214,10 +226,12 @@ final class DocumentedModulesIT {
     String ports =
         "services: {bind: {recursion: false, port: %d, control_port: %d, statistics_port: %d}}";
     try (RunningAgent agent =
-        RunningAgent.start(attic, "", ports.formatted(Ports.free(), Ports.free(), Ports.free()))) {
+        RunningAgent.embedded(
+            attic, "", ports.formatted(Ports.free(), Ports.free(), Ports.free()))) {
       Typist typist = new Typist(folder, agent);
       configure(attic, typist, "bind.md", "garden.example:");
       typist.type("cloudy reload");
+      awaitOk(agent, "bind");
       assertThat(typist.page("bind.md")).isGreaterThan(4);
 
       typist.type("cloudy module disable bind");
@@ -229,7 +243,7 @@ final class DocumentedModulesIT {
     needs("/usr/bin/caddy");
     String ports =
         "services: {web: {https_port: %d, http_port: %d}}".formatted(Ports.free(), Ports.free());
-    try (RunningAgent agent = RunningAgent.start(attic, "", ports)) {
+    try (RunningAgent agent = RunningAgent.embedded(attic, "", ports)) {
       String words = "bread and honey";
       Typist typist = new Typist(folder, agent);
       typist
@@ -270,7 +284,7 @@ final class DocumentedModulesIT {
             snpservices: {port: %d}
         """;
     try (RunningAgent agent =
-        RunningAgent.start(attic, "", sections.formatted(snmp, Ports.free()))) {
+        RunningAgent.embedded(attic, "", sections.formatted(snmp, Ports.free()))) {
       Path old = Files.createDirectories(folder.resolve("snpservices"));
       Typist typist = new Typist(folder, agent);
       typist
@@ -333,6 +347,7 @@ final class DocumentedModulesIT {
                 typist.at(other);
                 until(() -> says(other, "garden", "video"));
               });
+      until(() -> one.run("video").exit() == 0);
       assertThat(typist.page("peerstreamer.md")).isGreaterThan(4);
 
       until(() -> says(other, "flowing", "video", "show", "garden"));

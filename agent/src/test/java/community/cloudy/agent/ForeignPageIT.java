@@ -11,7 +11,9 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -24,13 +26,13 @@ final class ForeignPageIT {
       """
       {"type":"web","name":"%s","endpoints":[{"port":80}]}""";
 
-  @TempDir private Path folder;
+  @TempDir private static Path home;
+  private static Chromium browser;
+  private static HttpServer foreign;
   private RunningAgent agent;
-  private Chromium browser;
-  private HttpServer foreign;
 
-  @BeforeEach
-  void start() throws Exception {
+  @BeforeAll
+  static void startBrowser() throws Exception {
     assumeTrue(Files.isExecutable(Chromium.PROGRAM), "needs chromium at " + Chromium.PROGRAM);
     foreign = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     foreign.createContext(
@@ -44,20 +46,27 @@ final class ForeignPageIT {
           }
         });
     foreign.start();
-    agent = RunningAgent.start(folder);
-    browser = Chromium.start(folder, "MAP *.example 127.0.0.1");
+    browser = Chromium.start(home, "MAP *.example 127.0.0.1");
     // The agent's answers stand in for its pages here, and let no script run.
     browser.bypassContentPolicies();
   }
 
+  @BeforeEach
+  void startAgent(@TempDir Path folder) throws Exception {
+    agent = RunningAgent.embedded(folder);
+  }
+
   @AfterEach
-  void stop() {
+  void stopAgent() {
+    agent.close();
+  }
+
+  @AfterAll
+  static void stopBrowser() {
     if (browser != null) {
       browser.close();
     }
-    if (agent != null) {
-      agent.close();
-    }
+
     if (foreign != null) {
       foreign.stop(0);
     }

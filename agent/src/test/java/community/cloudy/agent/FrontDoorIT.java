@@ -113,7 +113,7 @@ final class FrontDoorIT {
     String one = "services:\n  " + door(millPort) + "\n  " + bind;
     String other = "services:\n  " + door(atticPort);
     try (WebApp app = new WebApp();
-        RunningAgent admin = RunningAgent.start("mill", gossip, mill, ", profile: local", one);
+        RunningAgent admin = RunningAgent.embedded("mill", gossip, mill, ", profile: local", one);
         RunningAgent node = RunningAgent.start("attic", Ports.free(), attic, join, other)) {
       announce(node, "Shop", app.port());
       announce(node, "Talk", app.talkPort());
@@ -190,7 +190,14 @@ final class FrontDoorIT {
                   assertThat(browser.run("document.body.innerText"))
                       .contains("Firefox")
                       .doesNotContain("Safari"));
+      // certutil writes the certificate and then its trust. A Firefox that looks between the two
+      // never trusts it, so the page's next request waits.
+      browser.run(
+          "const real = fetch; fetch = (...it) => new Promise(done => { fetch = real;"
+              + " window.goOn = () => done(real(...it)); })");
+      await().atMost(SOON).until(() -> browser.run("typeof goOn").equals("function"));
       assertThat(said("certutil -d sql:firefox -A -t C,, -n valley -i fetched.crt")).isEmpty();
+      browser.run("goOn()");
       await("the page goes on by itself")
           .atMost(SOON)
           .untilAsserted(

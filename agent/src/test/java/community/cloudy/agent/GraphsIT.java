@@ -32,6 +32,7 @@ final class GraphsIT {
   private Process snmpd;
   private RunningAgent agent;
   private int port;
+  private String sections;
 
   @BeforeEach
   void start() throws Exception {
@@ -49,11 +50,8 @@ final class GraphsIT {
     builder.environment().put("SNMP_PERSISTENT_DIR", folder.resolve("snmp").toString());
     snmpd = builder.start();
     Files.writeString(folder.resolve("community"), "hidden-word\n");
-    agent =
-        RunningAgent.start(
-            folder,
-            "",
-            """
+    sections =
+        """
             services:
               graphs:
                 enabled: true
@@ -64,7 +62,7 @@ final class GraphsIT {
                   - {id: twin, address: 127.0.0.1, credential: lab, ports: [lo]}
                 snpservices: {port: %d}
             """
-                .formatted(snmp, folder.resolve("community"), port));
+            .formatted(snmp, folder.resolve("community"), port);
   }
 
   @AfterEach
@@ -87,6 +85,7 @@ final class GraphsIT {
 
   @Test
   void aDeviceIsMeasuredShownDrawnAnnouncedAndItsSecretStaysOne() throws Exception {
+    agent = RunningAgent.start(folder, "", sections);
     await("a rate is measured and drawn")
         .atMost(LONG)
         .untilAsserted(
@@ -123,6 +122,7 @@ final class GraphsIT {
 
   @Test
   void aDeviceThatIsAddedCanBeTestedAtOnceAndAllOfOneAddressAreMeasured() throws Exception {
+    agent = RunningAgent.embedded(folder, "", sections);
     assertThat(agent.run("graphs", "add", "again", "127.0.0.1", "--credential", "lab").output())
         .contains("Watching again.", "cloudy graphs test again");
     assertThat(agent.run("graphs", "test", "again").output()).contains("counters", "64 bits");
@@ -135,10 +135,25 @@ final class GraphsIT {
                     .contains("\"in\"", "\"latency\"");
               }
             });
+
+    assertThat(agent.run("graphs", "unwatch", "again").output()).contains("Removed again.");
+    assertThat(agent.run("graphs", "unwatch", "again").output()).contains("no such device");
+    await().until(() -> !agent.run("graphs").output().contains("again"));
+    assertThat(agent.run("graphs").output()).contains("here", "twin");
+    assertThat(agent.run("graphs", "files").output()).containsPattern("again .* gone");
+
+    agent.run("graphs", "add", "last", "127.0.0.1", "--credential", "lab");
+    agent.run("graphs", "test", "last");
+    assertThat(agent.run("module", "disable", "graphs").exit()).isZero();
+    assertThat(folder.resolve("state/services/graphs/ports.json"))
+        .as("which interface each file belongs to")
+        .content()
+        .containsPattern("\"last\"[^}]*\"lo\"");
   }
 
   @Test
   void whatIsAddedToAModuleThatIsOffIsSaidToWaitForIt() throws Exception {
+    agent = RunningAgent.embedded(folder, "", sections);
     assertThat(agent.run("module", "disable", "graphs").exit()).isZero();
     assertThat(agent.run("graphs", "add", "later", "127.0.0.1").output())
         .contains("later is watched once the module is on: cloudy module enable graphs");
@@ -146,6 +161,7 @@ final class GraphsIT {
 
   @Test
   void theHistoryOfOnePortIsForgotten() throws Exception {
+    agent = RunningAgent.embedded(folder, "", sections);
     Path files = Files.createDirectories(folder.resolve("state/services/graphs/rrdb"));
     Path gone = Files.createFile(files.resolve("here-901_traf.rrd"));
     Path other = Files.createFile(files.resolve("here-902_traf.rrd"));

@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -79,6 +80,7 @@ final class HostingIT {
   private Slapd slapd;
   private HostingNode host;
   private AppNode node;
+  private Map<String, String> dokuwiki;
   private HostingNode.Member maria;
   private HostingNode.Member joan;
 
@@ -110,7 +112,8 @@ final class HostingIT {
     host.startRootService();
     assertThat(node.tries(OFFER).output()).contains("needs names and HTTPS");
     assertThat(maria.cloudy("hosting hosts")).doesNotContain("attic");
-    host.furnish("2022.07.31-2");
+    dokuwiki = host.makeWiki();
+    host.furnish(dokuwiki, "2022.07.31-2");
     node.cloudy("module enable tally");
     eventually(() -> node.cloudy(OFFER));
     assertThat(node.tries("hosting offer --total-cpus 999").output()).contains("Offer less");
@@ -166,6 +169,22 @@ final class HostingIT {
     assertAllAnswer();
   }
 
+  /** Reads a list in pages of one. An empty page would have another's entry in its cursor. */
+  private List<String> oneByOne(HostingNode.Member tenant, String list) throws Exception {
+    List<String> all = new ArrayList<>();
+    for (String cursor = "start"; !cursor.isEmpty(); ) {
+      JsonNode page = get(tenant, "/v1/" + list + "?limit=1&cursor=" + cursor);
+      assertThat(page.path(list)).as(page.toString()).hasSize(1);
+      all.add(identity(page.path(list).path(0)));
+      cursor = page.path("next_cursor").asText();
+    }
+    return all;
+  }
+
+  private static String identity(JsonNode entry) {
+    return entry.path("id").asText() + entry.path("name").asText();
+  }
+
   @Test
   @Order(4)
   void everyOperationWithAnothersIdsIsRefusedAndTellsNothing() throws Exception {
@@ -196,6 +215,12 @@ final class HostingIT {
           .as(list)
           .contains("joan-site")
           .doesNotContain("maria", "household");
+    }
+    for (String list : List.of("stacks", "containers", "backups")) {
+      assertThat(oneByOne(joan, list))
+          .as(list)
+          .containsExactlyInAnyOrderElementsOf(
+              get(joan, "/v1/" + list).path(list).valueStream().map(HostingIT::identity).toList());
     }
     HttpRequest stream =
         joan.request("/v1/events")
@@ -433,7 +458,8 @@ final class HostingIT {
     try (HostingNode second = new HostingNode(folder.resolve("b"), slapd)) {
       second.start();
       second.startRootService();
-      Map<String, String> wiki = second.furnish("2022.07.31-1");
+      second.node.engine.copyRegistry(node.engine);
+      Map<String, String> wiki = second.furnish(dokuwiki, "2022.07.31-1");
       eventually(() -> second.node.cloudy(OFFER));
       String to =
           " --to "

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -74,18 +75,26 @@ final class HostingNode implements AutoCloseable {
     AppNode.eventually(() -> assertThat(node.folder.resolve("run/cloudy-box.sock")).exists());
   }
 
-  /** Gives it HTTPS, and DokuWiki in the catalogue {@code garden}; returns its files. */
-  Map<String, String> furnish(String version) throws Exception {
-    node.turnHttpsOn();
-    node.cloudy("module config web trusted=true");
+  /** Makes DokuWiki's image in its registry, and returns the app's files. */
+  Map<String, String> makeWiki() throws Exception {
     Map<String, String> files = PackagedImages.files(ShippedApps.all().get(new AppId("dokuwiki")));
     PackagedImages.expectPackaged("dokuwiki", files);
     new PackagedImages(node).makeFor(files);
+    // Wikis run for all of the story, and each check starts a process in their container.
+    files.replaceAll(
+        (name, text) ->
+            text.replace("disk: 1g", "disk: 64m").replace("interval: 15s", "interval: 10s"));
+    return files;
+  }
+
+  /** Gives it HTTPS, and that app in the catalogue {@code garden}; returns its files. */
+  Map<String, String> furnish(Map<String, String> app, String version) throws Exception {
+    node.turnHttpsOn();
+    node.cloudy("module config web trusted=true");
+    Map<String, String> files = new TreeMap<>(app);
     files.compute(
         "app.yaml",
-        (name, text) ->
-            text.replace("disk: 1g", "disk: 64m")
-                .replaceFirst("(?m)^version: .*", "version: '" + version + "'"));
+        (name, text) -> text.replaceFirst("(?m)^version: .*", "version: '" + version + "'"));
     node.publish("garden", List.of(files));
     return files;
   }

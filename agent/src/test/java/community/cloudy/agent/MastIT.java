@@ -120,6 +120,7 @@ final class MastIT {
 
   @Test
   void devicesAreFoundAndAddedAndWhenTheMastFailsOneAlertNamesIt() throws Exception {
+    whatCannotBeADeviceIsRefusedAndLeavesNothing();
     String station =
         """
         override .1.3.6.1.4.1.14988.1.1.1.2.1.3.2.0.0.0.0.3.1 integer -61
@@ -168,8 +169,7 @@ final class MastIT {
         .doesNotContain("device home", "device farm");
   }
 
-  @Test
-  void whatCannotBeADeviceIsRefusedAndLeavesNothing() {
+  private void whatCannotBeADeviceIsRefusedAndLeavesNothing() {
     assertThat(agent.run("graphs", "add", "mast", "mast.example", "--community", "x").output())
         .contains("The address must be one such as");
     assertThat(agent.run("graphs", "add", "mast", address(2), "--community", "a\nb").output())

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import community.cloudy.services.spi.Ports;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,14 +20,10 @@ final class NoticeIT {
 
   @TempDir private Path folder;
   private final int gossip = Ports.free();
+  private final String join = ", profile: local, join: ['127.0.0.1:%d']".formatted(gossip);
 
-  private RunningAgent start(String name, int port, String sections) throws Exception {
-    return RunningAgent.start(
-        name,
-        port,
-        Files.createDirectories(folder.resolve(name)),
-        ", profile: local, join: ['127.0.0.1:%d']".formatted(gossip),
-        sections);
+  private Path home(String name) throws IOException {
+    return Files.createDirectories(folder.resolve(name));
   }
 
   private static void until(Callable<Boolean> condition) {
@@ -38,9 +35,14 @@ final class NoticeIT {
     int page = Ports.free();
     Callable<String> shown = () -> new Bash(folder).said("curl -s http://127.0.0.1:" + page);
     try (RunningAgent cellar =
-        start("cellar", gossip, "public_page: {listen: '127.0.0.1:%d'}".formatted(page))) {
+        RunningAgent.embedded(
+            "cellar",
+            gossip,
+            home("cellar"),
+            join,
+            "public_page: {listen: '127.0.0.1:%d'}".formatted(page))) {
       int port = Ports.free();
-      try (RunningAgent attic = start("attic", port, "")) {
+      try (RunningAgent attic = RunningAgent.start("attic", port, home("attic"), join, "")) {
         assertThat(attic.run("notice", "post", "x".repeat(201)).output()).contains("1 to 200");
         assertThat(attic.run("notice", "post", "10 -> 12").output()).contains("without <, >");
         assertThat(attic.run("notice", "post", " ").exit()).isNotZero();
@@ -52,7 +54,7 @@ final class NoticeIT {
       until(() -> cellar.run("members").output().contains("failed"));
       assertThat(cellar.run("notice").output()).contains("attic", TEXT);
 
-      try (RunningAgent attic = start("attic", port, "")) {
+      try (RunningAgent attic = RunningAgent.embedded("attic", port, home("attic"), join, "")) {
         assertThat(attic.run("notice").output()).contains(TEXT);
         assertThat(attic.run("notice", "rm").exit()).isZero();
         until(() -> !shown.call().contains("Dissabte"));

@@ -50,7 +50,7 @@ final class OneLoginIT {
     String shop = "https://shop." + DOMAIN + ":" + port + "/";
     try (WebApp app = new WebApp();
         RunningAgent node =
-            RunningAgent.start("attic", Ports.free(), folder, ", profile: local", services)) {
+            RunningAgent.embedded("attic", Ports.free(), folder, ", profile: local", services)) {
       node.run("announce", "--type", "website", "--name", "Shop", "--port=" + app.port());
       await().atMost(SOON).until(() -> said(curl + shop).contains("Bread"));
 

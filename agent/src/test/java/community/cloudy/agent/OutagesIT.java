@@ -76,15 +76,10 @@ final class OutagesIT {
     setAlerts("");
     cloudy("stack grant _all bind:" + folder + "/disk");
     bash.said("mkdir disk/wiki disk/shop");
-    for (String stack : List.of("wiki", "shop")) {
-      create(
-          stack,
-          """
-          volumes: ["%s/disk/%s:/data"],
-          healthcheck: {test: [CMD, test, "!", -e, /data/broken], interval: 1s, retries: 1}
-          """
-              .formatted(folder, stack));
-    }
+    String data = "volumes: ['" + folder + "/disk/%s:/data']";
+    String check = "{test: [CMD, test, '!', -e, /data/broken], interval: 3s, retries: 1}";
+    create("wiki", data.formatted("wiki") + ", healthcheck: " + check);
+    create("shop", data.formatted("shop"));
   }
 
   @AfterAll
@@ -117,7 +112,7 @@ final class OutagesIT {
     Files.writeString(
         files.resolve("compose.yaml"),
         "services: {app: {image: '%s', init: true, network_mode: none, command: [sleep, 1h], %s}}"
-            .formatted(Dockerd.BUSYBOX, keys.replace('\n', ' ')));
+            .formatted(Dockerd.BUSYBOX, keys));
     cloudy("stack create " + stack + " " + files);
   }
 
@@ -236,11 +231,11 @@ final class OutagesIT {
   void alertsComeInTheOwnersLanguage() throws Exception {
     setAlerts(", 'language': 'ca'");
     try {
-      bash.said("touch device/shop/broken");
-      awaitAlerts("Aplicació shop: no funciona: app. Consulteu-ne el registre");
+      bash.said("touch device/wiki/broken");
+      awaitAlerts("Aplicació wiki: no funciona: app. Consulteu-ne el registre");
       setAlerts(", 'language': 'es'");
-      bash.said("rm device/shop/broken");
-      awaitAlerts("Aplicación shop vuelve a funcionar");
+      bash.said("rm device/wiki/broken");
+      awaitAlerts("Aplicación wiki vuelve a funcionar");
     } finally {
       setAlerts(", 'language': 'en'");
     }

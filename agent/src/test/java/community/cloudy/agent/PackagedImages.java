@@ -64,13 +64,10 @@ final class PackagedImages {
     this.node = node;
   }
 
-  /** Returns a template's files, with health checks that come sooner. */
+  /** Returns a template's files. */
   static Map<String, String> files(AppFolder app) {
     Map<String, String> files = new TreeMap<>();
-    app.files()
-        .keySet()
-        .forEach(
-            name -> files.put(name, app.text(name).replaceAll("interval: 1[05]s", "interval: 4s")));
+    app.files().keySet().forEach(name -> files.put(name, app.text(name)));
     return files;
   }
 
@@ -96,7 +93,11 @@ final class PackagedImages {
     while (image.find()) {
       String name = REGISTRY + image.group(2);
       String kind = image.group(3);
-      String root = ROOT_OF.getOrDefault(kind, kind);
+      // WordPress's root was made of Apache's, and a pull of that takes long.
+      String root =
+          kind.equals("httpd") && made.contains("wordpress")
+              ? "wordpress"
+              : ROOT_OF.getOrDefault(kind, kind);
       if (made.add(root)) {
         pull(root);
       }
@@ -117,15 +118,15 @@ final class PackagedImages {
     files.replaceAll((file, text) -> named.matcher(text).replaceAll("$1" + REGISTRY + "$2"));
   }
 
-  /** Uploads the root as it is, because a push would compress it for half a minute. */
+  /** Offers the root as it is, because a push would compress it for half a minute. */
   private void pull(String root) throws Exception {
     Path tar = ROOTS.resolve(root + ".tar");
     assumeTrue(Files.exists(tar), "needs packaging/test-app-roots " + root);
     String api = "http://" + REGISTRY + "v2/" + root;
-    String layer = upload(api, tar);
+    String layer = offer(root, tar);
     Path config =
         Files.writeString(
-            node.folder.resolve("config.json"),
+            node.folder.resolve(root + ".json"),
             """
         {"architecture": "%s", "os": "linux", "config": {}, "rootfs": {"type": "layers", "diff_ids": ["%s"]}}
         """
@@ -137,7 +138,7 @@ final class PackagedImages {
          "config": {"mediaType": "application/vnd.docker.container.image.v1+json", "size": %d, "digest": "%s"},
          "layers": [{"mediaType": "application/vnd.docker.image.rootfs.diff.tar.gzip", "size": %d, "digest": "%s"}]}
         """
-            .formatted(type, Files.size(config), upload(api, config), Files.size(tar), layer);
+            .formatted(type, Files.size(config), offer(root, config), Files.size(tar), layer);
     node.engine.inside(
         "curl",
         "-fsS",
@@ -151,14 +152,14 @@ final class PackagedImages {
     node.spawn("pull", "docker", "-H", node.engine.host(), "pull", REGISTRY + root).waitFor();
   }
 
-  private String upload(String api, Path file) throws Exception {
-    String digest =
-        "sha256:" + Exec.run("openssl", "sha256", "-r", file.toString()).substring(0, 64);
-    String place =
-        AppNode.found(
-            "Location: (\\S+)",
-            node.engine.inside("curl", "-fsSi", "-XPOST", api + "/blobs/uploads/"));
-    node.engine.inside("curl", "-fsS", "-T", file.toString(), place + "&digest=" + digest);
-    return digest;
+  /** Links a file into the registry's storage: an upload would copy it and hash it again. */
+  private String offer(String repository, Path file) throws Exception {
+    String hash = Exec.run("openssl", "sha256", "-r", file.toString()).substring(0, 64);
+    Path storage = node.folder.resolve("engine/registry/docker/registry/v2");
+    Path blob = storage.resolve("blobs/sha256/%s/%s".formatted(hash.substring(0, 2), hash));
+    Files.createSymbolicLink(Files.createDirectories(blob).resolve("data"), file.toAbsolutePath());
+    Path layer = storage.resolve("repositories/%s/_layers/sha256/%s".formatted(repository, hash));
+    Files.writeString(Files.createDirectories(layer).resolve("link"), "sha256:" + hash);
+    return "sha256:" + hash;
   }
 }

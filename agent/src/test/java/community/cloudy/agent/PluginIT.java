@@ -93,7 +93,12 @@ final class PluginIT {
         "plugins: %s\nservices: {share: {enabled: true, folder: %s, port: %d}}"
             .formatted(plugins, shared, port);
 
-    try (RunningAgent agent = RunningAgent.start(folder, "", sections)) {
+    // The agent keeps its programs in the same way for all, so one is killed and the others end.
+    boolean killed = example.equals(examples().get(0));
+    try (RunningAgent agent =
+        killed
+            ? RunningAgent.start(folder, "", sections)
+            : RunningAgent.embedded(folder, "", sections)) {
       awaitOk(agent);
       assertThat(page(port)).isEqualTo("hello");
       assertThat(agent.run("module").output())
@@ -103,13 +108,17 @@ final class PluginIT {
       await()
           .atMost(Duration.ofMinutes(1))
           .until(() -> agent.run("services").output().contains("Files of attic"));
-      agent.kill();
+      if (killed) {
+        agent.kill();
+      }
     }
     assertThat(page(port)).isEqualTo("hello");
-    try (RunningAgent agent = RunningAgent.start(folder, "", sections)) {
+    Path run = folder.resolve("state/services/share/run/server.run");
+    String server = Files.readString(run);
+    try (RunningAgent agent = RunningAgent.embedded(folder, "", sections)) {
       awaitOk(agent);
       assertThat(module(agent).at("/metrics/restarts_total").asInt()).isZero();
-      assertThat(agent.log()).contains("Workload found running name=share-server");
+      assertThat(run).as("the same process").hasContent(server);
       RunningAgent.Result disabled = agent.run("module", "disable", "share");
       assertThat(disabled.exit()).as(disabled.output()).isZero();
       await()
@@ -145,12 +154,12 @@ final class PluginIT {
     String sections =
         "plugins: %s\nservices: {share: {enabled: true, folder: %s, port: %d}}"
             .formatted(plugins, shared, Ports.free());
-    try (RunningAgent agent = RunningAgent.start(folder, "", sections)) {
+    try (RunningAgent agent = RunningAgent.embedded(folder, "", sections)) {
       awaitOk(agent);
 
       JsonNode begun = ask(agent, "POST", "/v1/modules/share/count");
 
-      assertThat(begun.has("id")).as(agent.log()).isTrue();
+      assertThat(begun.has("id")).as("%s", begun).isTrue();
       String job = "/v1/jobs/" + begun.path("id").asText();
       await()
           .atMost(Duration.ofMinutes(1))
@@ -158,6 +167,9 @@ final class PluginIT {
 
       assertThat(agent.run("share").output()).isEqualTo("FILE\n2026\nhello.txt\n");
       assertThat(agent.run("share", "count").output()).endsWith("There are 2 files.\n");
+      assertThat(agent.run("folder").output()).isEqualTo("FILE\n2026\nhello.txt\n");
+      assertThat(agent.run("module", "reload", "folder").output()).startsWith("folder is ");
+      assertThat(agent.run("completion", "bash").output()).containsPattern("failover.{1,3}folder");
       assertThat(agent.run("shore").exit()).isEqualTo(2);
       hasAPage(agent);
     }

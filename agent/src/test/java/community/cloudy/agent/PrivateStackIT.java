@@ -16,8 +16,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -42,10 +43,23 @@ final class PrivateStackIT {
       volumes: {data: {}}
       """;
 
+  @TempDir private static Path engineFolder;
+  private static Dockerd engine;
   @TempDir private Path folder;
   private final Map<String, String> devices = new TreeMap<>(Map.of("stranger", ""));
-  private Dockerd engine;
   private RunningAgent node;
+
+  @BeforeAll
+  static void startEngine() throws Exception {
+    engine = Dockerd.start(engineFolder);
+  }
+
+  @AfterAll
+  static void stopEngine() throws IOException {
+    if (engine != null) {
+      engine.close();
+    }
+  }
 
   @AfterEach
   void endServices() throws Exception {
@@ -53,30 +67,40 @@ final class PrivateStackIT {
       node.close();
     }
     RunningAgent.endServices(folder);
-    if (engine != null) {
-      engine.close();
+    for (String container : engine.docker("ps", "-aq").lines().toList()) {
+      engine.docker("rm", "-f", container);
     }
+    for (String volume : engine.docker("volume", "ls", "-q").lines().toList()) {
+      engine.docker("volume", "rm", volume);
+    }
+    engine.docker("network", "prune", "-f");
   }
 
   @Test
-  void itsRuleFollowsItAndItsCopies() throws Exception {
+  void theDoorKeepsItsRuleThroughBackupsAndUpdates() throws Exception {
+    startWithDoor();
+    addPeople();
+    itsRuleFollowsItAndItsCopies();
+    run("web allow photos --everybody");
+    run("stack rm --data --no-backup photos");
+    visitorsWaitUntilAnUpdateIsAcceptedOrRolledBack();
+  }
+
+  private void itsRuleFollowsItAndItsCopies() throws Exception {
     String backup = makePrivateAfterABackup();
     cloneAndAnnounceAgain(backup);
     removeAndRestore(backup);
     showAddresses();
-    run("module disable web");
   }
 
-  @BeforeEach
-  void start() throws Exception {
-    Dockerd.needed();
+  private void startWithDoor() throws Exception {
     assumeTrue(Files.isExecutable(Path.of("/usr/bin/caddy")), "needs caddy");
     new Bash(folder)
         .said(
             "chmod 755 .; echo bread and honey >password; openssl req -x509 -newkey ec -pkeyopt"
                 + " ec_paramgen_curve:prime256v1 -nodes -days 90 -subj /CN=given -keyout k.pem -out c.pem"
                 + " -addext 'subjectAltName=DNS:*.home.example,DNS:home.example'");
-    engine = Dockerd.start(Files.createDirectory(folder.resolve("engine")));
+
     startAgent();
   }
 
@@ -108,9 +132,7 @@ final class PrivateStackIT {
             engine, OUTSIDE, "backups: {form: archive}", folder, web.formatted(folder));
   }
 
-  @Test
-  void visitorsWaitUntilAnUpdateIsAcceptedOrRolledBack() throws Exception {
-    addPeople();
+  private void visitorsWaitUntilAnUpdateIsAcceptedOrRolledBack() throws Exception {
     run("stack create photos -f " + site("web", "127.0.0.1:18080:80"));
     opensFor("photos", "joan", "maria", "stranger");
     aRestartKeepsTheSite();
@@ -146,6 +168,10 @@ final class PrivateStackIT {
 
   @Test
   void missingDataAreNoticed() throws Exception {
+    Files.writeString(
+        Files.createDirectory(folder.resolve("conf.d")).resolve("20-engine.yaml"),
+        "containers: {engine: '%s', backups: {form: archive}}\n".formatted(engine.host()));
+    node = RunningAgent.embedded(folder);
     aVanishedVolumeHoldsTheStack();
     aDatabaseInTheContainerIsNotDeletedUnasked();
     aFullDataDiskIsNamed();
@@ -197,7 +223,7 @@ final class PrivateStackIT {
             .replace("holiday", "draft")
             .replace(
                 "init: true",
-                "init: true\n    healthcheck: {test: 'test -e /data/well', interval: 1s, start_period: 10m}");
+                "init: true\n    healthcheck: {test: 'test -e /data/well', interval: 3s, start_period: 10m}");
     Files.writeString(file, compose);
     RunningAgent asked = node;
     var unused =
@@ -224,7 +250,7 @@ final class PrivateStackIT {
   }
 
   private String api(String request) throws Exception {
-    return curl("--unix-socket " + folder + "/sock http://localhost/v1" + request);
+    return new Bash(folder).said("curl -sS --unix-socket sock http://localhost/v1" + request);
   }
 
   /** Caddy 2.6 may drop a connection while it reloads. */
@@ -258,7 +284,6 @@ final class PrivateStackIT {
   }
 
   private String makePrivateAfterABackup() throws Exception {
-    addPeople();
     assertThat(run("stack create photos -f " + site("web", "6000:80")))
         .contains("Browsers refuse to open port 6000");
     opensFor("photos", "joan", "maria", "stranger");

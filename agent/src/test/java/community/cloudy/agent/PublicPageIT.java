@@ -38,7 +38,7 @@ final class PublicPageIT {
     String page = "public_page: {listen: '127.0.0.1:80', title: The valley}\n";
     String web = "services: {web: {enabled: true, listen: [127.0.0.1], https_port: %d}}";
     try (RunningAgent node =
-        RunningAgent.start(
+        RunningAgent.embedded(
             "attic",
             Ports.free(),
             folder,

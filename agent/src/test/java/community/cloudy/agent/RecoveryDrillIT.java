@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import community.cloudy.agent.cli.Shell;
 import community.cloudy.base.SafeFile;
 import community.cloudy.containers.Dockerd;
 import community.cloudy.containers.Exec;
@@ -20,6 +21,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.FutureTask;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -97,7 +100,7 @@ final class RecoveryDrillIT {
     Files.writeString(
         Files.createDirectories(box("etc/conf.d")).resolve("10-places.yaml"),
         "node: {data: '%s'}\ncontainers: {engine: '%s'}\n".formatted(box("state"), dockerd.host()));
-    return RunningAgent.start(
+    return RunningAgent.embedded(
         "attic",
         Ports.free(),
         box("etc"),
@@ -105,15 +108,9 @@ final class RecoveryDrillIT {
         "services: {copies: {enabled: true, own: {trials: false}}}");
   }
 
-  private static String run(RunningAgent agent, String line) throws IOException {
+  private static String run(RunningAgent agent, String line) {
     RunningAgent.Result result = agent.run(line.split(" ", -1));
-    assertThat(result.exit())
-        .as(
-            "%s: %s%s",
-            line,
-            result.output(),
-            agent.log().lines().dropWhile(it -> !it.contains(" error ")).limit(8).toList())
-        .isZero();
+    assertThat(result.exit()).as("%s: %s", line, result.output()).isZero();
     return result.output();
   }
 
@@ -231,31 +228,30 @@ final class RecoveryDrillIT {
   }
 
   private String restoreFrom(String place, Map<String, String> expected) throws Exception {
-    Path log = folder.resolve(place + ".log");
-    Process restore =
-        new ProcessBuilder(
-                "target/cloudy/bin/cloudy",
-                "restore",
-                "--from=" + place,
-                "--sheet=" + sheet(),
-                "--yes",
-                "--config=" + box("etc/cloudy.yaml"),
-                "--data=" + box("state"),
-                "--api=unix:" + box("etc/sock"))
-            .redirectErrorStream(true)
-            .redirectOutput(log.toFile())
-            .start();
+    Shell shell = new Shell(box("etc/sock"));
+    FutureTask<Integer> restore =
+        new FutureTask<>(
+            () ->
+                shell.run(
+                    "restore",
+                    "--from=" + place,
+                    "--sheet=" + sheet(),
+                    "--yes",
+                    "--config=" + box("etc/cloudy.yaml"),
+                    "--data=" + box("state")));
+    Supplier<String> said = () -> shell.out() + shell.err();
+    new Thread(restore).start();
     try {
       await()
           .atMost(Duration.ofMinutes(5))
-          .until(() -> !restore.isAlive() || Files.readString(log).contains("Start the agent now"));
+          .until(() -> restore.isDone() || said.get().contains("Start the agent now"));
       try (RunningAgent attic = attic()) {
-        assertThat(restore.waitFor()).as(Files.readString(log)).isZero();
+        assertThat(restore.get()).as(said).isZero();
         assertThat(content(APPS)).as(run(attic, "stack ls")).isEqualTo(expected);
-        return Files.readString(log);
+        return said.get();
       }
     } finally {
-      restore.destroyForcibly();
+      restore.cancel(true);
     }
   }
 
@@ -266,7 +262,7 @@ final class RecoveryDrillIT {
     String offer =
         "services: {copies: {enabled: true, offer: {room: 1g, port: %d}}}".formatted(Ports.free());
     try (RunningAgent cellar =
-        RunningAgent.start(
+        RunningAgent.embedded(
             "cellar",
             cellarPort,
             Files.createDirectory(folder.resolve("cellar")),

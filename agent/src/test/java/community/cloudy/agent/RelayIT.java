@@ -95,7 +95,7 @@ final class RelayIT {
   }
 
   private RunningAgent relay(String name, String address) throws Exception {
-    return RunningAgent.start(
+    return RunningAgent.embedded(
         name,
         Ports.free(),
         folder.resolve(name),
@@ -105,7 +105,7 @@ final class RelayIT {
   }
 
   private RunningAgent door() throws Exception {
-    return RunningAgent.start(
+    return RunningAgent.embedded(
         "attic",
         gossip,
         folder.resolve("attic"),

@@ -71,7 +71,10 @@ final class RemediesIT {
     Dockerd.needed();
     assumeTrue(Files.isExecutable(Path.of("/usr/bin/docker-compose")), "needs docker-compose");
     try (Dockerd engine = Dockerd.start(Files.createDirectory(folder.resolve("engine")))) {
-      try (RunningAgent agent = RunningAgent.beside(engine, "10.9.8.7", "", folder, TROUBLES)) {
+      Files.writeString(
+          Files.createDirectory(folder.resolve("conf.d")).resolve("20-engine.yaml"),
+          "containers: {engine: '%s'}\n".formatted(engine.host()));
+      try (RunningAgent agent = RunningAgent.embedded(folder, "", TROUBLES)) {
         node = agent;
         ofTheNode();
         ofAStack(engine);
@@ -80,7 +83,7 @@ final class RemediesIT {
       // As an upgraded box has it.
       bash.said(
           "find state -name backup-schedules.json -delete -o -name backup-choices.json -delete");
-      try (RunningAgent agent = RunningAgent.beside(engine, "10.9.8.8", "", folder, "")) {
+      try (RunningAgent agent = RunningAgent.embedded(folder)) {
         node = agent;
         mends("backups-open", 0);
       }
@@ -91,7 +94,7 @@ final class RemediesIT {
           jq '.notes += {last: (now | todate), problem: "No space left on device"}' $file > night
           cat night > $file
           """);
-      try (RunningAgent agent = RunningAgent.beside(engine, "10.9.8.9", "", folder, "")) {
+      try (RunningAgent agent = RunningAgent.embedded(folder)) {
         node = agent;
         mends("backup-missed", 0);
         aDamagedStackHidesNoOther(bash);
@@ -142,7 +145,7 @@ final class RemediesIT {
             init: true
             network_mode: none
             command: [sh, -c, "echo out of bread; exec sleep 1000"]
-            healthcheck: {test: [CMD, test, "!", -e, /data/ill], interval: 1s, retries: 1}
+            healthcheck: {test: [CMD, test, "!", -e, /data/ill], interval: 5s, retries: 1}
             volumes: ["data:/data"]
         volumes: {data: {}}
         """
@@ -155,11 +158,12 @@ final class RemediesIT {
             + LocalTime.now(ZoneId.systemDefault())
                 .plusSeconds(70)
                 .truncatedTo(ChronoUnit.MINUTES));
-    await().atMost(SOON).until(() -> remedy("backups-only-here").isPresent());
+
     // The run is over once it is noted.
     await()
         .atMost(SOON)
         .until(() -> node.run("backup", "schedules", "-o", "json").output().contains("\"last\""));
+    await().atMost(SOON).until(() -> remedy("backups-only-here").isPresent());
     does("backup rm " + node.run("backup", "ls").output().replaceAll("(?s).*(notes_\\S+).*", "$1"));
     mends("backup-gone", 0);
 
@@ -168,7 +172,13 @@ final class RemediesIT {
             .formatted(node.run("ps").output().replaceAll("(?s).*(notes.app.1).*", "$1")));
     assertThat(type("stack-ill", 0)).contains("out of bread");
     engine.killEngine();
-    assertThat(type("stacks-unknown", 0)).contains("Connection refused", "systemctl start docker");
+    // Until the agent has tried to connect again, the cause is the broken stream of events.
+    await()
+        .atMost(SOON)
+        .untilAsserted(
+            () ->
+                assertThat(type("stacks-unknown", 0))
+                    .contains("Connection refused", "systemctl start docker"));
     engine.startEngine();
     await().atMost(SOON).until(() -> remedy("stacks-unknown").isEmpty());
   }

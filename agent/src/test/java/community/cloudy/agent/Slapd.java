@@ -81,6 +81,7 @@ public final class Slapd implements AutoCloseable {
         """
         include /etc/ldap/schema/core.schema
         include /etc/ldap/schema/cosine.schema
+        include /etc/ldap/schema/nis.schema
         include /etc/ldap/schema/inetorgperson.schema
         pidfile FOLDER/pid
         argsfile FOLDER/args

@@ -62,7 +62,7 @@ final class SyncIT {
     int port = Ports.free();
     String join = ", join: ['127.0.0.1:" + port + "'], profile: local";
     RunningAgent attic =
-        RunningAgent.start(
+        RunningAgent.embedded(
             "attic", port, Files.createDirectories(here()), ", profile: local", sections());
     RunningAgent cellar =
         RunningAgent.start(
@@ -80,7 +80,7 @@ final class SyncIT {
   }
 
   private static void until(Callable<Boolean> condition) {
-    await().atMost(LONG).pollInterval(Duration.ofMillis(500)).until(condition);
+    await().atMost(LONG).until(condition);
   }
 
   @Test
@@ -138,7 +138,7 @@ final class SyncIT {
     try (Stream<Path> all = Files.walk(folder)) {
       for (Path file : all.filter(Files::isRegularFile).toList()) {
         String name = folder.relativize(file).toString();
-        if (!name.matches("\\.st.*|(.*/)?\\.syncthing\\..*")) {
+        if (!name.startsWith(".st") && !file.getFileName().toString().startsWith(".syncthing.")) {
           files.put(name, Files.size(file));
         }
       }
@@ -152,7 +152,7 @@ final class SyncIT {
   private static void awaitSame(Path one, Path other) throws IOException {
     await()
         .atMost(LONG)
-        .pollInterval(Duration.ofSeconds(1))
+        .pollInterval(Duration.ofSeconds(3))
         .until(() -> files(one).equals(files(other)));
     for (String name : files(one).keySet()) {
       assertThat(Files.mismatch(one.resolve(name), other.resolve(name))).as(name).isEqualTo(-1);

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 
 /**
  * Types what documents say into a shell at a node, as their reader would, in a folder of the test.
@@ -20,6 +21,15 @@ import java.util.concurrent.TimeUnit;
 final class Typist {
   /** What curl and timeout say when they were told to stop: so a stream ends. */
   private static final Set<Integer> TIME_IS_UP = Set.of(28, 124);
+
+  /** A command of words and quoted words, with nothing else for a shell to do. */
+  private static final Pattern PLAIN = Pattern.compile("cloudy( +([\\w:/.,=@-]+|\"[\\w ,]+\")+)*");
+
+  /** What depends on the reader's folder or home: a relative file, or a saved login. */
+  private static final Pattern LOCAL =
+      Pattern.compile(" --api | [^/ ]\\S*(\\.[a-z]\\w{1,4}|/)( |$)");
+
+  private static final Pattern WORD = Pattern.compile("([^ \"]|\"[^\"]*\")+");
 
   /** What the test does where the reader would have done something else. */
   interface Step {
@@ -88,17 +98,35 @@ final class Typist {
     if (step.isPresent()) {
       steps.remove(step.get()).run();
     }
-    Path said = Files.createTempFile(folder, "said", "");
-    Process process = start(line, said);
-    assertThat(process.waitFor(120, TimeUnit.SECONDS)).as(line).isTrue();
-    String output = Files.readString(said);
-    Files.delete(said);
-    int exit = process.exitValue();
+    RunningAgent.Result result = run(line);
+    int exit = result.exit();
+    String output = result.output();
     boolean ended =
         (line.contains(" -N ") || line.contains("monitor")) && TIME_IS_UP.contains(exit);
     boolean wanted = refused.stream().anyMatch(line::startsWith) ? exit != 0 : ended || exit == 0;
     assertThat(wanted).as(line + "\n" + output).isTrue();
     return output;
+  }
+
+  /** Plain commands run in this process, because a new Java takes a second for each. */
+  private RunningAgent.Result run(String line) throws Exception {
+    String command = called(line).replaceFirst("\\s+#.*", "");
+    if (PLAIN.matcher(command).matches()
+        && !LOCAL.matcher(command).find()
+        && answers.keySet().stream().noneMatch(line::startsWith)) {
+      return agent.run(
+          WORD.matcher(command)
+              .results()
+              .skip(1)
+              .map(it -> it.group().replace("\"", ""))
+              .toArray(String[]::new));
+    }
+    Path said = Files.createTempFile(folder, "said", "");
+    Process process = start(line, said);
+    assertThat(process.waitFor(120, TimeUnit.SECONDS)).as(line).isTrue();
+    String output = Files.readString(said);
+    Files.delete(said);
+    return new RunningAgent.Result(process.exitValue(), output);
   }
 
   private Process start(String line, Path said) throws IOException {

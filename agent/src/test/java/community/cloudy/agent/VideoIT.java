@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -48,7 +49,7 @@ final class VideoIT {
         """
             .formatted(program, ports, ports + 9, ports + 10, ports + 99);
     Path own = Files.createDirectories(folder.resolve(NAMES[node]));
-    return RunningAgent.start(NAMES[node], gossip, own, more + ", profile: local", services);
+    return RunningAgent.embedded(NAMES[node], gossip, own, more + ", profile: local", services);
   }
 
   private static String run(RunningAgent agent, String... arguments) throws Exception {
@@ -69,6 +70,7 @@ final class VideoIT {
     return run(agent, "video").lines().anyMatch(l -> l.contains("offered") && l.contains(node));
   }
 
+  /** Makes one that needs no conversion. */
   private Path film() throws Exception {
     Path media = Files.createDirectories(folder.resolve("attic/state/services/peerstreamer/media"));
     Path film = media.resolve("film.ts");
@@ -84,7 +86,13 @@ final class VideoIT {
                 "-t",
                 "4",
                 "-c:v",
-                "mpeg2video",
+                "libx264",
+                "-preset",
+                "ultrafast",
+                "-pix_fmt",
+                "yuv420p",
+                "-g",
+                "25",
                 "-f",
                 "mpegts",
                 film.toString())
@@ -104,7 +112,9 @@ final class VideoIT {
     try (RunningAgent attic = start(0, port, "", program);
         RunningAgent cellar = start(1, Ports.free(), join, program);
         RunningAgent roof = start(2, Ports.free(), join, program)) {
-      until(() -> attic.run("video").exit() == 0);
+      for (RunningAgent agent : List.of(attic, cellar, roof)) {
+        until(() -> agent.run("video").exit() == 0);
+      }
       run(attic, "video", "publish", "garden", film.toString(), "--title", "The garden");
       until(() -> isOffered(cellar, "attic") && isOffered(roof, "attic"));
       run(cellar, "video", "join", "attic");
@@ -122,7 +132,7 @@ final class VideoIT {
       MetricsReferenceIT.explains(attic, "peerstreamer");
       run(attic, "video", "stop", "garden");
       until(() -> !isOffered(roof, "attic"));
-      for (RunningAgent agent : new RunningAgent[] {attic, cellar, roof}) {
+      for (RunningAgent agent : List.of(attic, cellar, roof)) {
         run(agent, "module", "disable", "peerstreamer");
       }
     }

@@ -29,6 +29,7 @@ final class AlertsTest {
   private final List<String> sent = new ArrayList<>();
   private final List<URI> cut = new ArrayList<>();
   private final Map<String, Outcome> outcomeByCheck = new TreeMap<>();
+  private final List<URI> places = new ArrayList<>(List.of(ANA, CHAT));
   private Alerts alerts;
   private String address = "203.0.113.7";
 
@@ -37,7 +38,7 @@ final class AlertsTest {
     alerts =
         new Alerts(
             "attic",
-            () -> List.of(ANA, CHAT),
+            () -> places,
             this::send,
             this::observe,
             () -> Hosts.address(address),
@@ -183,11 +184,33 @@ final class AlertsTest {
             new TreeSet<>(List.of("the signal of wlan0 of mast")),
             new TreeSet<>());
 
-    assertThat(alert.forOwner(Language.CA, Optional.empty()).text())
+    Alert told = alert.forOwner("Cal Joan", Language.CA, Optional.empty());
+    assertThat(told.title()).startsWith("Cal Joan: ");
+    assertThat(told.json().path("node").asText()).isEqualTo("attic");
+    assertThat(told.text())
         .contains(
             "Dispositiu mast",
             "no respon. En depenen: a, b, c i 9 més.",
             "El senyal de wlan0 de mast");
+  }
+
+  @Test
+  void tellsOfAnAddressThatChangesBeforeTheFirstLook() {
+    address = "203.0.113.8";
+    start();
+    assertThat(look(5)).containsExactly("mailto attic: box-address", "https attic: box-address");
+  }
+
+  @Test
+  void tellsANewPlaceOnlyOfLaterAddresses() {
+    places.clear();
+    address = "203.0.113.8";
+    assertThat(look(3)).isEmpty();
+    places.add(ANA);
+    assertThat(look(3)).isEmpty();
+    places.add(CHAT);
+    address = "203.0.113.9";
+    assertThat(look(5)).containsExactly("mailto attic: box-address", "https attic: box-address");
   }
 
   @Test

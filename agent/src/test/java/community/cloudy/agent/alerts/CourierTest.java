@@ -188,6 +188,6 @@ final class CourierTest {
     assertThatThrownBy(() -> courier.send(URI.create("mailto:ana@example.org"), ALERT))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("the mail server 127.0.0.1, port " + port)
-        .hasMessageEndingWith("Check alerts.mail_server.");
+        .hasMessageEndingWith("Correct it under This box, Settings (alerts.mail_server).");
   }
 }

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.assertj.core.api.ThrowingConsumer;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -46,14 +47,15 @@ final class EventsIT {
         .untilAsserted(check);
   }
 
-  private void startAll(String gossip, String... stockOptions) throws Exception {
+  private void startAll(ThrowingConsumer<Site.Cloudy> start, String gossip, String... stockOptions)
+      throws Exception {
     String join = "join: [127.0.14.3:7946]\n" + gossip;
     attic = site.new Cloudy("attic", "127.0.14.1", List.of(), join.replace("NODE", "attic"));
     cellar = site.new Cloudy("cellar", "127.0.14.2", List.of(), join.replace("NODE", "cellar"));
     stock = site.new Stock("stock", "127.0.14.3", List.of(), List.of(stockOptions));
     stock.start();
-    attic.start();
-    cellar.start();
+    start.accept(attic);
+    start.accept(cellar);
     for (Site.Agent agent : List.of(attic, cellar, stock)) {
       eventually(() -> assertThat(agent.members()).hasSize(3));
     }
@@ -63,7 +65,10 @@ final class EventsIT {
   void hearAskAndAnswerEachOther() throws Exception {
     Path heard = folder.resolve("heard");
     startAll(
-        "", "-event-handler=user:deploy=cat >> " + heard, "-event-handler=query:uptime=echo long");
+        Site.Cloudy::embed,
+        "",
+        "-event-handler=user:deploy=cat >> " + heard,
+        "-event-handler=query:uptime=echo long");
     Path monitor = cellar.cloudyInBackground("monitor", "--type", "user", "--type", "query").file();
     eventually(
         () -> {
@@ -103,7 +108,10 @@ final class EventsIT {
       Files.writeString(folder.resolve(node + ".keyring"), "[\"" + OLD_KEY + "\"]\n");
     }
     Path key = Files.writeString(folder.resolve("key"), NEW_KEY + "\n");
-    startAll("keyring_file: " + folder.resolve("NODE.keyring"), "-encrypt=" + OLD_KEY);
+    startAll(
+        Site.Cloudy::start,
+        "keyring_file: " + folder.resolve("NODE.keyring"),
+        "-encrypt=" + OLD_KEY);
 
     assertThat(attic.cloudy("keys", "install", "--file", key.toString()))
         .contains("All 3 nodes accept the key.");

@@ -21,7 +21,7 @@ final class KeyChangeIT {
   private RunningAgent start(String name, int port, int join, String key) throws Exception {
     Path home = Files.createDirectories(folder.resolve(name));
     Path file = Files.writeString(home.resolve("gossip.key"), key);
-    return RunningAgent.start(
+    return RunningAgent.embedded(
         name,
         port,
         home,

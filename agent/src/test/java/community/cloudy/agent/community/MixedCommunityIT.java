@@ -13,9 +13,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Three stock Serf agents and three Cloudy nodes are one community. */
 final class MixedCommunityIT {
@@ -40,29 +39,25 @@ final class MixedCommunityIT {
     }
   }
 
-  private void startAll(boolean encrypted, boolean compressed) throws Exception {
+  /** With a key and compression, as setup has it. The other ways are among the wire's vectors. */
+  private void startAll() throws Exception {
     Path key = Files.writeString(folder.resolve("key"), KEY + "\n");
-    List<String> options = new ArrayList<>();
-    String gossip = "join: [127.0.13.1:7946]\ncompression: " + compressed;
-    if (encrypted) {
-      options.add("-encrypt=" + KEY);
-      gossip += "\nencrypt_key_file: " + key;
-    }
-    if (!compressed) {
-      Path config = Files.writeString(folder.resolve("c.json"), "{\"enable_compression\": false}");
-      options.add("-config-file=" + config);
-    }
+    String gossip = "join: [127.0.13.1:7946]\nencrypt_key_file: " + key;
     for (int i = 1; i <= 3; i++) {
-      List<String> join = new ArrayList<>(options);
+      List<String> join = new ArrayList<>(List.of("-encrypt=" + KEY));
       if (i > 1) {
         join.add("-retry-join=127.0.13.1:7946");
       }
       stock.add(site.new Stock("s" + i, "127.0.13." + i, List.of(), join));
       cloudy.add(site.new Cloudy("c" + i, "127.0.13." + (10 + i), List.of(), gossip));
     }
-    for (Site.Agent agent : all()) {
+    for (Site.Agent agent : stock) {
       agent.start();
     }
+    // The others will get signals.
+    cloudy.get(0).embed();
+    cloudy.get(1).start();
+    cloudy.get(2).start();
   }
 
   private List<Site.Agent> all() {
@@ -91,11 +86,9 @@ final class MixedCommunityIT {
     }
   }
 
-  @ParameterizedTest(name = "encrypted={0} compressed={1}")
-  @CsvSource({"false,true", "true,true", "true,false"})
-  void agreeOnJoinsTagsFailuresPausesAndLeaves(boolean encrypted, boolean compressed)
-      throws Exception {
-    startAll(encrypted, compressed);
+  @Test
+  void agreeOnJoinsTagsFailuresPausesAndLeaves() throws Exception {
+    startAll();
     Map<String, String> expected = everybody();
     awaitView(all(), expected);
 

@@ -96,7 +96,7 @@ final class RevocationIT {
         };
     nodes.put(
         box,
-        RunningAgent.start(
+        RunningAgent.embedded(
             box.equals("thief") ? "attic" : box,
             port(box),
             etc,

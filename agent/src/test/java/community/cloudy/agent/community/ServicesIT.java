@@ -97,7 +97,7 @@ final class ServicesIT {
             List.of("-profile=local", "-tag", "services=" + legacyTag));
     stock.start();
     attic.start();
-    cellar.start();
+    cellar.embed();
     eventually(() -> assertThat(cellar.members()).hasSize(3));
     eventually(() -> assertThat(attic.members()).hasSize(3));
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import community.cloudy.agent.RunningAgent;
 import community.cloudy.agent.cli.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,6 +26,7 @@ final class Site implements AutoCloseable {
   private final Path folder;
   private final List<Agent> agents = new ArrayList<>();
   private final List<Running> running = new ArrayList<>();
+  private final List<Runnable> stops = new ArrayList<>();
 
   Site(Path folder) {
     this.folder = folder;
@@ -210,7 +212,17 @@ final class Site implements AutoCloseable {
 
     @Override
     List<String> command() throws IOException {
-      Files.writeString(
+      RunningAgent.giveAdmin(file(".data"));
+      return List.of(CLOUDY.toString(), "agent", "--config", configure().toString());
+    }
+
+    /** Starts it in this process, which is cheaper: without its prefix, a log or signals. */
+    void embed() throws IOException {
+      stops.add(RunningAgent.embed(configure()));
+    }
+
+    private Path configure() throws IOException {
+      return Files.writeString(
           file(".yaml"),
           """
           node: {name: %s, data: %s}
@@ -231,7 +243,6 @@ final class Site implements AutoCloseable {
                   gossip.indent(2),
                   file(".sock"),
                   rest));
-      return List.of(CLOUDY.toString(), "agent", "--config", file(".yaml").toString());
     }
 
     @Override
@@ -286,6 +297,7 @@ final class Site implements AutoCloseable {
   @Override
   public void close() {
     running.forEach(command -> command.process().destroyForcibly());
+    stops.forEach(Runnable::run);
     agents.forEach(Agent::stop);
   }
 }

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import community.cloudy.agent.api.RawHttp;
 import community.cloudy.containers.Dockerd;
 import community.cloudy.services.spi.json.Json;
 import java.io.IOException;
@@ -110,9 +111,12 @@ final class StandInIT {
         Stream.concat(Stream.of(line.split(" ")).skip(1), Stream.of(more)).toArray(String[]::new));
   }
 
+  /** Asked for hundreds of times, and a module's command builds those of all modules. */
   private static JsonNode standing(Site.Cloudy node) throws IOException {
-    return Json.read(node.cloudy("-o", "json", "standin").getBytes(StandardCharsets.UTF_8))
-        .path("apps")
+    return RawHttp.unix(node.file(".sock"))
+        .get("/v1/modules/standin/apps")
+        .json()
+        .required("apps")
         .path(0);
   }
 
@@ -182,7 +186,8 @@ final class StandInIT {
     assertThat(type(cellar, "cloudy standin")).contains("attic/pad", "waits for the yes");
     assertThat(type(cellar, "cloudy standin allow attic/pad")).contains("pad-attic");
     is(attic, "ready");
-    assertThat(standing(attic).path("restore_seconds").asInt()).isPositive();
+    assertThat(attic.cloudy("-o", "json", "standin"))
+        .containsPattern("\"restore_seconds\" : [1-9]");
     assertThat(standing(attic).path("restore_seconds"))
         .isEqualTo(standing(cellar).path("restore_seconds"));
     assertThat(cellar.cloudy("stack", "ls")).doesNotContain("pad");

@@ -8,6 +8,7 @@ import community.cloudy.agent.config.DropIns;
 import community.cloudy.agent.identity.Identity;
 import community.cloudy.agent.identity.StateFolder;
 import community.cloudy.agent.setup.FirstConfig;
+import community.cloudy.auth.CheapHash;
 import community.cloudy.auth.LocalUsers;
 import community.cloudy.auth.PasswordHash;
 import community.cloudy.auth.Person;
@@ -24,7 +25,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -45,7 +45,7 @@ final class PowerCutTest {
 
   @TempDir private Path folder;
   private final SecureRandom random = new SecureRandom();
-  private final PasswordHash hash = new PasswordHash(random, Duration.ofSeconds(60));
+  private final PasswordHash hash = CheapHash.create();
 
   /** Makes change {@code number}, from 1, to what is below a folder; returns once it is kept. */
   private interface Change {

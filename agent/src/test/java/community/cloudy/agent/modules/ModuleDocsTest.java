@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 final class ModuleDocsTest {
   @Test
   void theIndexLeadsToEachModule() throws IOException {
-    StringBuilder rows = new StringBuilder(Reference.head("module", "what it does"));
+    StringBuilder rows = new StringBuilder(Reference.head("module", "name", "id", "what it does"));
     for (ServiceModule<?, ?> module : Plugins.load(Optional.empty()).modules().values()) {
       Descriptor it = module.descriptor();
       if (!(module instanceof EchoModule)) {
@@ -27,6 +27,8 @@ final class ModuleDocsTest {
             Reference.row(
                 List.of(
                     "[%s](../services/%s/README.md)".formatted(it.titles().get("en"), it.id()),
+                    "`" + module.name() + "`",
+                    "`" + it.id() + "`",
                     it.summaries().get("en"))));
       }
     }

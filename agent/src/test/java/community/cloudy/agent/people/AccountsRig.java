@@ -39,7 +39,7 @@ final class AccountsRig implements AutoCloseable {
         Files.writeString(
             Files.createDirectories(folder).resolve("cloudy.yaml"), "auth: {" + auth + "}\n");
     AuthConfig config = new ConfigFiles(Optional.of(file), List.of()).load().auth();
-    people = People.open(config, folder.resolve("auth"), clock, new SecureRandom());
+    people = QuickPeople.open(config, folder.resolve("auth"), clock);
     accounts = people.accounts();
     door = new HostPeople(people, config.ldap());
   }

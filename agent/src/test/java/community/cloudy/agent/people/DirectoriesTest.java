@@ -16,7 +16,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
@@ -74,8 +73,7 @@ final class DirectoriesTest {
   void letsPeopleInWithTheirRole(MatchResult section) throws Exception {
     InMemoryDirectoryServer server = serve(section.group(1));
     AuthConfig config = config(section.group(2), server.getListenPort());
-    try (People people =
-        People.open(config, folder.resolve("auth"), InstantSource.system(), new SecureRandom())) {
+    try (People people = QuickPeople.open(config, folder.resolve("auth"), InstantSource.system())) {
       for (Optional<Secret> password : List.of(Optional.of(PASSWORD), Optional.<Secret>empty())) {
         assertThat(people.directory().orElseThrow().test("ana", password))
             .allMatch(LdapStep::ok)

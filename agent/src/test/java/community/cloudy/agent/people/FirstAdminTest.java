@@ -13,7 +13,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +35,7 @@ final class FirstAdminTest {
   void open() throws IOException {
     Path file = Files.createFile(folder.resolve("cloudy.yaml"));
     AuthConfig config = new ConfigFiles(Optional.of(file), List.of()).load().auth();
-    people = People.open(config, folder.resolve("auth"), () -> NOW, new SecureRandom());
+    people = QuickPeople.open(config, folder.resolve("auth"), () -> NOW);
   }
 
   private LoginResult login(String password) {

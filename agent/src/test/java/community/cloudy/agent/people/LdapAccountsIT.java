@@ -136,6 +136,16 @@ final class LdapAccountsIT {
   }
 
   @Test
+  void aDisabledEntryLosesEverythingToo() throws Exception {
+    AccountsRig.Held maria = node.equip("maria");
+
+    add(MARIA, "objectClass", "shadowAccount");
+    add(MARIA, "shadowExpire", "1");
+
+    await().atMost(Duration.ofMinutes(2)).until(() -> node.working(maria).isEmpty());
+  }
+
+  @Test
   void aLoginThatFindsNoEntryEndsEverythingAtOnceButAWrongPasswordDoesNot() throws Exception {
     AccountsRig.Held maria = node.equip("maria");
     node.door.login("maria", "a wrong password", "");

@@ -78,7 +78,9 @@ final class ApiNames {
       schema(at + " *", schema.path("additionalProperties"), request, within);
     }
     for (var property : schema.path("properties").properties()) {
-      schema(at + " " + property.getKey(), property.getValue(), request, within);
+      // Of what a request may repeat from an answer, nothing is needed.
+      boolean isRead = request && !property.getValue().path("readOnly").asBoolean();
+      schema(at + " " + property.getKey(), property.getValue(), isRead, within);
     }
     if (request) {
       schema.path("required").forEach(one -> names.add(at + NEEDS + one.asText()));

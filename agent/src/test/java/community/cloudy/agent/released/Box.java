@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import community.cloudy.agent.RunningAgent;
+import community.cloudy.agent.cli.Shell;
 import community.cloudy.containers.Privileges;
 import java.io.File;
 import java.io.IOException;
@@ -75,16 +76,33 @@ final class Box implements AutoCloseable {
     String log = node + ".log";
     Process process = start(log, List.of("agent", "--config", "/mnt/etc/" + node + "/cloudy.yaml"));
     Agent agent = new Agent(process, folder.resolve(log));
-    List<String> asked = List.of("members", "--api", "unix:/mnt/run/" + node + ".sock");
     await("the agent answers, or see " + agent.file())
         .atMost(Duration.ofMinutes(1))
-        .until(() -> !process.isAlive() || start("said", asked).waitFor() == 0);
+        .until(() -> !process.isAlive() || shell(node).run("members") == 0);
     assertThat(process.isAlive()).as(agent.log()).isTrue();
     return agent;
   }
 
-  /** Runs a command there and returns what it says. */
-  String cloudy(String... arguments) throws Exception {
+  private Shell shell(String node) {
+    return new Shell(folder.resolve("run/" + node + ".sock"));
+  }
+
+  /** Gives attic's agent a command and returns what it says. */
+  String cloudy(String... arguments) {
+    return at("attic", arguments);
+  }
+
+  /** Does the same for any of the nodes. */
+  String at(String node, String... arguments) {
+    Shell shell = shell(node);
+    int exit = shell.run(arguments);
+    String said = shell.out() + shell.err();
+    assertThat(exit).as("%s: %s", List.of(arguments), said).isZero();
+    return said;
+  }
+
+  /** Runs a command that needs the box's files or network, and returns what it says. */
+  String inside(String... arguments) throws Exception {
     Process command = start("said", List.of(arguments));
     assertThat(command.waitFor(1, TimeUnit.MINUTES)).as(String.join(" ", arguments)).isTrue();
     String said = Files.readString(folder.resolve("said"));

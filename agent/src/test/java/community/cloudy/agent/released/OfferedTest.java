@@ -9,8 +9,11 @@ import community.cloudy.agent.cli.Cloudy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -29,6 +32,11 @@ import picocli.CommandLine.Model.OptionSpec;
 final class OfferedTest {
   /** Where a node has its state that is asked for its API. */
   @TempDir static Path folder;
+
+  /** Fields that releases refused to do without, though their documents gave only the names. */
+  private static final Path ALWAYS_NEEDED = Path.of("src/test/resources/always-needed.txt");
+
+  private static final Map<Offer, Set<String>> TODAY = new EnumMap<>(Offer.class);
 
   private static final Pattern ROW = Pattern.compile("(?m)^\\| `([^`]+)` \\|");
 
@@ -118,7 +126,11 @@ final class OfferedTest {
   void whatWasOfferedStillIs(Path release) throws IOException {
     for (Offer offer : Offer.values()) {
       Set<String> then = Set.copyOf(Files.readAllLines(offer.in(release)));
-      Set<String> now = offer.names();
+      if (!TODAY.containsKey(offer)) {
+        TODAY.put(offer, offer.names());
+      }
+      Set<String> now = Objects.requireNonNull(TODAY.get(offer));
+      now.removeAll(Set.copyOf(Files.readAllLines(ALWAYS_NEEDED)));
 
       assertThat(then.stream().filter(name -> !isNeed(name) && !now.contains(name)))
           .as("%s of %s that are gone", offer, release.getFileName())

@@ -35,7 +35,7 @@ final class SaidIT {
     int port = Ports.free();
     String key = ", encrypt_key_file: " + folder.resolve("etc/attic/gossip.key");
 
-    try (RunningAgent agent = RunningAgent.start("cellar", port, folder, key, "")) {
+    try (RunningAgent agent = RunningAgent.embedded("cellar", port, folder, key, "")) {
       for (String line : Files.readAllLines(release.resolve("gossip"))) {
         byte[] bytes = HexFormat.of().parseHex(line.substring(4));
         if (line.startsWith("udp ")) {

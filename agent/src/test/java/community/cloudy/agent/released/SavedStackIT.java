@@ -10,7 +10,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.assertj.core.api.ThrowingConsumer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,7 +46,36 @@ final class SavedStackIT {
       three
       """;
 
+  @TempDir private static Path engine;
+  private static Dockerd dockerd;
   @TempDir private Path folder;
+
+  @BeforeAll
+  static void startEngine() throws Exception {
+    assumeTrue(Files.isExecutable(Path.of("/usr/bin/docker-compose")), "needs docker-compose");
+    // The test's registry plays Docker Hub, from which tenants' images come.
+    dockerd = Dockerd.start(engine, "--registry-mirror=http://127.0.0.1:5000");
+  }
+
+  @AfterAll
+  static void stopEngine() throws IOException {
+    if (dockerd != null) {
+      dockerd.close();
+    }
+  }
+
+  /** The next backup must bring its own data and images. */
+  @AfterEach
+  void emptyEngine() throws Exception {
+    for (String container : dockerd.docker("ps", "-aq").lines().toList()) {
+      dockerd.docker("rm", "-f", container);
+    }
+    dockerd.docker("system", "prune", "-f", "--all");
+    for (String volume : dockerd.docker("volume", "ls", "-q").lines().toList()) {
+      dockerd.docker("volume", "rm", volume);
+    }
+    dockerd.docker("pull", "-q", Dockerd.BUSYBOX);
+  }
 
   static List<Path> backups() throws IOException {
     return archives(Releases.STACKS, "wiki");
@@ -65,24 +96,21 @@ final class SavedStackIT {
   @ParameterizedTest
   @MethodSource("backups")
   void theStackIsBackWithItsFilesVariablesAndData(Path backup) throws Exception {
-    restore(
-        backup,
-        dockerd -> {
-          String container = dockerd.docker("ps", "-q");
-          assertThat(
-                  dockerd.docker("exec", container, "sh", "-c", "echo $GREETING; cat /notes.txt"))
-              .isEqualToIgnoringNewLines("hello, \"garden\"\nwater the plants");
-          assertThat(dockerd.docker("exec", container, "sh", "-c", LOOK)).isEqualTo(DATA.strip());
-        });
+    restore(backup);
+
+    String container = dockerd.docker("ps", "-q");
+    assertThat(dockerd.docker("exec", container, "sh", "-c", "echo $GREETING; cat /notes.txt"))
+        .isEqualToIgnoringNewLines("hello, \"garden\"\nwater the plants");
+    assertThat(dockerd.docker("exec", container, "sh", "-c", LOOK)).isEqualTo(DATA.strip());
   }
 
   @ParameterizedTest
   @MethodSource("backupsWithImages")
   void anImageThatNoRegistryHasIsBack(Path backup) throws Exception {
     assumeTrue(System.getProperty("os.arch").equals("amd64"), "the recorded image is for amd64");
-    restore(
-        backup,
-        dockerd -> assertThat(dockerd.docker("ps", "--format", "{{.Image}}")).isEqualTo("idle:1"));
+    restore(backup);
+
+    assertThat(dockerd.docker("ps", "--format", "{{.Image}}")).isEqualTo("idle:1");
   }
 
   static List<Path> tenantsBackups() throws IOException {
@@ -93,50 +121,33 @@ final class SavedStackIT {
   @ParameterizedTest
   @MethodSource("tenantsBackups")
   void aTenantsBackupIsNotRestoredUnconfinedButMovesToHerOwnBox(Path backup) throws Exception {
-    withNode(
-        backup,
-        (agent, id) -> {
-          assertThat(agent.run("backup", "restore", id).output()).contains("--take-over");
-          RunningAgent.Result moved = agent.run("hosting", "import", backup.toString(), "recipes");
-          assertThat(moved.exit()).as(moved.output()).isZero();
-        },
-        dockerd ->
-            assertThat(
-                    dockerd.docker("exec", dockerd.docker("ps", "-q"), "cat", "/data/index.html"))
-                .isEqualTo("onion soup"));
-  }
-
-  private interface Commands {
-    void run(RunningAgent agent, String backup) throws Exception;
-  }
-
-  private void restore(Path backup, ThrowingConsumer<Dockerd> then) throws Exception {
-    withNode(
-        backup,
-        (agent, id) -> {
-          RunningAgent.Result restored = agent.run("backup", "restore", id);
-          assertThat(restored.exit()).as(restored.output()).isZero();
-        },
-        then);
-  }
-
-  private void withNode(Path backup, Commands commands, ThrowingConsumer<Dockerd> then)
-      throws Exception {
-    Dockerd.needed();
-    assumeTrue(Files.isExecutable(Path.of("/usr/bin/docker-compose")), "needs docker-compose");
-    String file = backup.getFileName().toString();
-    Path saved = Files.createDirectories(folder.resolve("state/backups"));
-    Files.copy(backup, saved.resolve(file));
-    Path engine = Files.createDirectories(folder.resolve("engine"));
-    // The test's registry plays Docker Hub, from which tenants' images come.
-    try (Dockerd dockerd = Dockerd.start(engine, "--registry-mirror=http://127.0.0.1:5000")) {
-      Files.writeString(
-          Files.createDirectories(folder.resolve("conf.d")).resolve("20-engine.yaml"),
-          "containers: {engine: '%s'}\n".formatted(dockerd.host()));
-      try (RunningAgent agent = RunningAgent.start(folder)) {
-        commands.run(agent, file.replace(".zip", ""));
-      }
-      then.accept(dockerd);
+    try (RunningAgent agent = nodeWith(backup)) {
+      assertThat(agent.run("backup", "restore", id(backup)).output()).contains("--take-over");
+      RunningAgent.Result moved = agent.run("hosting", "import", backup.toString(), "recipes");
+      assertThat(moved.exit()).as(moved.output()).isZero();
     }
+
+    assertThat(dockerd.docker("exec", dockerd.docker("ps", "-q"), "cat", "/data/index.html"))
+        .isEqualTo("onion soup");
+  }
+
+  private static String id(Path backup) {
+    return backup.getFileName().toString().replace(".zip", "");
+  }
+
+  private void restore(Path backup) throws IOException {
+    try (RunningAgent agent = nodeWith(backup)) {
+      RunningAgent.Result restored = agent.run("backup", "restore", id(backup));
+      assertThat(restored.exit()).as(restored.output()).isZero();
+    }
+  }
+
+  private RunningAgent nodeWith(Path backup) throws IOException {
+    Path saved = Files.createDirectories(folder.resolve("state/backups"));
+    Files.copy(backup, saved.resolve(backup.getFileName()));
+    Files.writeString(
+        Files.createDirectories(folder.resolve("conf.d")).resolve("20-engine.yaml"),
+        "containers: {engine: '%s'}\n".formatted(dockerd.host()));
+    return RunningAgent.embedded(folder);
   }
 }

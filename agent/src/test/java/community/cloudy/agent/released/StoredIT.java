@@ -44,12 +44,12 @@ final class StoredIT {
   }
 
   @ParameterizedTest
-  @MethodSource(RELEASES)
+  @MethodSource("withoutNeighbours")
   void anAgentGoesOnWhereTheOldOneEnded(Path release) throws Exception {
     unpack(release, "left.tar.gz");
-
-    try (Box box = Box.of(folder)) {
-      isWhole(box);
+    try (Box box = Box.of(folder);
+        Box.Agent agent = box.agent()) {
+      isWhole(box, agent);
     }
   }
 
@@ -61,138 +61,120 @@ final class StoredIT {
     Files.createDirectories(folder.resolve("lib"));
 
     try (Box box = Box.of(folder)) {
-      box.cloudy("restore", "/mnt/node.tar.gz", "--config", Box.CONFIG, "--data", "/mnt/lib/attic");
-      isWhole(box);
+      box.inside("restore", "/mnt/node.tar.gz", "--config", Box.CONFIG, "--data", "/mnt/lib/attic");
+      try (Box.Agent agent = box.agent()) {
+        isWhole(box, agent);
+      }
     }
   }
 
   /** Looks for what the script had the node keep. */
-  private void isWhole(Box box) throws Exception {
+  private void isWhole(Box box, Box.Agent agent) throws Exception {
     Files.writeString(folder.resolve("password"), "only for this record\n");
-    try (Box.Agent agent = box.agent()) {
-      assertThat(box.cloudy("user", "list"))
-          .containsPattern("admin +admin +active")
-          .containsPattern("marta +operator +active")
-          .containsPattern("pau +viewer +locked");
-      String web = "http://127.0.0.1:7000";
-      assertThat(box.cloudy("login", "marta", "--api", web, "--password-file", "/mnt/password"))
-          .contains("You are marta, operator");
-      assertThat(box.cloudy("token", "list")).containsPattern("root +record +viewer");
-      assertThat(box.cloudy("services", "-o", "json"))
-          .contains("\"The garden\"", "\"What grows\"", ":8080/plants", "\"spring\"", "\"own\"");
-      assertThat(box.cloudy("trust"))
-          .containsPattern("attic +first seen +[0-9a-f]{64} *\n")
-          .containsPattern("roof +first seen +[0-9a-f]{64} *\n");
-      assertThat(box.cloudy("stack", "ls")).containsPattern("wiki +unknown +up +1 ");
-      assertThat(box.cloudy("stack", "versions", "wiki")).containsPattern("1 .* root +applied");
-      assertThat(box.cloudy("module", "config", "squid")).contains("\"port\" : 3129");
-      assertThat(agent.log()).contains("damages=0").doesNotContain(" error ", "damaged");
-    }
+    assertThat(box.cloudy("user", "list"))
+        .containsPattern("admin +admin +active")
+        .containsPattern("marta +operator +active")
+        .containsPattern("pau +viewer +locked");
+    String web = "http://127.0.0.1:7000";
+    assertThat(box.inside("login", "marta", "--api", web, "--password-file", "/mnt/password"))
+        .contains("You are marta, operator");
+    assertThat(box.cloudy("token", "list")).containsPattern("root +record +viewer");
+    assertThat(box.cloudy("services", "-o", "json"))
+        .contains("\"The garden\"", "\"What grows\"", ":8080/plants", "\"spring\"", "\"own\"");
+    assertThat(box.cloudy("trust"))
+        .containsPattern("attic +first seen +[0-9a-f]{64} *\n")
+        .containsPattern("roof +first seen +[0-9a-f]{64} *\n");
+    assertThat(box.cloudy("stack", "ls")).containsPattern("wiki +unknown +up +1 ");
+    assertThat(box.cloudy("stack", "versions", "wiki")).containsPattern("1 .* root +applied");
+    assertThat(box.cloudy("module", "config", "squid")).contains("\"port\" : 3129");
+    assertThat(agent.log()).contains("damages=0").doesNotContain(" error ", "damaged");
+  }
+
+  static List<Path> withoutNeighbours() throws IOException {
+    return Releases.nodes().stream().filter(it -> !Files.exists(it.resolve(NEIGHBOUR))).toList();
   }
 
   static List<Path> withNeighbours() throws IOException {
     return Releases.nodes().stream().filter(it -> Files.exists(it.resolve(NEIGHBOUR))).toList();
   }
 
+  /** Later releases recorded more. The copies come last, because they add a backup. */
   @ParameterizedTest
   @MethodSource("withNeighbours")
-  void copiesAtANeighbourAreFetchedAndGoOn(Path release) throws Exception {
+  void twoNeighboursGoOnWithAllThatTheyHad(Path release) throws Exception {
     unpack(release, "left.tar.gz");
     unpack(release, NEIGHBOUR);
 
     try (Box box = Box.of(folder);
-        Box.Agent roof = box.agent("roof");
         Box.Agent attic = box.agent()) {
-      await()
-          .atMost(Duration.ofMinutes(1))
-          .until(() -> box.cloudy("services", "--type", "copies").contains("roof"));
-      assertThat(box.cloudy("copies", "fetch", "roof", "wiki")).contains("backup restore wiki_");
-      assertThat(box.cloudy("backup", "ls")).contains("wiki_");
-      assertThat(box.cloudy("copies", "now")).contains("roof: has copies of all backups");
-      assertThat(attic.log() + roof.log()).doesNotContain(" error ", "damaged");
+      // Before the neighbour runs, which could tell it what it has lost.
+      isWhole(box, attic);
+      try (Box.Agent roof = box.agent("roof")) {
+        frontDoorIsAsItWas(box);
+        if (Files.exists(release.resolve("totp-key"))) {
+          failoverSecondFactorsAndTheRepositoryAreKept(box, release);
+          if (!release.endsWith("d2b2f45")) {
+            tenantsAgreementsAndStackRecordsAreKept(box);
+          }
+        }
+        copiesAreFetchedAndGoOn(box);
+        assertThat(attic.log() + roof.log()).doesNotContain(" error ", "damaged");
+      }
     }
   }
 
-  /** The front door shows the same certificate, and knows whom its owner let in. */
-  @ParameterizedTest
-  @MethodSource("withNeighbours")
-  void theFrontDoorIsAsItWas(Path release) throws Exception {
-    unpack(release, "left.tar.gz");
-
-    try (Box box = Box.of(folder);
-        Box.Agent attic = box.agent()) {
-      await()
-          .atMost(Duration.ofMinutes(1))
-          .until(() -> box.cloudy("module", "ls").contains("Caddy answers on port 80 and 443"));
-      assertThat(box.cloudy("web", "sites")).contains("https://the-garden.attic.cloudy.internal/");
-      assertThat(box.cloudy("web", "allow", "the-garden")).contains("marta");
-      assertThat(box.cloudy("web", "client", "ls")).contains("desk");
-      assertThat(attic.log()).doesNotContain(" error ", "damaged");
-    }
+  /** It shows the same certificate, and knows whom its owner let in. */
+  private static void frontDoorIsAsItWas(Box box) {
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> box.cloudy("module", "ls").contains("Caddy answers on port 80 and 443"));
+    assertThat(box.cloudy("web", "sites")).contains("https://the-garden.attic.cloudy.internal/");
+    assertThat(box.cloudy("web", "allow", "the-garden")).contains("marta");
+    assertThat(box.cloudy("web", "client", "ls")).contains("desk");
   }
 
-  static List<Path> withFailover() throws IOException {
-    return Releases.nodes().stream().filter(it -> Files.exists(it.resolve("totp-key"))).toList();
-  }
-
-  @ParameterizedTest
-  @MethodSource("withFailover")
-  void failoverSecondFactorsAndTheRepositoryAreKept(Path release) throws Exception {
-    unpack(release, "left.tar.gz");
-    unpack(release, NEIGHBOUR);
-    Files.writeString(folder.resolve("password"), "only for this record\n");
+  private void failoverSecondFactorsAndTheRepositoryAreKept(Box box, Path release)
+      throws Exception {
     String key = Files.readString(release.resolve("totp-key")).strip();
     String login = "login nuria --api http://127.0.0.1:7000 --password-file /mnt/password";
+    assertThatThrownBy(() -> box.inside(login.split(" "))).hasMessageContaining("code");
+    String code = Exec.run("oathtool", "--totp", "-b", key).strip();
+    assertThat(box.inside((login + " --code " + code).split(" "))).contains("You are nuria");
+    for (String node : List.of("attic", "roof")) {
+      await()
+          .atMost(Duration.ofMinutes(2))
+          .untilAsserted(
+              () ->
+                  assertThat(box.at(node, "standin", "-o", "json"))
+                      .contains("diary", "marta", "as_of"));
+    }
+    Matcher backup = Pattern.compile("idle_\\w+").matcher(box.cloudy("backup", "ls"));
+    assertThat(backup.find()).isTrue();
+    box.cloudy("backup", "check", backup.group());
+  }
 
-    try (Box box = Box.of(folder);
-        Box.Agent roof = box.agent("roof");
-        Box.Agent attic = box.agent()) {
-      assertThatThrownBy(() -> box.cloudy(login.split(" "))).hasMessageContaining("code");
-      String code = Exec.run("oathtool", "--totp", "-b", key).strip();
-      assertThat(box.cloudy((login + " --code " + code).split(" "))).contains("You are nuria");
-      for (String node : List.of("attic", "roof")) {
-        String api = "--api=unix:/mnt/run/" + node + ".sock";
-        await()
-            .atMost(Duration.ofMinutes(2))
-            .untilAsserted(
-                () ->
-                    assertThat(box.cloudy("standin", api, "-o", "json"))
-                        .contains("diary", "marta", "as_of"));
-      }
-      Matcher backup = Pattern.compile("idle_\\w+").matcher(box.cloudy("backup", "ls"));
-      assertThat(backup.find()).isTrue();
-      box.cloudy("backup", "check", backup.group());
-      assertThat(attic.log() + roof.log()).doesNotContain(" error ", "damaged");
+  private void tenantsAgreementsAndStackRecordsAreKept(Box box) {
+    assertThat(box.cloudy("user", "list")).containsPattern("joana +tenant +active");
+    Tenancy tenancy = new Tenancy(folder.resolve("lib/attic/stacks/.state/.tenants.json"));
+    assertThat(tenancy.owner("joana-recipes").map(Tenant::until)).contains("2099-01-31");
+    assertThat(tenancy.get("joana").quota().memory()).isEqualTo(128L << 20);
+    assertThat(box.cloudy("stack", "ls")).containsPattern("joana-recipes +unknown +up +1 ");
+    assertThat(box.cloudy("backup", "ls")).contains("joana-recipes_");
+    for (String node : List.of("attic", "roof")) {
+      assertThat(box.at(node, "agreements"))
+          .containsPattern("backup .*granted")
+          .containsPattern("copies .*granted")
+          .containsPattern("standin .*granted");
     }
   }
 
-  static List<Path> withTenants() throws IOException {
-    return withFailover().stream().filter(it -> !it.endsWith("d2b2f45")).toList();
-  }
-
-  @ParameterizedTest
-  @MethodSource("withTenants")
-  void tenantsAgreementsAndStackRecordsAreKept(Path release) throws Exception {
-    unpack(release, "left.tar.gz");
-    unpack(release, NEIGHBOUR);
-
-    try (Box box = Box.of(folder);
-        Box.Agent roof = box.agent("roof");
-        Box.Agent attic = box.agent()) {
-      assertThat(box.cloudy("user", "list")).containsPattern("joana +tenant +active");
-      Tenancy tenancy = new Tenancy(folder.resolve("lib/attic/stacks/.state/.tenants.json"));
-      assertThat(tenancy.owner("joana-recipes").map(Tenant::until)).contains("2099-01-31");
-      assertThat(tenancy.get("joana").quota().memory()).isEqualTo(128L << 20);
-      assertThat(box.cloudy("stack", "ls")).containsPattern("joana-recipes +unknown +up +1 ");
-      assertThat(box.cloudy("backup", "ls")).contains("joana-recipes_");
-      for (String node : List.of("attic", "roof")) {
-        assertThat(box.cloudy("agreements", "--api=unix:/mnt/run/" + node + ".sock"))
-            .containsPattern("backup .*granted")
-            .containsPattern("copies .*granted")
-            .containsPattern("standin .*granted");
-      }
-      assertThat(attic.log() + roof.log()).doesNotContain(" error ", "damaged");
-    }
+  private static void copiesAreFetchedAndGoOn(Box box) {
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> box.cloudy("services", "--type", "copies").contains("roof"));
+    assertThat(box.cloudy("copies", "fetch", "roof", "wiki")).contains("backup restore wiki_");
+    assertThat(box.cloudy("backup", "ls")).contains("wiki_");
+    assertThat(box.cloudy("copies", "now")).contains("roof: has copies of all backups");
   }
 
   /** Both run out, so they are read as on the day when they were written. */

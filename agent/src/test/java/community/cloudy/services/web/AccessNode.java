@@ -2,6 +2,7 @@ package community.cloudy.services.web;
 
 import community.cloudy.agent.config.AuthConfig;
 import community.cloudy.agent.modules.LentPeople;
+import community.cloudy.agent.people.QuickPeople;
 import community.cloudy.base.SafeFile;
 import community.cloudy.containers.access.AccessStore;
 import community.cloudy.containers.access.StackAccess;
@@ -22,7 +23,6 @@ import community.cloudy.services.web.settings.Allowed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -62,9 +62,7 @@ final class AccessNode implements AutoCloseable {
   private SiteAccess access;
 
   AccessNode(Path folder, AuthConfig config) throws IOException {
-    accounts =
-        community.cloudy.agent.people.People.open(
-            config, folder.resolve("auth"), InstantSource.system(), new SecureRandom());
+    accounts = QuickPeople.open(config, folder.resolve("auth"), InstantSource.system());
     people = LentPeople.of(accounts, config.ldap());
     this.folder = folder;
     tenancy = new Tenancy(Files.writeString(folder.resolve("tenants.json"), TENANTS));
