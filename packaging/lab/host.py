@@ -3,17 +3,18 @@ from __future__ import annotations
 
 import json
 import os
+import shlex
 import shutil
 import signal
 import subprocess
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any, NamedTuple, TypeVar
 
 from . import rest
 from .commands import Failure, until, within
 
 AGENT_SOCKET = "/run/cloudy/cloudy.sock"
-PATH = "/mnt/bin:/usr/sbin:/usr/bin:/sbin:/bin"
+PATH = "/run/cloudy-tree/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 # Each host has its own /etc, state and processes, which all end with its first one.
 BOOT = """
 hostname "$1"; cd "$2"; mkdir -p etc work lib home
@@ -26,6 +27,16 @@ echo "127.0.0.1 localhost $1" >/etc/hosts; echo "$1" >/etc/hostname
 id cloudy >/dev/null 2>&1 || useradd -r -l -U -G docker -s /usr/sbin/nologin -d /var/lib/cloudy cloudy
 install -d -m 2750 -g cloudy /etc/cloudy
 install -d -m 750 -o cloudy -g cloudy /etc/cloudy/conf.d /var/lib/cloudy /run/cloudy
+if [ -n "$3" ]; then
+  # A class archive fits only where it was made, so the tree is there too, for every user.
+  above=$(dirname "$4")
+  while [ "$above" != / ]; do
+    closed=$(find "$above" -maxdepth 0 ! -perm -o=x 2>/dev/null || true)
+    [ -z "$closed" ] || mount -t tmpfs -o mode=755 tmpfs "$above"
+    above=$(dirname "$above")
+  done
+  mkdir -p "$4"; mount --bind /mnt "$4"; ln -s "$4" /run/cloudy-tree
+fi
 ip link set lo up; touch booted up
 while :; do sleep 3600 & wait; done
 """
@@ -35,11 +46,17 @@ AS_CLOUDY = (
 )
 
 
+class Tree(NamedTuple):
+    """A build of Cloudy, for hosts that run it without the package. A new build leaves the copy alone."""
+
+    copy: Path
+    origin: Path
+
+
 class Host:
     """A box, a router, a switch or a laptop."""
 
-    def __init__(self, name: str, folder: Path, tree: Path | None = None) -> None:
-        """The tree is a build of Cloudy, for a host that runs it without the package."""
+    def __init__(self, name: str, folder: Path, tree: Tree | None = None) -> None:
         self.name, self.folder, self.ip = name, folder / name, ""
         self.router: Host | None = None
         self.tree = tree
@@ -52,7 +69,7 @@ class Host:
 
     def power_on(self) -> None:
         """Starts it with the files that it had, and without a network."""
-        self.unshare("bash", "-ec", BOOT, "boot", self.name, self.folder, self.tree or "")
+        self.unshare("bash", "-ec", BOOT, "boot", self.name, self.folder, *(self.tree or ()))
 
     def unshare(self, *init: str | Path) -> None:
         """Starts the first process, and waits for its file "up". It ends with the calling thread."""
@@ -95,7 +112,8 @@ class Host:
         return file.read_text(errors="replace") if file.exists() else ""
 
     def start_agent(self, pace: int = 1) -> None:
-        self.start("agent", f"env -C / JAVA_OPTS=-Dcloudy.pace={pace} {AS_CLOUDY} cloudy agent")
+        options = shlex.quote(f"{os.environ.get('JAVA_OPTS', '')} -Dcloudy.pace={pace}")
+        self.start("agent", f"env -C / JAVA_OPTS={options} {AS_CLOUDY} cloudy agent")
         until(f"the agent of {self.name} answers", lambda: self.api("/v1/members"))
 
     def api(self, path: str, body: object = None, method: str = "") -> Any:
@@ -115,15 +133,14 @@ class Lab:
 
     def __init__(self, folder: Path, tree: Path | None = None) -> None:
         self.folder, self.tree = folder, tree
-        self.copies: dict[Path, Path] = {}
+        self.copies: dict[Path, Tree] = {}
         self.hosts: list[Host] = []
 
     def host(self, name: str, tree: Path | None = None) -> Host:
         built = tree or self.tree
         if built and built not in self.copies:
-            # Under another path, the build's class archive breaks the seal of the LDAP library's jar.
-            self.copies[built] = self.folder / f"tree-{len(self.copies)}"
-            shutil.copytree(built, self.copies[built], ignore=shutil.ignore_patterns("*.jsa"))
+            self.copies[built] = Tree(self.folder / f"tree-{len(self.copies)}", built.resolve())
+            shutil.copytree(built, self.copies[built].copy)
         host = self.add(Host(name, self.folder, self.copies[built] if built else None))
         host.power_on()
         return host

@@ -16,6 +16,7 @@ from .home import Home, Software
 from .ledger import build_layer
 from .plans import Plan
 from .story import STEPS, Story
+from .street import Street
 
 CANNOT = 77  # As the pool reads it.
 Begin = Callable[[Plan], Story]
@@ -25,6 +26,7 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     add = parser.getgroup("lab").addoption
     add("--package", type=Path, help="the .deb to test (default: that in packaging/deb/target)")
     add("--released-package", type=Path, help="the .deb with which upgraded homes begin")
+    add("--suite", default="bookworm", help="the Debian of test_sandbox and test_manual, such as trixie")
     add("--home", type=Plan.parse, action="append", help="a home for test_life, as in nat+tenant+host-folder")
     add("--all-pairs", action="store_true", help="runs test_life in homes that hold all pairs of values")
     add("--seed", type=int, default=1, help="chooses those homes")
@@ -46,7 +48,18 @@ def software(pytestconfig: pytest.Config) -> Software:
 
 @pytest.fixture
 def lab(software: Software, request: pytest.FixtureRequest) -> Iterator[Lab]:
-    logs = PROJECT / "target/lab/logs" / re.sub(r"\W+", "-", request.node.name)[:200].strip("-")
+    yield from logged_lab(request.node.name)
+
+
+@pytest.fixture(scope="module")
+def street(software: Software, request: pytest.FixtureRequest) -> Iterator[Street]:
+    """Boxes that the tests of a file share."""
+    for lab in logged_lab(request.node.name):
+        yield Street(lab, software, request.config.getoption("suite"))
+
+
+def logged_lab(name: str) -> Iterator[Lab]:
+    logs = PROJECT / "target/lab/logs" / re.sub(r"\W+", "-", name)[:200].strip("-")
     logs.mkdir(parents=True, exist_ok=True)
     # Disks are too large for a /tmp that is in memory.
     with tempfile.TemporaryDirectory(prefix="lab", dir="/var/tmp") as folder:

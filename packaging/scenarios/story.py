@@ -1,6 +1,7 @@
 """The steps of a home's life. A fault is noted and the story goes on, so that one run finds several."""
 from __future__ import annotations
 
+import re
 from collections.abc import Callable
 
 from lab import Failure, disk, until
@@ -13,6 +14,7 @@ from .app import App
 from .home import Home, Json, finish, has_ended
 
 STANDBY = "/v1/modules/standin/apps"
+NODE_KEYS = "cd /var/lib/cloudy/identity; sha256sum node.key node.pub"
 
 
 def update(app: App) -> None:
@@ -62,6 +64,10 @@ def kill_update(app: App) -> None:
 
 def back_up(app: App) -> None:
     finish(app.home.attic, app.call("/v1/backups", {"stack": app.name}))
+
+
+def status_of_attic(box: Box) -> str:
+    return next((it["status"] for it in box.api("/v1/members")["members"] if it["name"] == "attic"), "")
 
 
 def standby_status(box: Box, app: App, *states: str) -> Json:
@@ -209,10 +215,13 @@ class Story:
         """The box is gone with all its disks. Each app's backup status must equal what a new one gets."""
         home, sheet = self.home, self.secure_off_site()
         verdicts = {it["stack"]: it for it in home.attic.api("/v1/backup-verdicts")["stacks"]}
+        keys = home.attic.sh(NODE_KEYS)
         home.attic.cut_power()
         home.attic = home.new_box("spare")
-        restore = "cat >sheet; cloudy restore --from cellar --sheet sheet --yes 2>&1 || echo exit code $?"
-        print(home.attic.sh(restore, sheet))
+        until("cellar misses attic", lambda: status_of_attic(home.cellar) == "failed")
+        # As its owner types them: the key, where the copies are, and that the old box is off.
+        answers = [*re.findall("^(?:Key: *|Copies: *cellar at )(.*)", sheet, re.MULTILINE), "yes\n"]
+        print(home.attic.sh("cloudy restore --from cellar 2>&1 || echo exit code $?", "\n".join(answers)))
         home.members.append(home.attic)
         for app in list(self.apps):
             verdict = verdicts.get(app.name, {})
@@ -223,6 +232,15 @@ class Story:
             if is_back and "as_of" in verdict:
                 self.attempt(app, lambda it: checks.data_are_as_of(it, verdict["as_of"]))
                 app.accounted_for |= checks.missing_entries(app)
+        self.require_same_node(keys)
+
+    def require_same_node(self, keys: str) -> None:
+        attic, cellar = self.home.attic, self.home.cellar
+        if attic.sh(NODE_KEYS) != keys:
+            raise Failure("the new box has other keys than the lost one")
+        until("cellar sees attic again", lambda: status_of_attic(cellar) == "alive")
+        until("its copies go on", lambda: "cellar: has copies of all" in attic.sh("cloudy copies now"))
+        until("the doctor agrees", lambda: attic.sh("cloudy doctor | grep -E 'copies +ok'"))
 
     def close(self) -> None:
         for app in self.apps:

@@ -15,8 +15,8 @@ import pytest
 from lab import Host, Lab, until
 from lab.box import PROJECT
 from lab.engine import Registry, start_docker
-from lab.link import make_switch
-from lab.router import forward, live_behind, make_router
+from lab.link import add_address, make_switch
+from lab.router import GATEWAY, forward, live_behind, make_router
 
 sys.path.append(str(PROJECT / "packaging/networks"))
 
@@ -76,6 +76,10 @@ def network(box: Host) -> str:
     return json.dumps(box.api("/v1/network"))
 
 
+def announced(box: Host) -> str:
+    return str(box.api("/v1/network")["announced"])
+
+
 def ports(box: Host) -> dict[str, str]:
     box.sh("cloudy network check")
     return {it["port"]: it["state"] for it in box.api("/v1/network")["ports"]}
@@ -83,7 +87,7 @@ def ports(box: Host) -> dict[str, str]:
 
 def stay_alive(*boxes: Host) -> None:
     def all_alive() -> bool:
-        now = {(box.api("/v1/network")["announced"], "alive") for box in boxes}
+        now = {(announced(box), "alive") for box in boxes}
         views = [box.api("/v1/members")["members"] for box in boxes]
         return all({(it["address"], it["status"]) for it in view} == now for view in views)
 
@@ -174,6 +178,89 @@ def test_a_second_box_announces_the_ports_that_the_router_grants(lab: Lab) -> No
     homes.box("new", homes.here, 60).sh(f"cloudy setup --yes {invitation(shed)}")
     back_up(homes.first, shed)
     back_up(shed, attic)
+    shed.sh("cloudy copies sheet >sheet")
+    shed.cut_power()
+    spare = homes.box("spare", homes.there, 52)  # Here only attic's home address answers.
+    spare.sh("cat >sheet", (shed.folder / "home/sheet").read_text())
+    spare.sh("cloudy restore --from attic --sheet sheet --yes")
+
+
+@pytest.mark.parametrize("protocol", ["natpmp", "upnp"])
+def test_two_boxes_swap_their_leases(lab: Lab, protocol: str) -> None:
+    homes = Homes(lab)
+    boxes = attic, shed = homes.box("attic", homes.there, 50), homes.box("shed", homes.there, 51)
+    switches = {it: "yes" if it == protocol else "no" for it in ("natpmp", "upnp")}
+    homes.there.sh(CHAINS + "cat >upnp.conf", MINIUPNPD.format(**switches))
+    homes.there.sh("miniupnpd -f /root/upnp.conf")
+    start(homes.first)
+    for box in boxes:
+        start(box, invitation(homes.first))
+        reached(box, "unreachable")
+        assert f"through the router at {MESH}22:" in box.sh("cloudy network map")
+
+    homes.here.sh("iptables -I FORWARD -j REJECT")  # So that no check corrects them.
+    for box, address in ((attic, shed.ip), (shed, attic.ip)):
+        box.sh("ip -4 address flush dev eth0")
+        add_address(box, address, "eth0")
+        box.sh(f"ip route add default via {GATEWAY}")
+    homes.there.sh("ip neigh flush all")
+    for box in boxes:
+        until(f"{box.name} gives up its outer port", lambda: announced(box).startswith(box.ip))
+    homes.here.sh("iptables -D FORWARD -j REJECT")
+    for box in boxes:
+        reached(box, "forwarded")
+    stay_alive(homes.first, *boxes)
+
+
+def test_a_forwarded_port_leads_to_the_other_box(lab: Lab) -> None:
+    homes = Homes(lab)
+    homes.forward("7800:7863/tcp", "7800:7863/udp")
+    attic, shed = homes.box("attic", homes.there, 50), homes.box("shed", homes.there, 51)
+
+    def forward_to(box: Host) -> None:
+        homes.there.sh("iptables -t nat -F PREROUTING")
+        for port in ("7945:7946/tcp", "7946/udp"):
+            forward(homes.there, port, box.ip)
+        until(f"{box.name} has the ports", lambda: "through the router" in box.sh("cloudy network check"))
+
+    start(homes.first)
+    for box in (attic, shed):
+        start(box, invitation(homes.first))
+    forward_to(attic)
+    assert "7947/tcp" not in ports(attic)
+    invitation(attic)
+    until("it says that no invited box gets in", lambda: "cannot reach 7947/tcp" in network(attic))
+    forward(homes.there, "7947/tcp", attic.ip)
+    assert ports(attic)["7947/tcp"] == "open"
+
+    forward_to(shed)
+    until("attic says whose they are", lambda: "ports-shared" in network(attic))
+    until("and no longer announces them", lambda: announced(attic) == f"{attic.ip}:7946")
+
+
+def test_an_outsider_checks_the_tunnel_that_a_housemate_lends(lab: Lab) -> None:
+    homes = Homes(lab)
+    homes.forward("7800:7863/tcp", "7800:7863/udp")
+    attic, shed = homes.box("attic", homes.there, 50), homes.box("shed", homes.there, 51)
+    for port in ("7945:7947/tcp", "7946/udp"):
+        forward(homes.there, port, attic.ip)
+    start(homes.first)
+    for box in (attic, shed):
+        start(box, invitation(homes.first))
+    reached(attic, "forwarded")
+    agree(shed, attic, "tunnel")
+    until("shed says what to forward", lambda: f"7800-7807 to {attic.ip}" in network(shed))
+    assert shed.api("/v1/network")["way"] == "unreachable"
+    forward(homes.there, "7800:7807/tcp", attic.ip)
+    until("TCP arrives", lambda: ports(shed)["7946/tcp"] == "tunnel")
+    assert ports(shed)["7946/udp"] == "closed"
+    forward(homes.there, "7800:7807/udp", attic.ip)
+    until("UDP arrives", lambda: ports(shed)["7946/udp"] == "tunnel")
+
+    agree(shed, homes.first, "tunnel")
+    homes.there.sh("iptables -I FORWARD -i eth0 -p tcp --syn --dport 7800:7807 -j REJECT")
+    until("shed changes to its second tunnel", lambda: "tunnel to first" in shed.sh("cloudy network check"))
+    stay_alive(homes.first, attic, shed)
 
 
 def test_a_housemate_is_no_proof_of_a_way_in(lab: Lab) -> None:
@@ -199,6 +286,21 @@ def test_a_housemate_is_no_proof_of_a_way_in(lab: Lab) -> None:
     homes.there.sh("iptables -t nat -F PREROUTING")
     until("attic takes its tunnel", lambda: "through a tunnel" in attic.sh("cloudy network check"))
     until("shed says that its own is of no use", lambda: "itself reached only" in network(shed))
+    until("attic names its closed ports", lambda: "7800-7807/tcp, 7800-7807/udp through" in network(attic))
+    agree(shed, homes.first, "tunnel")
+    until("shed changes to its second tunnel", lambda: shed.api("/v1/network").get("through") == "first")
+
+
+def test_a_box_with_an_isp_names_its_mesh_cable(lab: Lab) -> None:
+    homes = Homes(lab)
+    attic = homes.box("attic", homes.there, 50)
+    attic.sh("""ip link add isp up type veth peer name modem; ip link set modem up
+        ip address add 192.168.0.20/24 dev isp""")
+    start(homes.first)
+    start(attic, invitation(homes.first))
+    reached(attic, "unreachable")
+    homes.there.sh("ip link set attic down")
+    until("it names the cable", lambda: "eth0 has no connection" in str(attic.api("/v1/issues")))
 
 
 @pytest.mark.skipif("CLOUDY_OLDER" not in os.environ, reason="needs a released build")
