@@ -167,10 +167,9 @@ def main() -> int:
         wrong = [str(e)]
     finally:
         village.close()
-    for what in wrong:
-        print("NO: " + what)
     if wrong:
         print(f"Again: python3 packaging/village --days {chosen.days} --seed {chosen.seed}. Logs: {folder}")
+        print("NO: " + "; ".join(wrong))  # The pool reports a script's last line.
         return 1
     shutil.rmtree(folder)
     print(f"{chosen.days} days, and all is well.")

@@ -1,0 +1,33 @@
+#!/usr/bin/env python3
+"""Tests that the pool counts the CPU time of what a test detaches."""
+from __future__ import annotations
+
+import os
+import subprocess
+import sys
+import unittest
+from pathlib import Path
+
+REAPER = [sys.executable, str(Path(__file__).with_name("reaper.py"))]
+WORK = "import time\nwhile time.process_time() < 0.5: pass"
+# The subshell ends at once. A process is gone only when somebody has reaped it.
+DETACHED = 'orphan=$("$0" -c "$1" >/dev/null & echo $!); while [ -e "/proc/$orphan" ]; do sleep 0.1; done'
+
+
+class ReaperTest(unittest.TestCase):
+    def test_counts_the_time_of_an_orphan(self) -> None:
+        before = os.times()
+
+        subprocess.run([*REAPER, "sh", "-c", DETACHED, sys.executable, WORK], check=True, timeout=600)
+
+        after = os.times()
+        used = after.children_user + after.children_system - before.children_user - before.children_system
+        self.assertGreater(used, 0.45)
+
+    def test_ends_as_its_command_does(self) -> None:
+        for script, code in (("true", 0), ("exit 77", 77), ("kill -9 $$", 137)):
+            self.assertEqual(subprocess.run([*REAPER, "sh", "-c", script]).returncode, code)
+
+
+if __name__ == "__main__":
+    unittest.main()
