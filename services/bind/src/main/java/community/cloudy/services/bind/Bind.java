@@ -157,6 +157,9 @@ final class Bind implements ServiceInstance<BindSettings> {
   private Health look() {
     List<String> lines = workload.log(100);
     Health health = named(inUse).look(lines);
+    if (health.state() == Health.State.OK) {
+      sight.lookAtZones();
+    }
     // Only after named has failed: the test opens the ports for a moment.
     List<String> denied =
         !health.message().has("dns-port-in-use") ? List.of() : Ports.denied(inUse.settings());
@@ -280,6 +283,7 @@ final class Bind implements ServiceInstance<BindSettings> {
       return;
     }
     failures = 0;
+    sight.lookAtZones();
     if (!state.pid().equals(pid)) {
       pid = state.pid();
       catalogue.ifPresent(CatalogueSync::doubt);
@@ -368,6 +372,7 @@ final class Bind implements ServiceInstance<BindSettings> {
             context,
             inUse,
             workload.state(),
+            sight.unserved(),
             sight.outside(),
             sight.world(),
             catalogue.map(CatalogueSync::seen),

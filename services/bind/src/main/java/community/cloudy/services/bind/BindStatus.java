@@ -18,10 +18,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.xbill.DNS.Name;
 
 /**
  * How BIND is, of what is known.
  *
+ * @param unserved a zone of its own for which it does not answer
  * @param outside how it answers where the community asks
  * @param world whether it finds names of others
  * @param refused why the last change of the settings was not made
@@ -31,6 +33,7 @@ record BindStatus(
     ModuleContext context,
     InUse inUse,
     Workload.State state,
+    Optional<Name> unserved,
     Health outside,
     Health world,
     Optional<CatalogueSync.Seen> catalogue,
@@ -54,6 +57,9 @@ record BindStatus(
   private Health health(Entrance entrance) {
     if (state.health().state() != Health.State.OK) {
       return state.health();
+    } else if (unserved.isPresent()) {
+      return new Health(
+          Health.State.FAILING, Message.of("dns-zone-not-loaded", unserved.get().toString(true)));
     } else if (entrance.isTelling() && outside.state() != Health.State.OK) {
       return outside;
     } else if (world.state() == Health.State.FAILING) {

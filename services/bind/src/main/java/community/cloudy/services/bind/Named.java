@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import org.xbill.DNS.Name;
 
 /**
  * Sees whether named works, by asking it.
@@ -63,6 +64,15 @@ record Named(boolean isForeign, int port, Dns dns) {
     return new Health(Health.State.FAILING, evidence);
   }
 
+  /** Returns the first zone of the community for which it does not answer. */
+  Optional<Name> firstUnserved(List<Zone.Primary> zones) {
+    return zones.stream()
+        .filter(zone -> !isForeign && zone.view().includes(View.INTERNAL))
+        .filter(zone -> serial(zone).isEmpty())
+        .map(Zone::name)
+        .findFirst();
+  }
+
   /**
    * Waits until it answers for all zones of the community as they now are.
    *
@@ -85,16 +95,15 @@ record Named(boolean isForeign, int port, Dns dns) {
   private List<Numbered> behind(List<Numbered> zones) {
     return zones.stream()
         .filter(numbered -> numbered.zone().view().includes(View.INTERNAL))
-        .filter(numbered -> !isServed(numbered))
+        .filter(it -> !serial(it.zone()).equals(Optional.of(it.serial().number())))
         .toList();
   }
 
-  private boolean isServed(Numbered numbered) {
-    Zone.Primary zone = numbered.zone();
+  private Optional<Long> serial(Zone.Primary zone) {
     try {
-      return dns.serial(zone.name()).equals(Optional.of(numbered.serial().number()));
+      return dns.serial(zone.name());
     } catch (IOException e) {
-      return false;
+      return Optional.empty();
     }
   }
 

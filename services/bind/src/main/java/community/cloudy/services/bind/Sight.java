@@ -10,6 +10,7 @@ import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.Workload;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +29,7 @@ final class Sight {
   private final Workload workload;
   private volatile Health outside = Health.unchecked();
   private volatile World world;
+  private volatile Optional<Name> unserved = Optional.empty();
   private final AtomicInteger looks = new AtomicInteger();
 
   Sight(ModuleContext context, Bind bind, Workload workload, BindSettings settings) {
@@ -57,6 +59,26 @@ final class Sight {
   /** Returns whether it finds names of others. */
   Health world() {
     return world.health();
+  }
+
+  /** Returns a zone of its own for which it does not answer. */
+  Optional<Name> unserved() {
+    return unserved;
+  }
+
+  /**
+   * Asks for each zone when named has come up, and from then on until all are served. It answers
+   * before it has loaded them, and runs on without one that it cannot load.
+   */
+  void lookAtZones() {
+    Optional<Name> before = unserved;
+    if (!isWell() || before.isPresent()) {
+      InUse used = bind.inUse();
+      unserved = bind.named(used).firstUnserved(used.plan().primaries());
+      if (!unserved.equals(before)) {
+        context.changed();
+      }
+    }
   }
 
   private boolean isWell() {

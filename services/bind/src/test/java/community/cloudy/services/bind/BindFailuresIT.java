@@ -89,6 +89,27 @@ final class BindFailuresIT {
     assertThat(bind.status().metrics()).containsEntry("restarts_total", 1.0);
   }
 
+  @Test
+  void failsWhileAZoneIsNotLoadedAndRecoversOnReload() throws IOException {
+    Bind bind = bed.start(bed.settings(ONE.formatted(1)));
+    ready(bind);
+    try (Stream<Path> files = Files.walk(folder)) {
+      for (Path zone : files.filter(it -> it.endsWith("garden.test.zone")).toList()) {
+        Files.write(zone, new byte[3000]);
+      }
+    }
+
+    ProcessHandle.of(pid()).orElseThrow().destroyForcibly();
+
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> bind.status().health().evidence().contains("garden.test is not loaded"));
+    assertThat(bind.status().health().state()).isEqualTo(State.FAILING);
+    bind.reload(bed.settings(ONE.formatted(1)));
+    ready(bind);
+    answers(1);
+  }
+
   private Path journal() {
     return folder.resolve("state/dynamic/cloudy.internal.zone.jnl");
   }
