@@ -1,6 +1,7 @@
 // What is measured of devices, in charts.
 import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
+import { isDeepStrictEqual } from 'node:util';
 import { button, card, goTo, row, sure } from '../browser.mjs';
 import { until } from '../community.mjs';
 import { turnOn } from '../forms.mjs';
@@ -16,6 +17,19 @@ const NOTHING_YET = /404.*\/series/;
 function secondOf(time) {
   const [hours, minutes, seconds] = time.split(':').map(Number);
   return (hours * 60 + minutes) * 60 + seconds;
+}
+
+/** Tells whether the chart stayed in place: cards that load above it move it from the mouse. */
+async function markSecondQuarter(chart) {
+  const plot = chart.locator('.u-over');
+  const { mouse } = chart.page();
+  await plot.dblclick();
+  const box = await plot.boundingBox();
+  await mouse.move(box.x + box.width / 4, box.y + box.height / 2);
+  await mouse.down();
+  await mouse.move(box.x + box.width / 2, box.y + box.height / 2, { steps: 5 });
+  await mouse.up();
+  return isDeepStrictEqual(await plot.boundingBox(), box);
 }
 
 describe('the graph server', () => {
@@ -50,17 +64,12 @@ describe('the graph server', () => {
     await page.getByLabel(t.range, { exact: true }).selectOption('3600');
     const chart = page.getByRole('img', { name: t.latency });
     await chart.locator('canvas').waitFor();
-    await chart.scrollIntoViewIfNeeded();
     const plot = chart.locator('.u-over');
-    const { x, y, width, height } = await plot.boundingBox();
-    await page.mouse.move(x + width / 4, y + height / 2);
-    await page.mouse.down();
-    await page.mouse.move(x + width / 2, y + height / 2, { steps: 5 });
-    const chosen = () => chart.locator('.u-select').evaluate((one) => one.offsetWidth);
-    await until('the part is marked', async () => (await chosen()) > width / 8);
-    await page.mouse.up();
-    await until('the part fills the chart', async () => (await chosen()) === 0);
     const part = page.getByRole('group', { name: t.latency }).getByText(' – ');
+    await until(
+      'a part is marked while the page stands still',
+      async () => (await markSecondQuarter(chart)) && part.isVisible(),
+    );
     const ends = async () => (await part.innerText()).match(/\d+:\d\d:\d\d/g).map(secondOf);
     const between = (from, to) => Math.round(((to - from + 86_400) % 86_400) / 60);
     const minutes = async () => between(...(await ends()));
