@@ -22,12 +22,12 @@ import {
   Search,
   toast,
 } from '../ui';
+import { AppIcon } from './appicon';
 import { apps } from './apps.lang';
 import { Schedules } from './backups';
 import { Install } from './install';
 import { Night, Nights } from './nights';
 import { Safe } from './safe';
-import { Picture } from '../ui/tile';
 
 export function Apps({ place }: { place: Place }) {
   const t = apps();
@@ -62,11 +62,6 @@ export function Apps({ place }: { place: Place }) {
       {tab === 'catalogues' && admin ? <Catalogues /> : <Shelf />}
     </Page>
   );
-}
-
-function AppIcon({ app, size = '' }: { app: App; size?: '' | 'l' }) {
-  const src = app.icon ? path`/v1/apps/${app.id}/icon?catalogue=${app.catalogue}` : undefined;
-  return <Picture name={app.id} title={app.title} src={src} size={size} />;
 }
 
 const PAGE = 60;

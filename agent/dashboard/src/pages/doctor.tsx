@@ -7,6 +7,7 @@ import { type Live, useLive } from '../live';
 import { useMay } from '../session';
 import type { Agent, Check } from '../types';
 import { Await, Button, Card, Copy, Empty, Facts, Fold, Page, State, toast } from '../ui';
+import { isAlone } from './alone';
 import { doctor } from './doctor.lang';
 import { rename } from './lone';
 import { lone } from './lone.lang';
@@ -145,7 +146,7 @@ function ThisNode() {
                 send={retitle}
               />
             )}
-            {admin && Object.values(node.members).reduce((a, b) => a + b) === 1 && (
+            {admin && isAlone(node) && (
               <details>
                 <summary>{lone().renameTitle}</summary>
                 <Ask

@@ -1,5 +1,4 @@
 /** The guide's first step: the store's first apps, until one is installed. */
-import { path } from '../api';
 import { language } from '../i18n';
 import { useLive } from '../live';
 import { plain } from '../plain';
@@ -8,8 +7,8 @@ import type { Step } from '../rooms';
 import { link } from '../router';
 import type { AppSummary } from '../types';
 import { State } from '../ui';
-import { Picture } from '../ui/tile';
 import { Way } from '../ui/way';
+import { AppIcon } from './appicon';
 import { Entrance, stateWord, useInstalled } from './myapps';
 import { start } from './start.lang';
 
@@ -49,16 +48,12 @@ function Suggested() {
     <>
       <p>{t.appHow}</p>
       <ul class="list">
-        {apps.map(({ catalogue, id, icon, title, tagline }) => (
-          <li key={`${catalogue}/${id}`}>
-            <Picture
-              name={id}
-              title={title}
-              src={icon ? path`/v1/apps/${id}/icon?catalogue=${catalogue}` : undefined}
-            />
-            <a class="grow suggested" href={link('apps', 'of', catalogue, id)}>
-              <strong>{title}</strong>
-              <small>{tagline}</small>
+        {apps.map((app) => (
+          <li key={`${app.catalogue}/${app.id}`}>
+            <AppIcon app={app} />
+            <a class="grow suggested" href={link('apps', 'of', app.catalogue, app.id)}>
+              <strong>{app.title}</strong>
+              <small>{app.tagline}</small>
             </a>
           </li>
         ))}

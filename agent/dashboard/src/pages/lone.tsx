@@ -1,21 +1,16 @@
 /** What only a box without neighbours can do: accept an invitation, and take another name. */
 import { useRef, useState } from 'preact/hooks';
 import { call, get, Problem } from '../api';
+import { poll } from '../poll';
 import type { Agent } from '../types';
 import { ask, Button, Card, Field, toast } from '../ui';
 import { lone } from './lone.lang';
 
 const LOOKS = 120;
-const PAUSE_MILLIS = 1000;
 
 /** Waits through the restart, until the node is as wanted; tells whether it came to that. */
-async function becomes(wanted: (node: Agent) => boolean): Promise<boolean> {
-  for (let look = 0; look < LOOKS; look++) {
-    await new Promise((resume) => setTimeout(resume, PAUSE_MILLIS));
-    if (await get<Agent>('/v1/agent').then(wanted, () => false)) return true;
-  }
-  return false;
-}
+const becomes = (wanted: (node: Agent) => boolean) =>
+  poll(LOOKS, () => get<Agent>('/v1/agent').then(wanted, () => false));
 
 export function Join({ joined }: { joined?: () => unknown }) {
   const t = lone();

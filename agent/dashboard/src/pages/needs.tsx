@@ -3,12 +3,13 @@ import type { ComponentChildren } from 'preact';
 import { call, get, path } from '../api';
 import { ended } from '../jobs';
 import { useLive } from '../live';
+import { poll } from '../poll';
 import { said } from '../said';
 import type { Job, Module, ModulePackages } from '../types';
 import { needs } from './needs.lang';
 
+/** A module whose first start fails is started again several times within these. */
 const LOOKS = 45;
-const PAUSE_MILLIS = 1000;
 
 class Failed extends Error {
   override toString() {
@@ -34,13 +35,10 @@ export async function enable(id: string, settings: object): Promise<void> {
     typeof value === 'object' ? { ...before[key], ...value } : value,
   ]);
   await call('PUT', config, { ...before, ...Object.fromEntries(merged), enabled: true });
-  // Its first attempt fails while the public page still has its port.
-  for (let look = 0; ; look++) {
-    const module = await get<Module>(path`/v1/modules/${id}`);
-    if (module.phase === 'running') return;
-    if (look === LOOKS) throw new Failed(said(module.evidence, module.evidence_said));
-    await new Promise((resume) => setTimeout(resume, PAUSE_MILLIS));
-  }
+  const read = () => get<Module>(path`/v1/modules/${id}`);
+  if (await poll(LOOKS, async () => (await read()).phase === 'running')) return;
+  const { evidence, evidence_said } = await read();
+  throw new Failed(said(evidence, evidence_said));
 }
 
 export function usePackages(module: string, wanted: boolean) {

@@ -11,6 +11,7 @@ import type { App, AppSummary, HostingStatus } from '../types';
 import { ask, Await, Back, BelowHead, Button, Card, Field, Fold, Page, toast, wordOf } from '../ui';
 import { Picture } from '../ui/tile';
 import { AppControl, AppWarnings, filledIn } from './appform';
+import { AppIcon } from './appicon';
 import { hosting } from './hosting.lang';
 import { Bring, Form, Hosts, NameField, stackName, Terms, Usage, useHosting } from './hostingparts';
 import { useInstalled } from './myapps';
@@ -135,21 +136,16 @@ function Catalogue({ memory }: { memory: number }) {
             <p>{t.noneFits}</p>
           ) : (
             <ul class="list">
-              {apps.map(({ id, catalogue, title, tagline, icon, memory }) => (
-                <li key={`${catalogue}/${id}`}>
-                  <Picture
-                    size="s"
-                    name={id}
-                    title={title}
-                    src={icon ? path`/v1/apps/${id}/icon?catalogue=${catalogue}` : undefined}
-                  />
+              {apps.map((app) => (
+                <li key={`${app.catalogue}/${app.id}`}>
+                  <AppIcon app={app} size="s" />
                   <span class="grow">
-                    <a href={link('apps', 'of', catalogue, id)}>
-                      <strong>{plain(title)}</strong>
+                    <a href={link('apps', 'of', app.catalogue, app.id)}>
+                      <strong>{plain(app.title)}</strong>
                     </a>
                     <br />
                     <span class="dim">
-                      {plain(tagline)} · {bytes(memory)}
+                      {plain(app.tagline)} · {bytes(app.memory)}
                     </span>
                   </span>
                 </li>
