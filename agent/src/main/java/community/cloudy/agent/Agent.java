@@ -295,6 +295,7 @@ final class Agent implements AutoCloseable {
                       modules::takesPort);
               dashboardPort.ifPresent(port -> page.linkDashboard(port, config.api().hosts()));
               modules.publicPageAt(page::behind);
+              modules.beforeStart(page::look);
               parts.add(page);
             });
     Optional<FirstStart> setup =

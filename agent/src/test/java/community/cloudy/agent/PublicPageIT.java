@@ -1,5 +1,6 @@
 package community.cloudy.agent;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -51,6 +52,10 @@ final class PublicPageIT {
       node.run("module", "disable", "web");
 
       await().atMost(soon).until(() -> shows("/", "<h1>The valley") && !shows("/", "href=\"/en\""));
+
+      node.run("module", "enable", "web");
+
+      assertThat(node.run("module", "show", "web").output()).contains("running");
     }
   }
 }

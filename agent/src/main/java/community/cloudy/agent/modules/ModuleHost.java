@@ -90,6 +90,7 @@ public final class ModuleHost implements AutoCloseable {
   private final HostTally tally = new HostTally();
   private final DashboardWay dashboard = new DashboardWay();
   private volatile Supplier<Optional<ServiceEndpoint>> publicPage = Optional::empty;
+  private volatile Runnable freePorts = () -> {};
   private final DropIns dropIns;
   private final Object configuring = new Object();
   private boolean begun;
@@ -217,6 +218,7 @@ public final class ModuleHost implements AutoCloseable {
           } catch (IOException e) {
             throw new ServiceException(Code.FAILED, Message.of("not-made", own, e.toString()), e);
           }
+          freePorts.run();
           return new HostContext(shared, id, own, wanted.run(), workloads);
         },
         new CommunityNetworks(config.networks(), shared.address()),
@@ -239,6 +241,11 @@ public final class ModuleHost implements AutoCloseable {
   /** Tells modules where a proxy on this machine may reach the page for everybody. */
   public void publicPageAt(Supplier<Optional<ServiceEndpoint>> endpoint) {
     publicPage = endpoint;
+  }
+
+  /** Has {@code free} give up the ports that modules {@link #takesPort take}, before one starts. */
+  public void beforeStart(Runnable free) {
+    freePorts = free;
   }
 
   /** Tells whether a module has yet to take the settings that the agent started with. */

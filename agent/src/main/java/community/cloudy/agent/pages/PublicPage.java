@@ -39,6 +39,8 @@ public final class PublicPage implements AutoCloseable {
   private static final String DOOR = "<p><a href=\"/%s\">%s</a>";
 
   private final PublicPageConfig config;
+  private final InetSocketAddress place;
+  private final IntPredicate isWanted;
   private final Community community;
   private final Notices notices;
   private final InstantSource clock;
@@ -56,8 +58,15 @@ public final class PublicPage implements AutoCloseable {
   private record DashboardAt(int port, List<String> hosts) {}
 
   private PublicPage(
-      PublicPageConfig config, Community community, Notices notices, InstantSource clock) {
+      PublicPageConfig config,
+      HostPort listen,
+      Community community,
+      Notices notices,
+      InstantSource clock,
+      IntPredicate isWanted) {
     this.config = config;
+    this.place = new InetSocketAddress(listen.host(), listen.port());
+    this.isWanted = isWanted;
     this.community = community;
     this.notices = notices;
     this.clock = clock;
@@ -76,16 +85,16 @@ public final class PublicPage implements AutoCloseable {
       Notices notices,
       InstantSource clock,
       IntPredicate isWanted) {
-    PublicPage page = new PublicPage(config, community, notices, clock);
-    InetSocketAddress place = new InetSocketAddress(listen.host(), listen.port());
-    page.look(place, isWanted);
+    PublicPage page = new PublicPage(config, listen, community, notices, clock, isWanted);
+    page.look();
     var unused =
         page.looking.scheduleWithFixedDelay(
-            () -> page.look(place, isWanted), LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);
+            page::look, LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);
     return page;
   }
 
-  private void look(InetSocketAddress place, IntPredicate isWanted) {
+  /** Gives up its port if that is wanted now, and takes it back otherwise. */
+  public synchronized void look() {
     lent = isWanted.test(place.getPort());
     door.open(List.of(lent ? BEHIND : place));
     if (!door.problem().equals(told)) {
