@@ -134,7 +134,7 @@ export interface App {
   saved_volumes: string[];
   /** What was changed or left out when an app of a store became this one. */
   notes: string[];
-  /** Whether people can open it by the node's front door alone now. */
+  /** Whether people can open it through the node's reverse proxy alone now. */
   door: boolean;
   /** Whether they can open it there on the home network, without HTTPS. */
   home: boolean;
@@ -820,7 +820,7 @@ export interface InstalledStack {
   own_account: boolean;
   /** Where a browser finds it: by its port, or else only by name. */
   url?: string;
-  /** Where a browser finds it by name, if it can look up the names of this node's front door. */
+  /** Where a browser finds it by name, if it can look up the names of this node's reverse proxy. */
   by_name?: string;
   /** Where it opens on the home network, without HTTPS. */
   home?: string;
@@ -1254,7 +1254,7 @@ export interface Service {
   age_seconds: number;
   /** The estimated round trip in milliseconds, where it is known. */
   rtt_ms?: number;
-  /** Where a browser finds it by name, if it can look up the names of this node's front door; for one of this node only. */
+  /** Where a browser finds it by name, if it can look up the names of this node's reverse proxy; for one of this node only. */
   by_name?: string;
   seen_by_others?: SeenByOthers;
   /** Why it is as it is; for one service only. */

@@ -141,7 +141,7 @@ final class UserCommand implements Runnable {
         made,
         """
         Code: %s, good once, until %s. \
-        They open this node's dashboard or any app behind its front door, press "I have an invitation", and type it."""
+        They open this node's dashboard or any app behind its reverse proxy, press "I have an invitation", and type it."""
             .formatted(made.path("code").asText(), made.path("expires").asText()));
   }
 

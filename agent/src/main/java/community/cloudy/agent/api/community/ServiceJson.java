@@ -55,8 +55,8 @@ public record ServiceJson(
       @Doc("How old the word of its health is.") long ageSeconds,
       @Flat Distance distance,
       @Doc(
-              "Where a browser finds it by name, if it can look up the names of this node's front"
-                  + " door; for one of this node only.")
+              "Where a browser finds it by name, if it can look up the names of this node's reverse"
+                  + " proxy; for one of this node only.")
           Optional<String> byName) {
     /**
      * Tells how it is now.

@@ -177,7 +177,7 @@ public final class PeopleWords {
         DevicesEndpoint.DeviceList.class);
     api.tells(
             "addDevice",
-            "Makes a password by which a device passes the front door.",
+            "Makes a password by which a device logs in at the reverse proxy.",
             DevicesEndpoint.DeviceAdded.class)
         .asks(DevicesEndpoint.DeviceAdd.class);
     api.tells(

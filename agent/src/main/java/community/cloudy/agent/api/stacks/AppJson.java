@@ -30,7 +30,7 @@ record AppJson(
     List<App.Announced> announces,
     List<String> savedVolumes,
     @Doc("What was changed or left out when an app of a store became this one.") List<String> notes,
-    @Doc("Whether people can open it by the node's front door alone now.") boolean door,
+    @Doc("Whether people can open it through the node's reverse proxy alone now.") boolean door,
     @Doc("Whether they can open it there on the home network, without HTTPS.") boolean home,
     @Doc("Whether its pages work only with HTTPS.") boolean needsHttps,
     @Doc(

@@ -18,7 +18,7 @@ public final class AppWords {
                 + " well. The job's result has the version of the app, and the one that its program reports.");
     api.does(
         "closeAppPorts",
-        "Closes the ports of an app's web sites to the network, so that people come by the front door alone.",
+        "Closes the ports of an app's web sites to the network, so that people come through the reverse proxy alone.",
         Doc.Nothing.class);
     api.does(
         "openAppPorts", "Opens those ports again, unless the site is private.", Doc.Nothing.class);

@@ -97,7 +97,7 @@ final class AppsEndpoint {
       @Flat Place place,
       @Doc("The stack's name; one of the app's own by default.") Optional<String> name,
       @Doc(value = "What is filled in, by field.", max = 64) Map<String, String> values,
-      @Doc("Whether people reach it by the node's front door alone, not by its port.")
+      @Doc("Whether people reach it through the node's reverse proxy alone, not by its port.")
           boolean byDoor,
       @Doc(
               value = "Who may open it; anything but everybody implies by_door.",

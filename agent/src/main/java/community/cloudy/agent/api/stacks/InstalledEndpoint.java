@@ -58,7 +58,7 @@ public final class InstalledEndpoint {
       Pattern.compile("(?!.*(DB|DATABASE|SQL|POSTGRES|MONGO|REDIS)).*PASSWORD");
 
   static final String BY_NAME =
-      "Where a browser finds it by name, if it can look up the names of this node's front door.";
+      "Where a browser finds it by name, if it can look up the names of this node's reverse proxy.";
 
   /** What the API says of the field {@code own_account}. */
   public static final String OWN_ACCOUNT =

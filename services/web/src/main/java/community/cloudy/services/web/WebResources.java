@@ -91,7 +91,7 @@ final class WebResources {
         Resource.get(
                 Access.VIEWER,
                 "/community",
-                "The web sites of all nodes whose front door can be opened by name.",
+                "The web sites of all nodes whose reverse proxy can be opened by name.",
                 WebResources::community)
             .paged()
             .answering(CommunitySites.class),

@@ -141,7 +141,9 @@ public final class Doorkeeper implements AutoCloseable {
     Asked asked = Asked.of(exchange);
     boolean isDoor = Opaque.same(asked.header(Guard.PROOF), secret);
     Answer answer =
-        isDoor ? judged(asked) : Answer.text(403, "text/plain", "Come by the front door.\n");
+        isDoor
+            ? judged(asked)
+            : Answer.text(403, "text/plain", "Come through the reverse proxy.\n");
     answer.send(exchange);
   }
 
