@@ -102,14 +102,6 @@ class BoxCareTest(unittest.TestCase):
                          ("fstype", "crypto_LUKS"), ("type", "lvm")):
             self.assertEqual(disks.used_by({**disk, "children": [part, {**part, key: use}]}, set()), use)
 
-    def test_a_disk_is_healthy_only_if_it_says_so(self) -> None:
-        passed: dict[str, Any] = {"smart_status": {"passed": True}}
-        pending = {"table": [{"name": "Current_Pending_Sector", "raw": {"value": 8}}]}
-        reports = [{}, passed, {"smart_status": {"passed": False}},
-                   {**passed, "ata_smart_attributes": pending},
-                   {**passed, "nvme_smart_health_information_log": {"percentage_used": 104}}]
-        self.assertEqual([disks.verdict(it) for it in reports], ["unknown", "ok", "failing", "worn", "worn"])
-
     def test_an_address_must_be_a_host_of_the_same_network(self) -> None:
         now = {"address": "192.0.2.7", "prefix": 25}
         address.check_in_network("192.0.2.126", now)

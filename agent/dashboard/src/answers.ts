@@ -487,7 +487,7 @@ export interface BoxDisk {
   contents: string[];
   /** A mount point or another use; empty if it may be erased. */
   used_by: string;
-  /** By SMART: ok, worn, failing or unknown. */
+  /** By SMART: ok, hot, worn, failing or unknown. */
   health: string;
 }
 

@@ -186,14 +186,14 @@ function Disk({ disk }: { disk: BoxDisk }) {
   const t = words();
   const name = `${plain(disk.title)}, ${bytes(disk.size)}`;
   const contents = disk.contents.length > 0 ? t.holds(plain(disk.contents.join(', '))) : t.blank;
-  const health = disk.health as 'ok' | 'worn' | 'failing' | 'unknown';
+  const health = disk.health as 'ok' | 'hot' | 'worn' | 'failing' | 'unknown';
   const erase = async () => {
     if (!(await ask(t.eraseTitle(name), `${contents} ${t.eraseLoses}`, t.erase))) return;
     await care(path`disks/${disk.name}/erase`, { identity: disk.identity });
   };
   return (
     <Line name={name} detail={disk.used_by ? t.inUse(plain(disk.used_by)) : contents}>
-      <State state={health === 'worn' ? 'warning' : health} word={t[health]} />
+      <State state={health === 'worn' || health === 'hot' ? 'warning' : health} word={t[health]} />
       {!disk.used_by && (
         <Button kind="danger" onClick={erase}>
           {t.erase}

@@ -46,7 +46,7 @@ def revert() -> None:
 
 COMMANDS: dict[str, Callable[[], object]] = {
     "enable": enable, "disable": disable, "complete": complete, "revert": revert,
-    "check": lambda: disks.check_health(wake=False),
+    "check": lambda: disks.check_health(asked=False),
     "serve": lambda: service.serve(socket.socket(fileno=0)),
     "paths": sandbox.listing, "paths-apply": sandbox.apply, "paths-watch": sandbox.watch,
     "paths-suspend": sandbox.suspend, "paths-resume": sandbox.resume}

@@ -1,4 +1,4 @@
-"""Lists disks, reads their SMART health, and formats one that nothing uses."""
+"""Lists disks, notes their health, and formats one that nothing uses."""
 import errno
 import hashlib
 import json
@@ -7,11 +7,8 @@ import secrets
 from collections.abc import Iterator
 from pathlib import Path
 
-from . import packages
+from . import packages, smart
 from .system import Json, Refused, load, read, run, save
-
-# Reported_Uncorrect is left out: it only counts the past.
-BAD_SECTORS = {"Current_Pending_Sector", "Offline_Uncorrectable"}
 
 
 def devices() -> list[Json]:
@@ -66,17 +63,6 @@ def used_by(disk: Json, fstab: set[str]) -> str:
     return ""
 
 
-def verdict(report: Json) -> str:
-    """Returns ok, worn, failing or unknown for a report of `smartctl --json`."""
-    passed = report.get("smart_status", {}).get("passed")
-    if not passed:
-        return "unknown" if passed is None else "failing"
-    attributes = report.get("ata_smart_attributes", {}).get("table", [])
-    nvme = report.get("nvme_smart_health_information_log", {})
-    bad_sectors = any(row["name"] in BAD_SECTORS and row["raw"]["value"] for row in attributes)
-    return "worn" if bad_sectors or nvme.get("percentage_used", 0) >= 100 else "ok"
-
-
 def title(disk: Json) -> str:
     model = (disk["model"] or "").strip()
     return f"{model} ({disk['name']})" if model else str(disk["name"])
@@ -86,24 +72,21 @@ def health_key(disk: Json) -> str:
     return f"{disk['serial'] or disk['name']} {disk['size']}"
 
 
-def check_health(wake: bool) -> None:
-    before, now = load("health"), {}
+def check_health(asked: bool) -> None:
+    """Only a check that the owner `asked` for wakes disks, and forgets bad ones that are gone."""
+    before = load("health")
+    now: Json = {key: {**disk, "gone": True} for key, disk in before.items()
+                 if disk["health"] in smart.BAD and not asked}
     for disk in devices():
-        report = run("smartctl", "--json", "--health", "--attributes",
-                     "--nocheck=" + ("never" if wake else "standby"), disk["path"], check=False)
-        health = verdict(json.loads(report or "{}"))
-        earlier = before.get(health_key(disk), {}).get("health")
-        # A bad disk does not recover by sleeping or by no longer answering.
-        if health == "unknown" and earlier in ("worn", "failing"):
-            health = earlier
-        now[health_key(disk)] = {"name": disk["name"], "title": title(disk), "health": health}
+        found = smart.noted(smart.report(disk["path"], wake=asked), before.get(health_key(disk), {}))
+        now[health_key(disk)] = {"name": disk["name"], "title": title(disk), **found}
     if now != before:
         save("health", now)
 
 
 def check_now() -> None:
     packages.install("disks")
-    check_health(wake=True)
+    check_health(asked=True)
 
 
 def unused(name: str, confirmed: str) -> Json:

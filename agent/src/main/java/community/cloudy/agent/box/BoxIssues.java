@@ -58,15 +58,25 @@ public record BoxIssues(RootService service, Path data) {
   private static Optional<Issue> ofDisk(JsonNode disk, Instant now) {
     String subject = "disk " + disk.path("name").asText();
     String title = Printable.of(disk.path("title").asText());
-    Optional<Issue> issue =
-        switch (disk.path("health").asText()) {
-          case "failing" ->
-              Optional.of(Issue.failing(subject, Message.of("box-disk-failing", title), now));
-          case "worn" ->
-              Optional.of(Issue.warning(subject, Message.of("box-disk-worn", title), now));
-          default -> Optional.empty();
-        };
-    return issue.map(it -> it.withFix(Message.of("box-disk-fix")));
+    if (disk.path("gone").asBoolean()) {
+      return Optional.of(
+          Issue.failing(subject, Message.of("box-disk-gone", title), now)
+              .withFix(Message.of("box-disk-gone-fix")));
+    }
+    Message replace = Message.of("box-disk-fix");
+    return switch (disk.path("health").asText()) {
+      case "failing" ->
+          Optional.of(
+              Issue.failing(subject, Message.of("box-disk-failing", title), now).withFix(replace));
+      case "worn" ->
+          Optional.of(
+              Issue.warning(subject, Message.of("box-disk-worn", title), now).withFix(replace));
+      case "hot" ->
+          Optional.of(
+              Issue.warning(subject, Message.of("box-disk-hot", title), now)
+                  .withFix(Message.of("box-disk-hot-fix")));
+      default -> Optional.empty();
+    };
   }
 
   private String mode() {

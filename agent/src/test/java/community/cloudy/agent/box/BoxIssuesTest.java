@@ -42,6 +42,15 @@ final class BoxIssuesTest {
   }
 
   @Test
+  void tellsHeatAndADiskThatIsGoneFromWear() throws IOException {
+    write("run/cloudy-box.sock", "");
+    write(
+        "var/lib/cloudy-box/health.json",
+        "{\"a\": {\"health\": \"hot\"}, \"b\": {\"health\": \"worn\", \"gone\": true}}");
+    assertThat(codes("203.0.113.7")).containsExactly("box-disk-hot", "box-disk-gone");
+  }
+
+  @Test
   void warnsOfAChangedAddressUntilItIsAccepted() throws IOException {
     write("run/cloudy-box.sock", "");
     for (String address : List.of("127.0.0.1", "203.0.113.7", "127.0.0.1")) {

@@ -30,7 +30,7 @@ record BoxJson(
       @Doc("Confirms that this disk is meant when it is erased.") String identity,
       @Doc("Labels or types of its file systems.") List<String> contents,
       @Doc("A mount point or another use; empty if it may be erased.") String usedBy,
-      @Doc("By SMART: ok, worn, failing or unknown.") String health) {
+      @Doc("By SMART: ok, hot, worn, failing or unknown.") String health) {
     static BoxDisk of(JsonNode disk) {
       return new BoxDisk(
           disk.path("name").asText(),

@@ -1,0 +1,87 @@
+#!/usr/bin/env python3
+"""What the root service makes of disks, with reports as smartctl writes them."""
+import importlib
+import json
+import sys
+import unittest
+from pathlib import Path
+from typing import Any
+from unittest import mock
+
+sys.dont_write_bytecode = True
+sys.path.insert(0, str(Path(__file__).parent / "deb/root/usr/lib/cloudy"))
+disks, smart = (importlib.import_module(f"cloudy_box.{name}") for name in ("disks", "smart"))
+Json = dict[str, Any]
+FAILED = {"smart_status": {"passed": False}}
+
+
+def ata(name: str, raw: object = 0, value: int = 100, rate: int = 7200, **more: object) -> Json:
+    row = {"id": 0, "name": name, "value": value, "when_failed": "", "raw": {"string": str(raw)}, **more}
+    return {"smart_status": {"passed": True}, "rotation_rate": rate, "ata_smart_attributes": {"table": [row]}}
+
+
+def nvme(**log: int) -> Json:
+    return {"smart_status": {"passed": not log.get("critical_warning")},
+            "nvme_smart_health_information_log": log}
+
+
+def message(text: str) -> Json:
+    return {"smartctl": {"messages": [{"string": text, "severity": "error"}]}}
+
+
+def history(*reports: Json) -> list[str]:
+    noted: list[Json] = [{}]
+    for report in reports:
+        noted.append(smart.noted(report, noted[-1]))
+    return [each["health"] for each in noted[1:]]
+
+
+class HealthTest(unittest.TestCase):
+    def test_each_sign_has_its_word(self) -> None:
+        reports: dict[str, list[Json]] = {
+            "unknown": [{}],
+            "failing": [FAILED, nvme(critical_warning=4), nvme(critical_warning=6)],
+            "worn": [ata("Current_Pending_Sector", 8), ata("Reallocated_Sector_Ct", 100),
+                     ata("End-to-End_Error", when_failed="now"), ata("Wear_Leveling_Count", 649, 1),
+                     ata("Percent_Lifetime_Remain", 96, 4), ata("Media_Wearout_Indicator", 0, 1, id=233),
+                     nvme(percentage_used=95), nvme(media_errors=1),
+                     nvme(critical_warning=2, media_errors=1)],
+            "hot": [nvme(critical_warning=2), ata("Temperature_Celsius", 57, when_failed="now")],
+            "ok": [nvme(percentage_used=94), ata("Reallocated_Sector_Ct", "0 (2000 0)"),
+                   ata("Reallocated_Sector_Ct", 500, rate=0), ata("Wear_Leveling_Count", 2, 0),
+                   ata("Media_Wearout_Indicator", 100, 1, id=233), ata("Reported_Uncorrect", 7),
+                   ata("Airflow_Temperature_Cel", 38, when_failed="past")]}
+        for word, all_of_it in reports.items():
+            for report in all_of_it:
+                self.assertEqual(smart.verdict(report), word, report)
+
+    def test_a_counter_that_grows_is_wear_also_in_small_steps(self) -> None:
+        self.assertEqual(history(*(ata("Reallocated_Sector_Ct", count) for count in (16, 24, 32))),
+                         ["ok", "ok", "worn"])
+        self.assertEqual(history(ata("Reported_Uncorrect", 7), {}, ata("Reported_Uncorrect", 8)),
+                         ["ok", "unknown", "worn"])
+
+    def test_sleep_changes_no_verdict_and_silence_only_a_good_one(self) -> None:
+        asleep = message("Device is in STANDBY mode, exit(2)")
+        self.assertEqual(history(nvme(), asleep, {}, FAILED, asleep, {}),
+                         ["ok", "ok", "unknown", "failing", "failing", "failing"])
+
+    def test_an_unknown_enclosure_is_asked_as_sata(self) -> None:
+        def smartctl(*argv: str, check: bool) -> str:
+            return json.dumps(FAILED if "--device=sat" in argv else message("/dev/sdx: Unknown USB bridge"))
+
+        with mock.patch.object(smart, "run", smartctl):
+            self.assertEqual(smart.report("/dev/sdx", wake=False), FAILED)
+
+    def test_a_bad_disk_that_vanishes_is_kept_until_the_owner_checks(self) -> None:
+        state = {"health": {"a 1": {"health": "failing"}, "b 1": {"health": "ok"}}}
+        with mock.patch.multiple(disks, load=state.get, save=state.__setitem__, devices=list):
+            for _ in range(2):
+                disks.check_health(asked=False)
+                self.assertEqual(state["health"], {"a 1": {"health": "failing", "gone": True}})
+            disks.check_health(asked=True)
+            self.assertEqual(state["health"], {})
+
+
+if __name__ == "__main__":
+    unittest.main()
