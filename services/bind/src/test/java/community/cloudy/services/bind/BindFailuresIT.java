@@ -19,6 +19,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -108,6 +109,26 @@ final class BindFailuresIT {
     bind.reload(bed.settings(ONE.formatted(1)));
     ready(bind);
     answers(1);
+  }
+
+  @Test
+  void theNewProgramAnswersAfterAnUpgrade() throws IOException {
+    Path installed = Path.of("/usr/sbin/named");
+    Path named = Files.createDirectory(folder.resolve("sbin")).resolve("named");
+    Files.copy(installed, named, StandardCopyOption.COPY_ATTRIBUTES);
+    Bind bind = bed.start(bed.settings(ONE.formatted(1) + ", 'program': '" + named + "'"));
+    ready(bind);
+
+    Files.delete(named);
+    Files.copy(installed, named, StandardCopyOption.COPY_ATTRIBUTES);
+
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .ignoreExceptions()
+        .until(() -> Files.readSymbolicLink(Path.of("/proc/" + pid() + "/exe")).equals(named));
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> bed.dig("www.garden.test", "A").contains("10.1.2.1"));
   }
 
   private Path journal() {

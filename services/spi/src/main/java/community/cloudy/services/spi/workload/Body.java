@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /** What a workload really is. Its methods may block, and are called by one thread. */
 interface Body {
@@ -34,6 +35,11 @@ interface Body {
     void stop();
 
     OptionalLong pid();
+
+    /** Returns the files that it runs from and that an update has replaced since its start. */
+    default Set<String> replaced() {
+      return Set.of();
+    }
 
     /** Calls {@code woken} when it has ended, if that can be noticed. */
     void onEnd(Runnable woken);

@@ -1,10 +1,12 @@
 package community.cloudy.services.spi.workload;
 
 import community.cloudy.services.spi.ProcessSpec;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -18,12 +20,14 @@ final class ProcessLife implements Body.Life {
   private final Optional<Process> child;
   private final ProcessSpec spec;
   private final LogFile log;
+  private final ReplacedFiles replaced;
 
   ProcessLife(ProcessHandle handle, Optional<Process> child, ProcessSpec spec, LogFile log) {
     this.handle = handle;
     this.child = child;
     this.spec = spec;
     this.log = log;
+    replaced = new ReplacedFiles(handle, Path.of(spec.command().get(0)));
   }
 
   ProcessLife(ProcessHandle handle, ProcessSpec spec, LogFile log) {
@@ -33,6 +37,11 @@ final class ProcessLife implements Body.Life {
   @Override
   public boolean isAlive() {
     return handle.isAlive();
+  }
+
+  @Override
+  public Set<String> replaced() {
+    return replaced.find();
   }
 
   /** Takes down what the process has left behind, too: it would hold its ports. */

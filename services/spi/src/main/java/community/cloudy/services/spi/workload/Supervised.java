@@ -14,6 +14,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,6 +37,8 @@ final class Supervised implements Workload {
   private Instant startedAt;
   private Instant nextStart;
   private int badEnds;
+  private Instant filesChecked = Instant.EPOCH;
+  private Set<String> replaced = Set.of();
 
   Supervised(String name, Body body, Readiness ready, Times times, InstantSource clock) {
     this.name = name;
@@ -71,7 +74,7 @@ final class Supervised implements Workload {
       ended(Message.uncoded(life.get().end()));
     }
     boolean run = wishes.isWanted();
-    boolean renew = wishes.takeAgain();
+    boolean renew = wishes.takeAgain() || isOutdated();
     if (life.isPresent() && (!run || renew)) {
       end();
     }
@@ -84,6 +87,22 @@ final class Supervised implements Workload {
       look();
       body.tidy();
     }
+  }
+
+  /** Waits until two checks agree, because an update replaces several packages in turn. */
+  private boolean isOutdated() {
+    Instant now = clock.instant();
+    if (Duration.between(filesChecked, now).abs().compareTo(times.lastWait()) < 0) {
+      return false;
+    }
+    filesChecked = now;
+    Set<String> before = replaced;
+    replaced = life.map(Body.Life::replaced).orElse(Set.of());
+    boolean isOutdated = !replaced.isEmpty() && replaced.equals(before);
+    if (isOutdated) {
+      log.info("Workload restarts after an update name={} replaced={}", name, replaced);
+    }
+    return isOutdated;
   }
 
   /** What an agent before this one has started is not wanted either. */

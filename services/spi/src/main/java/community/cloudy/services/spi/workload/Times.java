@@ -8,7 +8,8 @@ import java.time.Duration;
  * @param look from one look at something that works to the next
  * @param soon from one look to the next while it does not
  * @param firstWait before something that ended is started again; doubled each time
- * @param lastWait the longest such wait, and how long something must run for the next to be short
+ * @param lastWait the longest such wait, and how long something must run for the next to be short;
+ *     also from one check for replaced programs to the next
  */
 public record Times(Duration look, Duration soon, Duration firstWait, Duration lastWait) {
   /** What nodes use. */

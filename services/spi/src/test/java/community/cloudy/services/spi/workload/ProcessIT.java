@@ -1,5 +1,7 @@
 package community.cloudy.services.spi.workload;
 
+import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -21,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -110,6 +113,62 @@ final class ProcessIT {
       assertThat(pid(web)).isNotEqualTo(first);
       web.stop();
     }
+  }
+
+  @Test
+  void isRestartedWhenALibraryWasReplacedAlsoUnderAnEarlierAgent() throws IOException {
+    Path python =
+        Files.copy(Path.of("/usr/bin/python3"), folder.resolve("python3"), COPY_ATTRIBUTES);
+    Path library = folder.resolve("libz.so");
+    install(zlib(), library);
+    String text = "import ctypes, signal; ctypes.CDLL('%s'); print('loaded'); signal.pause()";
+    ProcessSpec spec =
+        ProcessSpec.of(
+            "program", List.of(python.toString(), "-uc", text.formatted(library)), folder);
+    long first;
+    try (Workload before = workloads.process(spec, ProcessIT::fine)) {
+      before.start();
+      await().atMost(Duration.ofSeconds(50)).until(() -> before.log(1).contains("loaded"));
+      before.awaitReady(Duration.ofSeconds(20));
+      first = pid(before);
+    }
+    install(zlib(), library);
+    try (Workload after = workloads.process(spec, ProcessIT::fine)) {
+      after.start();
+      await()
+          .atMost(Duration.ofSeconds(50))
+          .until(() -> after.state().pid().orElse(first) != first);
+      assertThat(after.state().restarts()).as("it has not failed").isZero();
+    }
+  }
+
+  @Test
+  void aProgramThatIsRemovedIsNotCalledReplaced() throws Exception {
+    Path program = folder.resolve("sleep");
+    install(Path.of("/usr/bin/sleep"), program);
+    Process process = new ProcessBuilder(program.toString(), "600").start();
+    try {
+      ReplacedFiles replaced = new ReplacedFiles(process.toHandle(), program);
+      assertThat(replaced.find()).isEmpty();
+      Files.delete(program);
+      assertThat(replaced.find()).isEmpty();
+      install(Path.of("/usr/bin/sleep"), program);
+      assertThat(replaced.find()).containsExactly(program.toString());
+    } finally {
+      process.destroy();
+    }
+  }
+
+  private static Path zlib() throws IOException {
+    try (Stream<Path> files =
+        Files.find(Path.of("/usr/lib"), 2, (it, any) -> it.endsWith("libz.so.1"))) {
+      return files.findFirst().orElseThrow();
+    }
+  }
+
+  /** Makes a new file, as dpkg does. */
+  private static void install(Path from, Path to) throws IOException {
+    Files.copy(from, to, REPLACE_EXISTING, COPY_ATTRIBUTES);
   }
 
   @Test
