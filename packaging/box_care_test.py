@@ -94,7 +94,8 @@ class BoxCareTest(unittest.TestCase):
             self.assertTrue(service.is_agent(7))
 
     def test_a_disk_is_in_use_by_any_of_its_partitions(self) -> None:
-        part: dict[str, Any] = {"path": "/dev/sdx1", "type": "part", "fstype": "ext4", "mountpoint": None}
+        part: dict[str, Any] = {"name": "sdx1", "path": "/dev/sdx1", "type": "part", "fstype": "ext4",
+                                "mountpoint": None}
         disk: dict[str, Any] = {**part, "path": "/dev/sdx", "type": "disk", "fstype": None}
         self.assertEqual(disks.used_by({**disk, "children": [part]}, set()), "")
         self.assertEqual(disks.used_by({**disk, "children": [part]}, {"/dev/sdx1"}), "/etc/fstab")

@@ -18,6 +18,7 @@ def actions(disk: str, identity: str, address: str) -> list[tuple[str, str, Fiel
             ("restart-docker", "docker/restart", {}), ("update", "updates", {}), ("upgrade", "upgrade", {}),
             ("auto-update", "updates/automatic", {"enabled": False}), ("reboot", "reboot", {}),
             ("poweroff", "poweroff", {}), ("time-zone", "time-zone", {"zone": "Asia/Tokyo"}),
+            ("eject", f"disks/{disk}/eject", {"disk": disk, "identity": identity}),
             ("erase", f"disks/{disk}/erase", {"disk": disk, "identity": identity}),
             ("check-disks", "disks/check", {}), ("fix-address", "address", {"address": address}),
             ("confirm-address", "address/confirm", {}), ("auto-address", "address/automatic", {})]

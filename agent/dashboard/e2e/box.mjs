@@ -40,7 +40,7 @@ try {
   await look(page, 'box');
   await button(page.locator('li', { hasText: disk }), t.box.erase).click();
   await button(
-    page.getByRole('dialog').filter({ hasText: disk }).filter({ hasText: 'holidays' }),
+    page.getByRole('dialog').filter({ hasText: disk }).filter({ hasText: /holidays.*Beach/ }),
     t.box.erase,
   ).click();
   await page.getByText(t.box.inUse('/media/cloudy/cloudy-')).waitFor();

@@ -487,6 +487,12 @@ export interface BoxDisk {
   contents: string[];
   /** A mount point or another use; empty if it may be erased. */
   used_by: string;
+  /** Whether Cloudy has mounted it, and so can eject it. */
+  ejectable: boolean;
+  /** The first names at its top, if Cloudy has mounted it. */
+  files: string[];
+  /** Bytes in use, if it has such files. */
+  used: number;
   /** By SMART: ok, hot, worn, failing or unknown. */
   health: string;
 }

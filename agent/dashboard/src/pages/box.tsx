@@ -185,15 +185,22 @@ function Address({ box, reload }: { box: Box; reload: () => Promise<void> }) {
 function Disk({ disk }: { disk: BoxDisk }) {
   const t = words();
   const name = `${plain(disk.title)}, ${bytes(disk.size)}`;
-  const contents = disk.contents.length > 0 ? t.holds(plain(disk.contents.join(', '))) : t.blank;
+  const files = disk.files.length > 0 ? ` (${bytes(disk.used)}: ${disk.files.join(', ')})` : '';
+  const contents =
+    disk.contents.length > 0 ? t.holds(plain(disk.contents.join(', ') + files)) : t.blank;
   const health = disk.health as 'ok' | 'hot' | 'worn' | 'failing' | 'unknown';
   const erase = async () => {
     if (!(await ask(t.eraseTitle(name), `${contents} ${t.eraseLoses}`, t.erase))) return;
     await care(path`disks/${disk.name}/erase`, { identity: disk.identity });
   };
+  const eject = async () => {
+    await care(path`disks/${disk.name}/eject`, { identity: disk.identity });
+    toast(t.ejected);
+  };
   return (
     <Line name={name} detail={disk.used_by ? t.inUse(plain(disk.used_by)) : contents}>
       <State state={health === 'worn' || health === 'hot' ? 'warning' : health} word={t[health]} />
+      {disk.ejectable && <Button onClick={eject}>{t.eject}</Button>}
       {!disk.used_by && (
         <Button kind="danger" onClick={erase}>
           {t.erase}

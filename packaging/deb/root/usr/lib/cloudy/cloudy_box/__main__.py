@@ -35,6 +35,11 @@ def complete() -> None:
     enable()
 
 
+def check() -> None:
+    packages.check_docker()
+    disks.check_health(asked=False)
+
+
 def revert() -> None:
     trial = load("address")
     if trial.get("mode") == "trial":
@@ -46,7 +51,7 @@ def revert() -> None:
 
 COMMANDS: dict[str, Callable[[], object]] = {
     "enable": enable, "disable": disable, "complete": complete, "revert": revert,
-    "check": lambda: disks.check_health(asked=False),
+    "check": check,
     "serve": lambda: service.serve(socket.socket(fileno=0)),
     "paths": sandbox.listing, "paths-apply": sandbox.apply, "paths-watch": sandbox.watch,
     "paths-suspend": sandbox.suspend, "paths-resume": sandbox.resume}

@@ -1,14 +1,18 @@
-"""Lists disks, notes their health, and formats one that nothing uses."""
+"""Lists disks, notes their health, and ejects or formats one that nothing uses."""
+import contextlib
 import errno
 import hashlib
 import json
 import os
 import secrets
+import time
 from collections.abc import Iterator
 from pathlib import Path
 
-from . import packages, smart
+from . import mounts, packages, smart
 from .system import Json, Refused, load, read, run, save
+
+RELEASE_TRIES = 10
 
 
 def devices() -> list[Json]:
@@ -51,7 +55,8 @@ def in_fstab() -> set[str]:
 def used_by(disk: Json, fstab: set[str]) -> str:
     for part in parts(disk):
         kind = part["fstype"] or ""
-        if part["mountpoint"]:
+        own = mounts.place(part)
+        if part["mountpoint"] and (not own or mounts.has_own_data(own)):
             return str(part["mountpoint"])
         if part["path"] in fstab:
             return "/etc/fstab"
@@ -89,39 +94,73 @@ def check_now() -> None:
     check_health(asked=True)
 
 
-def unused(name: str, confirmed: str) -> Json:
+def confirmed(name: str, expected: str) -> Json:
     disk = next((disk for disk in probed() if disk["name"] == name), None)
-    if disk is None or identity(disk) != confirmed:
+    if disk is None or identity(disk) != expected:
         raise Refused("other-disk", name)
-    if used_by(disk, in_fstab()):
-        raise Refused("disk-in-use", name)
-    try:  # The kernel also knows of mounts in other namespaces.
-        os.close(os.open(disk["path"], os.O_RDONLY | os.O_EXCL))
-    except OSError as error:
-        if error.errno == errno.EBUSY:
-            raise Refused("disk-in-use", name) from error
-        raise
     return disk
 
 
-def erase(name: str, confirmed: str) -> None:
-    unused(name, confirmed)
+def own_mounts(disk: Json) -> dict[str, Path]:
+    return {part["name"]: place for part in parts(disk) if (place := mounts.place(part))}
+
+
+def is_held(disk: Json) -> bool:
+    """The kernel also knows of mounts in other namespaces. A FUSE driver lets go a moment late."""
+    for _ in range(RELEASE_TRIES):
+        try:
+            os.close(os.open(disk["path"], os.O_RDONLY | os.O_EXCL))
+            return False
+        except OSError as error:
+            if error.errno != errno.EBUSY:
+                raise
+        time.sleep(0.2)
+    return True
+
+
+def release(disk: Json, refusal: str) -> None:
+    """Unmounts what Cloudy has mounted of it. If anything else holds the disk, all stays as it was."""
+    own, unmounted = own_mounts(disk), []
+    with contextlib.suppress(Refused):
+        for name, place in own.items():
+            mounts.unmount(name, place)
+            unmounted.append(name)
+    if len(unmounted) < len(own) or is_held(disk):
+        for name in unmounted:
+            mounts.mount(name)
+        raise Refused(refusal, disk["name"])
+
+
+def eject(name: str, expected: str) -> None:
+    release(confirmed(name, expected), "disk-busy")
+
+
+def unused(name: str, expected: str) -> Json:
+    disk = confirmed(name, expected)
+    if used_by(disk, in_fstab()):
+        raise Refused("disk-in-use", name)
+    return disk
+
+
+def erase(name: str, expected: str) -> None:
+    unused(name, expected)
     packages.install("disks")
-    disk = unused(name, confirmed)  # Again: installing can take minutes.
+    disk = unused(name, expected)  # Again: installing can take minutes.
+    release(disk, "disk-in-use")
     for part in parts(disk):
         run("wipefs", "--all", part["path"])
     # The udev rule mounts disks with such a label at each boot, also those that are not on USB.
     run("mkfs.ext4", "-q", "-m", "0", "-L", "cloudy-" + secrets.token_hex(2), disk["path"], seconds=3600)
     if Path("/run/udev/control").exists():
         run("udevadm", "trigger", "--settle", disk["path"])
-        run("systemctl", "restart", f"cloudy-disk@{name}.service")
-    else:
-        run("sh", "/usr/lib/cloudy/disk", "plugged-in", name)
+    mounts.mount(name)
 
 
 def status() -> list[Json]:
     health, fstab = load("health"), in_fstab()
     return [{"name": disk["name"], "title": title(disk), "size": disk["size"], "identity": identity(disk),
              "contents": [part["label"] or part["fstype"] for part in parts(disk) if part["fstype"]],
-             "used_by": used_by(disk, fstab),
+             "used_by": used_by(disk, fstab), "ejectable": bool(own_mounts(disk)),
+             "places": [place for part in parts(disk) for place in mounts.kept_places(part)],
+             **mounts.contents(list(own_mounts(disk).values())),
              "health": health.get(health_key(disk), {}).get("health", "unknown")} for disk in probed()]

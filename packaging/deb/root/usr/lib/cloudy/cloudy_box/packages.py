@@ -9,6 +9,8 @@ from .system import STATE, Deferred, Json, Refused, read, run, unit_property, wr
 DECLARED = Path("/usr/share/cloudy/packages")
 SOURCE = Path("/etc/apt/sources.list.d/cloudy.list")
 PERIODIC = Path("/etc/apt/apt.conf.d/21cloudy-updates")
+# Has the id of a daemon that runs from replaced files.
+OUTDATED_DOCKER = Path("/run/cloudy-docker-outdated")
 # An NTP server replaces it. Nothing else is ever removed to make way.
 REPLACEABLE = {"systemd-timesyncd"}
 
@@ -74,6 +76,13 @@ def restart_docker() -> None:
     run("systemctl", "restart", "docker.service", seconds=600)
 
 
+def check_docker() -> None:
+    """Debian does not restart Docker after an update, because that stops every container."""
+    pid = read(Path("/run/docker.pid")).strip()
+    if re.search(r"^\S+ ..x. .* /usr/.* \(deleted\)$", read(Path("/proc", pid, "maps")), re.M):
+        write(OUTDATED_DOCKER, pid)
+
+
 def updates_are_automatic() -> bool:
     setting = run("apt-config", "shell", "DAYS", "APT::Periodic::Unattended-Upgrade").strip()
     return (setting not in ("", "DAYS='0'") and all(package.is_present() for package in declared("updates"))
@@ -97,6 +106,7 @@ def security_updates() -> None:
         apt("update", "--error-on=any")
     finally:  # Install what can be had, but do not report success on stale lists.
         run("unattended-upgrade", seconds=None)
+        check_docker()
 
 
 def newer_cloudy() -> str:

@@ -34,6 +34,7 @@ ACTIONS: dict[str, tuple[Callable[..., Deferred | None], dict[str, str | type[bo
     "poweroff": (lambda: lambda: run("systemctl", "poweroff"), {}),
     "time-zone": (clock.set_zone, {"zone": ZONE}),
     "check-disks": (disks.check_now, {}),
+    "eject": (disks.eject, {"disk": NAME, "identity": r"[0-9a-f]{8}"}),
     "erase": (disks.erase, {"disk": NAME, "identity": r"[0-9a-f]{8}"}),
     "fix-address": (address.fix, {"address": r"[0-9.]{7,15}"}),
     "confirm-address": (address.confirm, {}),

@@ -27,15 +27,21 @@ public record BoxIssues(RootService service, Path data) {
 
   /** Returns the issues; {@code address} is the one that the box has now. */
   public List<Issue> at(InetAddress address, Instant now) {
-    if (!service.isOn()) {
-      return List.of();
-    }
     List<Issue> all = new ArrayList<>();
+    // The package mounts USB disks also without box care.
+    service.unmounted().forEach((device, note) -> all.add(ofUnmounted(device, note, now)));
+    if (!service.isOn()) {
+      return all;
+    }
     service.state("health").forEach(disk -> ofDisk(disk, now).ifPresent(all::add));
     if (service.needsReboot()) {
       all.add(
           Issue.warning("reboot", Message.of("box-reboot-needed"), now)
               .withFix(Message.of("box-reboot-fix")));
+    } else if (service.needsDockerRestart()) {
+      all.add(
+          Issue.warning("reboot", Message.of("box-docker-outdated"), now)
+              .withFix(Message.of("box-docker-outdated-fix")));
     }
     JsonNode failure = service.state("failure");
     if (!failure.isEmpty()) {
@@ -77,6 +83,13 @@ public record BoxIssues(RootService service, Path data) {
                   .withFix(Message.of("box-disk-hot-fix")));
       default -> Optional.empty();
     };
+  }
+
+  private static Issue ofUnmounted(String device, List<String> note, Instant now) {
+    String name = Printable.of(note.stream().findFirst().orElse(device));
+    String cause = Printable.of(note.stream().skip(1).findFirst().orElse(""));
+    return Issue.warning("disk " + device, Message.of("box-disk-unmounted", name, cause), now)
+        .withFix(Message.of("box-disk-unmounted-fix"));
   }
 
   private String mode() {

@@ -13,9 +13,14 @@ import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * The client of {@code cloudy-box.socket}, which does a fixed list of actions as root. Its source
@@ -25,6 +30,7 @@ import java.util.Optional;
  */
 public record RootService(Path root) {
   private static final int MAX_ANSWER = 256 * 1024;
+  private static final String UNMOUNTED = "cloudy-unmounted-";
 
   /** Returns this machine's. */
   public static RootService here() {
@@ -48,6 +54,34 @@ public record RootService(Path root) {
   /** Tells whether an installed update waits for a reboot. */
   public boolean needsReboot() {
     return Files.exists(root.resolve("run/reboot-required"));
+  }
+
+  /** Tells whether the Docker that runs is older than the one that is installed. */
+  boolean needsDockerRestart() {
+    try {
+      return Arrays.equals(
+          SafeFile.read(root.resolve("run/cloudy-docker-outdated"), MAX_ANSWER),
+          SafeFile.read(root.resolve("run/docker.pid"), MAX_ANSWER));
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  /** Returns the disks that are plugged in and did not mount, by device: a name, then the cause. */
+  SortedMap<String, List<String>> unmounted() {
+    SortedMap<String, List<String>> all = new TreeMap<>();
+    try (DirectoryStream<Path> notes =
+        Files.newDirectoryStream(root.resolve("run"), UNMOUNTED + "*")) {
+      for (Path note : notes) {
+        String text = new String(SafeFile.read(note, MAX_ANSWER), StandardCharsets.UTF_8);
+        all.put(
+            String.valueOf(note.getFileName()).substring(UNMOUNTED.length()),
+            text.lines().toList());
+      }
+    } catch (IOException e) {
+      // It was unplugged just now.
+    }
+    return all;
   }
 
   /** Throws {@link ServiceException} unless it is on. */
@@ -101,6 +135,7 @@ public record RootService(Path root) {
       case "address-taken" -> Message.of("box-address-taken", detail);
       case "bad-request" -> Message.of("box-bad-request", detail);
       case "caller" -> Message.of("box-not-the-agent");
+      case "disk-busy" -> Message.of("box-disk-busy", detail);
       case "disk-in-use" -> Message.of("box-disk-in-use", detail);
       case "newest" -> Message.of("box-newest");
       case "no-dhcp" -> Message.of("box-no-dhcp");

@@ -28,6 +28,9 @@ import picocli.CommandLine.Parameters;
 final class BoxCommand implements Runnable {
   private static final String SCRIPT = "/usr/lib/cloudy/box";
 
+  /** An identity that root refuses, with the reason. */
+  private static final String NO_DISK = "00000000";
+
   private final Cloudy cloudy;
 
   BoxCommand(Cloudy cloudy) {
@@ -62,10 +65,14 @@ final class BoxCommand implements Runnable {
           disk.path("identity").asText(),
           Size.text(disk.path("size").asLong()),
           disk.path("health").asText(),
-          Json.joined(disk.path("contents")),
+          (Json.joined(disk.path("contents")) + " " + files(disk)).strip(),
           disk.path("used_by").asText());
     }
     table.print();
+  }
+
+  private static String files(JsonNode disk) {
+    return disk.path("files").isEmpty() ? "" : "(" + Json.joined(disk.path("files")) + ")";
   }
 
   @Command(name = "enable", description = "Turns the root service on. Run it as root on the box.")
@@ -180,6 +187,25 @@ final class BoxCommand implements Runnable {
   @Command(name = "check-disks", description = "Reads the SMART health of all disks now.")
   void checkDisks() {
     act("disks/check", Json.object(), "Checked. See: cloudy box");
+  }
+
+  @Command(name = "eject", description = "Unmounts a disk, so that you can unplug it.")
+  void eject(@Parameters(paramLabel = "DISK", description = "Its name, such as sdb.") String disk) {
+    String name = disk.replaceFirst("^/dev/", "");
+    String identity =
+        cloudy
+            .client()
+            .get("/v1/box")
+            .path("disks")
+            .valueStream()
+            .filter(it -> it.path("name").asText().equals(name))
+            .map(it -> it.path("identity").asText())
+            .findFirst()
+            .orElse(NO_DISK);
+    act(
+        new RequestPath("disks").at(name) + "/eject",
+        Json.object().put("identity", identity),
+        "You can unplug it now.");
   }
 
   @Command(

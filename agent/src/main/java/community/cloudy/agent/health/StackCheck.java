@@ -13,6 +13,7 @@ import community.cloudy.containers.stacks.Stack;
 import community.cloudy.containers.stacks.StackException;
 import community.cloudy.services.spi.Issue;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +26,8 @@ import java.util.stream.Stream;
 
 /** One run of the check of Docker, the stacks and the disks that they wait for. */
 final class StackCheck {
+  private static final Duration DROP_TOLD = Duration.ofDays(1);
+
   private final ContainerHost host;
   private final Instant now;
   private final Map<String, String> missingDisks = new TreeMap<>();
@@ -59,6 +62,10 @@ final class StackCheck {
                     .ifPresent(disk -> missingDisks.put(name, Printable.of(disk.toString()))));
     List<Finding> found = new ArrayList<>();
     missingDisks.values().stream().distinct().map(this::ofDisk).forEach(found::add);
+    host.stacks()
+        .queries()
+        .droppedDisks()
+        .forEach((disk, at) -> ofDrop(disk, at).ifPresent(found::add));
     List<Stack> wanted = stacks.stream().filter(it -> !isSuspended(it)).toList();
     if (wanted.stream().anyMatch(it -> it.services().isEmpty())) {
       found.add(new Finding(Check.ENGINE, Diagnosis.STACKS_UNKNOWN, Map.of()));
@@ -93,6 +100,16 @@ final class StackCheck {
         "disk " + disk,
         Diagnosis.DATA_DISK_MISSING,
         Map.of("disk", disk, "stack", names.get(0), "stacks", String.join(", ", names)));
+  }
+
+  private Optional<Finding> ofDrop(Path disk, Instant at) {
+    String place = Printable.of(disk.toString());
+    if (at.plus(DROP_TOLD).isBefore(now) || missingDisks.containsValue(place)) {
+      return Optional.empty();
+    }
+    Issue issue = Issue.warning("disk " + place, Message.of("data-disk-dropped", place, at), now);
+    return Optional.of(
+        Finding.of(issue.withFix(Message.of("data-disk-dropped-fix")), Map.of("disk", place)));
   }
 
   /** A volume that is gone also concerns a stack that is down, and says more than that it fails. */

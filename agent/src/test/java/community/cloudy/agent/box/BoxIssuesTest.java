@@ -51,6 +51,12 @@ final class BoxIssuesTest {
   }
 
   @Test
+  void reportsADiskThatDidNotMountAlsoWithoutBoxCare() throws IOException {
+    write("run/cloudy-unmounted-sdb1", "Photos\nunknown filesystem type 'apfs'\n");
+    assertThat(codes("203.0.113.7")).containsExactly("box-disk-unmounted");
+  }
+
+  @Test
   void warnsOfAChangedAddressUntilItIsAccepted() throws IOException {
     write("run/cloudy-box.sock", "");
     for (String address : List.of("127.0.0.1", "203.0.113.7", "127.0.0.1")) {

@@ -10,7 +10,9 @@ import community.cloudy.containers.stacks.model.ProjectLayout;
 import community.cloudy.containers.stacks.store.Journal;
 import community.cloudy.containers.stacks.store.StackStore;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -91,6 +93,16 @@ public final class StackQueries {
   /** Returns the mount point of the disk that a stack which should be up waits for. */
   public Optional<Path> awaitedDisk(String name) {
     return ifUp(name, journal -> controllers.holds().missingDisk(name, journal.state()));
+  }
+
+  /** Returns the stacks with a folder on one of these disks, also if they are down. */
+  public List<String> onDisks(Set<Path> disks) {
+    return store.names().stream().filter(name -> applied.disks().isOn(name, disks)).toList();
+  }
+
+  /** Returns when each disk last dropped off under a running stack, and came back. */
+  public Map<Path, Instant> droppedDisks() {
+    return applied.disks().drops();
   }
 
   private Optional<Path> missingDisk(String name) {

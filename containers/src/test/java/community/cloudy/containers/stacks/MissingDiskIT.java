@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,11 +39,13 @@ final class MissingDiskIT {
         rig.stacks.create("album", files, "ana", Progress.NONE);
         assertThat(rig.stacks.queries().missingDisks()).isEmpty();
         assertIsRestartedByItsController(dockerd, rig);
+        assertIsRestartedWhenItsDiskDropsOff(dockerd, rig, disk);
       } finally {
         unmount(disk);
       }
 
       assertThat(rig.stacks.queries().missingDisks()).containsExactly(disk);
+      assertThat(rig.stacks.queries().onDisks(Set.of(disk))).containsExactly("album");
       rig.stacks.restore();
       assertThat(dockerd.docker("ps", "-q")).as("runs on the bare folder").isEmpty();
       assertThat(rig.stacks.get("album").problem()).contains("Its disk " + disk + " is not there");
@@ -94,6 +97,19 @@ final class MissingDiskIT {
                           "inspect", "-f", "{{.State.Pid}} {{.HostConfig.RestartPolicy.Name}}", id)
                       .matches("(?!0 |" + pid + " )[0-9]+ no"));
     }
+  }
+
+  private static void assertIsRestartedWhenItsDiskDropsOff(
+      Dockerd dockerd, StacksRig rig, Path disk) throws Exception {
+    assertThat(rig.stacks.queries().droppedDisks()).isEmpty();
+    unmount(disk);
+    mount(disk);
+    Files.writeString(Files.createDirectories(disk.resolve("photos")).resolve("new"), "back");
+    rig.stacks.restore();
+    assertThat(dockerd.docker("exec", dockerd.container("album", "main"), "ls", "/photos"))
+        .isEqualTo("new");
+    assertThat(rig.stacks.get("album").problem()).isEmpty();
+    assertThat(rig.stacks.queries().droppedDisks()).containsOnlyKeys(disk);
   }
 
   private static void assertIsRefused(org.assertj.core.api.ThrowableAssert.ThrowingCallable deed) {

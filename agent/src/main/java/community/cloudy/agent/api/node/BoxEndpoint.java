@@ -3,6 +3,7 @@ package community.cloudy.agent.api.node;
 import static community.cloudy.auth.Role.ADMIN;
 import static community.cloudy.auth.Role.OPERATOR;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.agent.api.call.ApiException;
 import community.cloudy.agent.api.call.Blocking;
@@ -28,9 +29,11 @@ import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TimeZone;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /** Box care: lets admins ask for the root service's actions, each as a job. */
 public final class BoxEndpoint {
@@ -49,6 +52,8 @@ public final class BoxEndpoint {
   record AutomaticUpdates(Boolean enabled) {}
 
   record DiskErasure(@Doc("The disk's identity in GET /v1/box.") String identity) {}
+
+  record DiskEjection(@Doc("The disk's identity in GET /v1/box.") String identity) {}
 
   record NewTimeZone(@Doc("Its name in the IANA database, such as Europe/Madrid.") String zone) {}
 
@@ -88,6 +93,7 @@ public final class BoxEndpoint {
         plain("powerOff", "poweroff", "box.poweroff"),
         post("setTimeZone", "time-zone", new Deed("box.time-zone", "zone"), this::setTimeZone),
         plain("checkDisks", "disks/check", "box.check-disks"),
+        post("ejectDisk", "disks/{disk}/eject", Deed.of("box.eject"), this::eject),
         post("eraseDisk", "disks/{disk}/erase", Deed.of("box.erase"), this::erase),
         post("fixAddress", "address", new Deed("box.fix-address", "address"), this::fixAddress),
         plain("confirmAddress", "address/confirm", "box.confirm-address"),
@@ -128,6 +134,8 @@ public final class BoxEndpoint {
             Doc.Nothing.class)
         .asks(NewTimeZone.class);
     api.does("checkDisks", "Reads the SMART health of all disks now.", Doc.Nothing.class);
+    api.does("ejectDisk", "Unmounts a disk, so that it can be unplugged.", Doc.Nothing.class)
+        .asks(DiskEjection.class);
     api.does(
             "eraseDisk",
             "Erases a disk that nothing uses, and mounts it for apps and backups.",
@@ -190,11 +198,15 @@ public final class BoxEndpoint {
   private BoxJson status() {
     return service.isOn()
         ? BoxJson.of(
-            service.ask(Json.object().put("action", "status")),
+            rootStatus(),
             service.needsReboot(),
             hasDocker(),
             issues.formerAddress(node.community().listenAddress()))
         : BoxJson.OFF;
+  }
+
+  private JsonNode rootStatus() {
+    return service.ask(Json.object().put("action", "status"));
   }
 
   private boolean hasDocker() {
@@ -240,7 +252,34 @@ public final class BoxEndpoint {
 
   private CompletableFuture<Reply> erase(Call call) {
     ObjectNode asked = RecordJson.of(call.body().as(DiskErasure.class));
-    return start(call, "box.erase", call.at("disk"), asked.put("disk", call.at("disk")), () -> {});
+    String disk = call.at("disk");
+    return blocking
+        .run(() -> requireNoApps(disk))
+        .thenCompose(any -> start(call, "box.erase", disk, asked.put("disk", disk), () -> {}));
+  }
+
+  /** Root cannot know of an app that is stopped, or that waits for its ejected disk. */
+  private Doc.Nothing requireNoApps(String disk) {
+    Set<Path> places =
+        rootStatus()
+            .path("disks")
+            .valueStream()
+            .filter(it -> it.path("name").asText().equals(disk))
+            .flatMap(it -> it.path("places").valueStream())
+            .map(it -> Path.of(it.asText()))
+            .collect(Collectors.toSet());
+    List<String> apps =
+        node.containers().map(it -> it.stacks().queries().onDisks(places)).orElse(List.of());
+    if (!apps.isEmpty()) {
+      throw new ApiException(
+          ProblemCode.CONFLICT, Message.of("box-disk-has-apps", disk, String.join(", ", apps)));
+    }
+    return new Doc.Nothing();
+  }
+
+  private CompletableFuture<Reply> eject(Call call) {
+    ObjectNode asked = RecordJson.of(call.body().as(DiskEjection.class));
+    return start(call, "box.eject", call.at("disk"), asked.put("disk", call.at("disk")), () -> {});
   }
 
   private CompletableFuture<Reply> fixAddress(Call call) {

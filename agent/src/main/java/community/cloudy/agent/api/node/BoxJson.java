@@ -30,6 +30,9 @@ record BoxJson(
       @Doc("Confirms that this disk is meant when it is erased.") String identity,
       @Doc("Labels or types of its file systems.") List<String> contents,
       @Doc("A mount point or another use; empty if it may be erased.") String usedBy,
+      @Doc("Whether Cloudy has mounted it, and so can eject it.") boolean ejectable,
+      @Doc("The first names at its top, if Cloudy has mounted it.") List<String> files,
+      @Doc("Bytes in use, if it has such files.") long used,
       @Doc("By SMART: ok, hot, worn, failing or unknown.") String health) {
     static BoxDisk of(JsonNode disk) {
       return new BoxDisk(
@@ -39,6 +42,9 @@ record BoxJson(
           disk.path("identity").asText(),
           disk.path("contents").valueStream().map(it -> Printable.of(it.asText())).toList(),
           Printable.of(disk.path("used_by").asText()),
+          disk.path("ejectable").asBoolean(),
+          disk.path("files").valueStream().map(it -> Printable.of(it.asText())).toList(),
+          disk.path("used").asLong(),
           disk.path("health").asText());
     }
   }

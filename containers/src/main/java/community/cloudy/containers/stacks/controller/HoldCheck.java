@@ -48,6 +48,12 @@ public final class HoldCheck {
         .hold(name)
         .ifPresent(reason -> holds.add(new Hold(Hold.Kind.SUSPENDED, reason)));
     missingDisk(name, record).ifPresent(disk -> holds.add(diskHold(name, disk)));
+    applied
+        .disks()
+        .dropped(name, () -> applied.isRunning(name))
+        .ifPresent(
+            disk ->
+                holds.add(new Hold(Hold.Kind.MISSING_DISK, Message.of("app-disk-dropped", disk))));
     missingFolder(name)
         .ifPresent(
             folder ->

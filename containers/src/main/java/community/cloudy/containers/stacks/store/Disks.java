@@ -13,11 +13,17 @@ import community.cloudy.containers.stacks.StackException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -41,6 +47,11 @@ public final class Disks {
 
   private final StackStore store;
   private final Supplier<List<Mounted>> mounted;
+
+  /** By stack, the devices that were mounted at each of its disks when its containers started. */
+  private final Map<String, Map<Path, Set<String>>> devices = new ConcurrentHashMap<>();
+
+  private final Map<Path, Instant> drops = new ConcurrentHashMap<>();
 
   /**
    * Keeps its notes in {@code store}.
@@ -72,6 +83,11 @@ public final class Disks {
     } catch (IOException e) {
       // The stack runs, and a full disk must not have it taken back.
       log.warn("Could not write {}: {}", store.disks(name), FileTrouble.of(e));
+    }
+    for (Path disk : disks.values()) {
+      Optional.of(devicesAt(disk))
+          .filter(at -> !at.isEmpty())
+          .ifPresent(at -> known(name).putIfAbsent(disk, at));
     }
   }
 
@@ -122,6 +138,48 @@ public final class Disks {
         .findFirst();
   }
 
+  /** Tells whether a stack had a folder on one of these disks when it last ran. */
+  public boolean isOn(String name, Set<Path> disks) {
+    return noted(name).values().stream().anyMatch(disks::contains);
+  }
+
+  /**
+   * Returns a disk that has dropped off and is back while the stack runs. Its containers keep the
+   * old mount, and with it the old device's number, so the new one has another.
+   */
+  public Optional<Path> dropped(String name, BooleanSupplier isRunning) {
+    Map<Path, Set<String>> known = known(name);
+    for (Path disk : Set.copyOf(noted(name).values())) {
+      Set<String> now = devicesAt(disk);
+      if (!now.isEmpty() && Collections.disjoint(known.computeIfAbsent(disk, any -> now), now)) {
+        if (isRunning.getAsBoolean()) {
+          drops.put(disk, Instant.now());
+          return Optional.of(disk);
+        }
+        known.put(disk, now);
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Map<Path, Set<String>> known(String name) {
+    return devices.computeIfAbsent(name, any -> new ConcurrentHashMap<>());
+  }
+
+  /** An automount point has two, of which one stays. */
+  private Set<String> devicesAt(Path disk) {
+    List<Mounted> above = mounted.get().stream().filter(it -> disk.startsWith(it.place())).toList();
+    Set<String> own =
+        above.stream().map(Mounted::device).collect(Collectors.toCollection(HashSet::new));
+    above.stream().filter(it -> !it.place().equals(disk)).forEach(it -> own.remove(it.device()));
+    return own;
+  }
+
+  /** Returns when each disk last {@link #dropped} off, since the agent started. */
+  public Map<Path, Instant> drops() {
+    return new TreeMap<>(drops);
+  }
+
   /**
    * systemd mounts an empty mount point on itself if the agent may write there: that is no disk.
    */
@@ -132,6 +190,7 @@ public final class Disks {
   /** Takes it that what a stack mounts is right as it is now. */
   public void forget(String name) {
     try {
+      devices.remove(name);
       Files.deleteIfExists(store.disks(name));
     } catch (IOException e) {
       throw new StackException(

@@ -1,0 +1,58 @@
+"""The file systems that the script `disk` mounts below /media/cloudy."""
+import contextlib
+import os
+import shutil
+from pathlib import Path
+
+from .system import STATE, Json, read, run
+
+MEDIA = Path("/media/cloudy")
+RUN = Path("/run")
+FILES_SHOWN = 5
+# What an empty disk has, from the shop or from Cloudy.
+NO_FILES = ("lost+found", "System Volume Information", "$RECYCLE.BIN", "cloudy-apps", "cloudy-copies")
+
+
+def place(part: Json) -> Path | None:
+    """Returns where Cloudy has mounted it, if it has."""
+    noted = read(RUN / f"cloudy-disk-{part['name']}").strip()
+    return Path(noted) if noted and noted == part["mountpoint"] else None
+
+
+def kept_places(part: Json) -> list[str]:
+    """Returns where apps expect it, also while it is ejected."""
+    kept = [MEDIA / file.name for file in STATE.glob("disks/*") if read(file).strip() == part["uuid"]]
+    return sorted({str(each) for each in (*kept, place(part)) if each})
+
+
+def has_own_data(folder: Path) -> bool:
+    """Tells whether apps or backups are there, also those of another box; in doubt they are."""
+    try:
+        return any(own.is_dir() and os.listdir(own) for own in folder.glob("cloudy-*"))
+    except OSError:
+        return True
+
+
+def contents(folders: list[Path]) -> Json:
+    """Returns the bytes in use and the first names, for who confirms that they are erased."""
+    with contextlib.suppress(OSError):
+        names = sorted(name for folder in folders for name in os.listdir(folder)
+                       if name not in NO_FILES and not name.startswith("."))
+        shown = [os.fsencode(name).decode(errors="replace") for name in names[:FILES_SHOWN]]
+        if names:
+            return {"files": shown + ["…"] * (len(names) > FILES_SHOWN),
+                    "used": sum(shutil.disk_usage(folder).used for folder in folders)}
+    return {}
+
+
+def mount(name: str) -> None:
+    if Path("/run/udev/control").exists():
+        run("systemctl", "restart", f"cloudy-disk@{name}.service")
+    else:
+        run("sh", "/usr/lib/cloudy/disk", "plugged-in", name)
+
+
+def unmount(name: str, folder: Path) -> None:
+    """Writes all out first, which takes minutes on a slow stick. Fails if a program has a file open."""
+    run("umount", str(folder), seconds=900)
+    run("sh", "/usr/lib/cloudy/disk", "unplugged", name)
