@@ -270,7 +270,8 @@ final class Plan {
     SortedMap<String, Integer> ports = homePorts.serve(ids);
     Map<String, Site> byId = new HashMap<>(sites.byId());
     byId.keySet().retainAll(ports.keySet());
-    return network.map(it -> new Home(it, ports, byId, doorkeeper.maintenancePass()));
+    return network.map(
+        it -> new Home(it, ports, byId, settings.nullOrigin(), doorkeeper.maintenancePass()));
   }
 
   private List<String> down(Sites sites) {

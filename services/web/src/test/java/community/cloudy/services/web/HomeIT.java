@@ -182,7 +182,7 @@ final class HomeIT {
     String own = photos.replaceFirst("/$", "");
     String other = wiki.replaceFirst("/$", "");
 
-    for (String origin : List.of(other, "null", "http://127.0.0.1", "https://127.0.0.1:8443")) {
+    for (String origin : List.of(other, "http://127.0.0.1", "https://127.0.0.1:8443")) {
       assertThat(maria.open(photos, "-H", "Origin: " + origin, "-d", "a=b"))
           .contains(" 403 ", "another app's page");
     }
@@ -191,6 +191,23 @@ final class HomeIT {
     assertThat(new Device(2).logIn(photos, "maria", other)).contains("another app's page");
     // A form there could be read by the app's scripts.
     assertThat(maria.open(photos + ".cloudy/login")).contains(" 404 ");
+  }
+
+  @Test
+  void aFormWithoutOriginIsRefusedAndReportedUntilItsSiteIsListed() throws Exception {
+    Device maria = new Device(2).as("maria");
+    String[] form = {"-H", "Origin: null", "-d", "a=b"};
+    assertThat(new Device(3).open(wiki, form)).contains(" 403 ", "was not sent");
+    assertThat(new Device(3).logIn(photos, "maria", "null")).contains("another app's page");
+    assertThat(web.issues()).isEmpty();
+
+    assertThat(maria.open(wiki, form)).contains(" 403 ", "was not sent").doesNotContain("Path:");
+    assertThat(web.issues()).extracting(it -> it.code()).containsExactly("home-forms-refused");
+
+    web.reload(bed.settings(RULES + HOME.replace("}", ", 'null_origin': ['wiki']}")));
+    assertThat(maria.open(wiki, form)).contains("Path: /");
+    assertThat(web.issues()).isEmpty();
+    assertThat(new Device(3).open(photos, form)).contains("was not sent");
   }
 
   @Test

@@ -18,15 +18,23 @@ import java.util.stream.Stream;
  *
  * @param ports by site id, also of sites that have no container now
  * @param byId the sites that have one
+ * @param nullOrigin the ids of sites that get requests whose origin is hidden
  * @param pass the value of {@link MaintenancePage#PASS} with which the node checks them itself
  */
 public record Home(
-    HomeNetwork network, SortedMap<String, Integer> ports, Map<String, Site> byId, String pass) {
+    HomeNetwork network,
+    SortedMap<String, Integer> ports,
+    Map<String, Site> byId,
+    List<String> nullOrigin,
+    String pass) {
   /** The page with somebody's apps, at the HTTP port. */
   public static final String APPS = Guard.OWN + "apps";
 
   /** Leads from there to a site. */
   public static final String OPEN = Guard.OWN + "open";
+
+  /** Answers, at a site's port, a request whose origin is hidden. */
+  public static final String NO_ORIGIN = Guard.OWN + "no-origin";
 
   /** The value of {@link Guard#HOME} for the HTTP port, where people log in; no site's id. */
   public static final String LOGIN = "*";
@@ -41,9 +49,9 @@ public record Home(
       """;
   private static final String FOREIGN =
       """
-      Això ve de la pàgina d'una altra aplicació, o d'una que amaga d'on ve. Obriu l'aplicació per HTTPS.
-      Esto viene de la página de otra aplicación, o de una que oculta de dónde viene. Abra la aplicación por HTTPS.
-      This came from another app's page, or from one that hides its origin. Open the app by HTTPS.
+      Això ve de la pàgina d'una altra aplicació.
+      Esto viene de la página de otra aplicación.
+      This came from another app's page.
       """;
 
   /** Returns the origin of a site. */
@@ -81,7 +89,10 @@ public record Home(
     return List.of(
         Json.route(
             List.of(Json.texts(atAddress(inside()), "path", paths)),
-            Json.all(foreign(port), Json.route(List.of(), proxy))),
+            Json.all(
+                foreign(port),
+                Json.route(List.of(withoutOrigin()), Json.text(403, FOREIGN)),
+                Json.route(List.of(), proxy))),
         Json.route(List.of(top), Json.to(APPS)));
   }
 
@@ -98,6 +109,11 @@ public record Home(
             List.of(Json.not(atAddress(Json.object()))),
             Json.to(network.origin(port) + "{http.request.uri}")));
     routes.add(foreign(port));
+    if (!nullOrigin.contains(id)) {
+      ObjectNode refusal = guard.atHome(id).proxy();
+      refusal.putObject("rewrite").put("method", "GET").put("uri", NO_ORIGIN);
+      routes.add(Json.route(List.of(withoutOrigin()), refusal));
+    }
     routes.add(Guard.deviceInPath());
     routes.add(
         Json.route(
@@ -108,7 +124,7 @@ public record Home(
 
   /**
    * Refuses what a page at another port has the browser send: that has all cookies, whatever their
-   * SameSite. Any page can make its origin "null". Without HTTPS there is no Sec-Fetch-Site.
+   * SameSite. Without HTTPS there is no Sec-Fetch-Site.
    */
   private ObjectNode foreign(int port) {
     ObjectNode own = Json.object();
@@ -117,8 +133,15 @@ public record Home(
     match
         .putObject("header_regexp")
         .putObject("Origin")
-        .put("pattern", "^(?:null|https?://" + Pattern.quote(network.host()) + "(?::[0-9]+)?)$");
+        .put("pattern", "^https?://" + Pattern.quote(network.host()) + "(?::[0-9]+)?$");
     return Json.route(List.of(match), Json.text(403, FOREIGN));
+  }
+
+  /** Any page can hide its origin, and some apps' own pages do. */
+  private static ObjectNode withoutOrigin() {
+    ObjectNode match = Json.object();
+    Json.texts(match.putObject("header"), "Origin", List.of("null"));
+    return match;
   }
 
   /**

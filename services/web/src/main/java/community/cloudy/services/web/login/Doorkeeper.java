@@ -132,6 +132,11 @@ public final class Doorkeeper implements AutoCloseable {
     return homeGate.link(home, id, session, device);
   }
 
+  /** Returns the present sites on the home network whose forms were refused for their origin. */
+  public List<String> refusedForms() {
+    return homeGate.refusedForms().stream().filter(home.sites()::containsKey).sorted().toList();
+  }
+
   /** Has Caddy ask about everybody again: sessions end by themselves, too. */
   public void askAgain() {
     notes.clear();

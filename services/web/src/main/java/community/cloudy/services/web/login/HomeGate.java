@@ -8,6 +8,8 @@ import java.net.InetAddress;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.random.RandomGenerator;
 
 /**
@@ -18,6 +20,7 @@ final class HomeGate {
   private final People people;
   private final DeviceCookies cookies;
   private final Forms forms;
+  private final Set<String> refusedForms = ConcurrentHashMap.newKeySet();
 
   HomeGate(People people, RandomGenerator random, Seal seal) {
     this.people = people;
@@ -49,10 +52,22 @@ final class HomeGate {
           .orElseGet(() -> Pages.of(asked).says(503, "later"));
     }
     return Pages.asset(asked.path())
-        .orElseGet(() -> id.equals(Home.LOGIN) ? page(asked, places) : atSite(asked, places));
+        .orElseGet(() -> id.equals(Home.LOGIN) ? page(asked, places) : atSite(asked, id, places));
   }
 
-  private static Answer atSite(Asked asked, HomePlaces places) {
+  /** Returns the sites at which somebody who may use them sent a form that was refused. */
+  Set<String> refusedForms() {
+    return Set.copyOf(refusedForms);
+  }
+
+  private Answer atSite(Asked asked, String id, HomePlaces places) {
+    if (asked.path().equals(Home.NO_ORIGIN) && asked.header("Origin").equals("null")) {
+      places
+          .site(id)
+          .filter(site -> visitor(asked).filter(site::admits).isPresent())
+          .ifPresent(site -> refusedForms.add(id));
+      return Pages.of(asked).says(403, "origin");
+    }
     return asked.path().equals("/.cloudy/logout")
         ? Answer.to(places.origin() + asked.path())
         : Pages.of(asked).says(404, "gone");

@@ -23,11 +23,21 @@ public record HomeSettings(
             es =
                 "Las redes de casa; por defecto, la subred privada de la dirección de este nodo, sin el router",
             max = 16)
-        List<Network> networks) {
-  static final HomeSettings OFF = new HomeSettings(false, List.of());
+        List<Network> networks,
+    @Setting(
+            value =
+                "Sites that may get forms of unknown origin; each must have its own CSRF protection",
+            ca =
+                "Els llocs que poden rebre formularis d’origen desconegut; cadascun ha de tenir protecció pròpia contra CSRF",
+            es =
+                "Los sitios que pueden recibir formularios de origen desconocido; cada uno debe tener protección propia contra CSRF",
+            max = 128)
+        List<String> nullOrigin) {
+  static final HomeSettings OFF = new HomeSettings(false, List.of(), List.of());
 
-  /** Copies the list. */
+  /** Copies the lists. */
   public HomeSettings {
     networks = List.copyOf(networks);
+    nullOrigin = List.copyOf(nullOrigin);
   }
 }
