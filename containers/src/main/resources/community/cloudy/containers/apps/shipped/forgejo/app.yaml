@@ -1,6 +1,6 @@
 id: forgejo
-version: "15.0.10-1"
-released: "2026-12-27"
+version: "15.0.10-2"
+released: "2026-12-31"
 title:
   ca: "Forgejo"
   es: "Forgejo"

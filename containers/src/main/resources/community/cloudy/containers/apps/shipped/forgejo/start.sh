@@ -20,6 +20,13 @@ single_sign_on() {
     --key "$CLOUDY_OIDC_CLIENT" --secret "$CLOUDY_OIDC_SECRET" --scopes profile --scopes email
 }
 
+# Its pages hide their origin, and the node refuses such forms on the home network. The last tag counts.
+tell_origin() {
+  header=${GITEA_CUSTOM:-$GITEA_WORK_DIR/custom}/templates/custom/header.tmpl
+  mkdir -p "${header%/*}"
+  grep -qs 'name="referrer"' "$header" || echo '<meta name="referrer" content="same-origin">' >>"$header"
+}
+
 case ${1:-} in
   reset-admin)
     forge admin user change-password --username "$ADMIN_USER" --password "$ADMIN_PASSWORD" \
@@ -27,6 +34,7 @@ case ${1:-} in
     ;;
   configured)
     forge migrate
+    tell_origin
     forge admin user list --admin | grep -Eq '^[0-9]+[[:space:]]' || create_admin
     [ -z "$CLOUDY_OIDC_ISSUER" ] || single_sign_on || echo "Single sign-on is not set up." >&2
     # Whoever has an account at another provider must not get one here.
