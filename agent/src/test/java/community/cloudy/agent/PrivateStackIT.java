@@ -292,6 +292,9 @@ final class PrivateStackIT {
         .contains("maria; joan");
     run("stack update photos -f " + site("gallery", "127.0.0.1:18080:80"));
     opensFor("photos", "joan", "maria");
+    assertThat(run("stack update --no-backup photos -f " + site("gallery", "18080:80")))
+        .contains("stays closed");
+    assertThat(curl("http://" + OUTSIDE + ":18080/")).contains("Failed to connect");
     return backup;
   }
 

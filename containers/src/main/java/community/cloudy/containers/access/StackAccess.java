@@ -204,6 +204,12 @@ public record StackAccess(
     return sitesFor(service).anyMatch(site -> site.binding() == Binding.KEPT_ON_LOOPBACK);
   }
 
+  /** Tells the same, also of a private site's closed port, which no edit of its file may open. */
+  public boolean staysClosed(String service) {
+    return keepsOnLoopback(service)
+        || sitesFor(service).anyMatch(site -> site.proxyOnly() && !site.rule().awaitsClaim());
+  }
+
   private Stream<Site> sitesFor(String service) {
     return sites.containsKey(service) ? Stream.of(sites.get(service)) : sites.values().stream();
   }

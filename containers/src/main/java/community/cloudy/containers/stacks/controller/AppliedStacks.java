@@ -93,13 +93,13 @@ public final class AppliedStacks {
     return deployments.apply(compose());
   }
 
-  /** Keeps a private site's port closed where restored files are older than that decision. */
+  /** Keeps a private site's port closed, also if restored or edited files would open it. */
   Yaml.Fields confined(String name, Journal journal, Yaml.Fields run) {
     return store
         .access()
         .get(name)
         .filter(any -> !journal.swarm())
-        .map(access -> SitePorts.onLoopback(run, access::keepsOnLoopback))
+        .map(access -> SitePorts.onLoopback(run, access::staysClosed))
         .orElse(run);
   }
 

@@ -39,7 +39,9 @@ public final class SitePorts {
       Map<String, String> labels = SwarmFile.texts(service.get("labels"));
       if (labels.containsKey(DeclaredSites.LABEL) && kept.test(name)) {
         List<Yaml> ports = ports(service).map(port -> onLoopback(port, labels)).toList();
-        services = services.with(name, service.with("ports", new Yaml.Items(0, ports)));
+        if (!ports.equals(ports(service).toList())) {
+          services = services.with(name, service.with("ports", new Yaml.Items(0, ports)));
+        }
       }
     }
     return services.equals(model.object("services")) ? model : model.with("services", services);
@@ -47,7 +49,7 @@ public final class SitePorts {
 
   private static Yaml onLoopback(Yaml port, Map<String, String> labels) {
     return singleTcp(port)
-        .filter(it -> isSite(labels, it.target()))
+        .filter(it -> isSite(labels, it.target()) && !it.address().matches("127\\..*|\\[?::1]?"))
         .map(it -> it.on("127.0.0.1").yaml())
         .orElse(port);
   }
