@@ -196,12 +196,24 @@ public final class AppWatch {
         stack.services().orElse(List.of()).stream()
             .allMatch(
                 it -> it.state() == ServiceState.State.OK || it.state() == ServiceState.State.DONE);
-    Optional<Message> problem = isHealthy ? running.visit(stack.name(), app) : Optional.empty();
+    boolean isUnreachable =
+        stacks
+            .access()
+            .get(stack.name())
+            .filter(it -> running.isUnreachable(stack.name(), it))
+            .isPresent();
+    Optional<Message> problem =
+        isUnreachable
+            ? Optional.of(Message.of("site-unreachable"))
+            : isHealthy ? running.visit(stack.name(), app) : Optional.empty();
+    // After a boot, the proxy may start minutes later than the apps.
+    int patience =
+        isUnreachable && running.door().get().equals(FrontDoor.NONE) ? PROXY_GONE : CONFIRMED;
     state.failedVisits =
         problem.isPresent() && !stacks.forBackups().isBackedUp(stack.name())
             ? state.failedVisits + 1
             : 0;
-    if (state.failedVisits == 0 || state.failedVisits > CONFIRMED) {
+    if (state.failedVisits == 0 || state.failedVisits > patience) {
       stacks
           .hooks()
           .siteProblem(

@@ -3,6 +3,7 @@ package community.cloudy.containers.apps;
 import community.cloudy.base.Message;
 import community.cloudy.base.Printable;
 import community.cloudy.base.RefusedException.Code;
+import community.cloudy.containers.access.StackAccess;
 import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.containers.engine.Container;
 import community.cloudy.containers.engine.ContainerState;
@@ -110,20 +111,45 @@ public record RunningApps(Engine engine, Supplier<FrontDoor> door, Supplier<Stri
    */
   public Optional<Message> visit(String stack, Optional<App> app) {
     boolean hasFrontPage = app.filter(it -> it.contract().needs().contains(Need.URL)).isPresent();
+    return site(stack).flatMap(site -> visit(stack, site, hasFrontPage));
+  }
+
+  private Optional<Container> site(String stack) {
     return containers(stack)
         .filter(
             it ->
                 it.labels().containsKey(LABEL + "type")
                     && it.labels().getOrDefault(LABEL + "path", "").matches("/[\\w.~/-]*"))
-        .findFirst()
-        .flatMap(site -> visit(stack, site, hasFrontPage));
+        .findFirst();
+  }
+
+  /** Tells whether a private site's port is closed, and the proxy has no place for a login. */
+  boolean isUnreachable(String stack, StackAccess access) {
+    return site(stack)
+        .filter(site -> access.staysClosed(site.labels().getOrDefault(ComposeLabels.SERVICE, "")))
+        .filter(
+            site ->
+                route(stack, site)
+                    .filter(
+                        it ->
+                            it.home().isPresent()
+                                || it.urls().stream().anyMatch(url -> url.startsWith("https:")))
+                    .isEmpty())
+        .isPresent();
+  }
+
+  private Optional<FrontDoor.Route> route(String stack, Container site) {
+    Map<String, String> labels = site.labels();
+    return door.get()
+        .route(
+            stack,
+            labels.getOrDefault(ComposeLabels.SERVICE, ""),
+            labels.getOrDefault(LABEL + "type", ""));
   }
 
   private Optional<Message> visit(String stack, Container site, boolean hasFrontPage) {
     Map<String, String> labels = site.labels();
-    String service = labels.getOrDefault(ComposeLabels.SERVICE, "");
-    Optional<FrontDoor.Route> route =
-        door.get().route(stack, service, labels.getOrDefault(LABEL + "type", ""));
+    Optional<FrontDoor.Route> route = route(stack, site);
     Map<String, InetSocketAddress> origins = new LinkedHashMap<>();
     route.ifPresent(
         it ->
