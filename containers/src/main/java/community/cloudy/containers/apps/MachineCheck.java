@@ -9,6 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -37,6 +39,32 @@ record MachineCheck(long total, long available, boolean limitsMemory) {
     } catch (IOException e) {
       // The doctor reports that.
       return Long.MAX_VALUE;
+    }
+  }
+
+  /** Returns the features of an x86 processor; empty for others, or if they are not known. */
+  static Set<String> processorFlags() {
+    try (Stream<String> lines = Files.lines(Path.of("/proc/cpuinfo"))) {
+      return lines
+          .filter(line -> line.startsWith("flags"))
+          .limit(1)
+          .flatMap(line -> Stream.of(line.split("\\s+")))
+          .collect(Collectors.toSet());
+    } catch (IOException e) {
+      return Set.of();
+    }
+  }
+
+  /** Refuses an app that Docker of that version, or a processor with those flags, cannot run. */
+  static void requireFeatures(App app, String docker, Set<String> flags) {
+    Set<Need> needs = app.contract().needs();
+    // Podman's versions are lower, and it can.
+    if (needs.contains(Need.ZSTD) && docker.matches("(1[7-9]|2[0-2])\\..*")) {
+      throw new StackException(
+          Code.CONFLICT, Message.of("app-needs-zstd", app.id().value(), docker));
+    }
+    if (needs.contains(Need.SSE42) && !flags.isEmpty() && !flags.contains("sse4_2")) {
+      throw new StackException(Code.CONFLICT, Message.of("app-needs-sse42", app.id().value()));
     }
   }
 

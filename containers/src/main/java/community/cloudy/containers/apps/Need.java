@@ -13,7 +13,11 @@ public enum Need {
   MAIL("SMTP_HOST", "SMTP_PORT", "MAIL_FROM"),
   TIMEZONE("TZ"),
   /** Its pages do not work without it. */
-  HTTPS;
+  HTTPS,
+  /** Its images are compressed with zstd. */
+  ZSTD,
+  /** On amd64, its programs use SSE4.2. */
+  SSE42;
 
   static final String PREFIX = "CLOUDY_";
 

@@ -145,12 +145,20 @@ final class Failures {
           reason.contains("allocated") || reason.contains("address already in use")
               ? Message.of("choose-another-port")
               : Message.EMPTY;
-      case REGISTRY ->
-          Uplink.isUnanswered(reason) || reason.contains("connect")
-              ? Message.of("check-registry-reachable")
-              : Message.of("check-registry-credentials");
+      case REGISTRY -> registryRemedy(reason);
       default -> Message.EMPTY;
     };
+  }
+
+  private static Message registryRemedy(String reason) {
+    if (reason.contains("no matching manifest")) {
+      return Message.of("image-for-another-processor");
+    } else if (reason.contains("invalid tar header")) {
+      return Message.of("image-may-be-zstd");
+    }
+    return Uplink.isUnanswered(reason) || reason.contains("connect")
+        ? Message.of("check-registry-reachable")
+        : Message.of("check-registry-credentials");
   }
 
   private static String said(String message) {

@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,6 +61,18 @@ final class AppContractTest {
         .extracting(Message::code)
         .containsExactly("app-memory-short", "no-memory-limits");
     assertThat(new MachineCheck(1 << 30, 64 << 20, true).check(APP)).isEmpty();
+  }
+
+  @Test
+  void refusesAnAppThatThisDockerOrProcessorCannotRun() {
+    App zstd = ShippedApps.all().get(new AppId("home-assistant")).app();
+    App sse = ShippedApps.all().get(new AppId("paperless")).app();
+    assertThatThrownBy(() -> MachineCheck.requireFeatures(zstd, "20.10.24+dfsg1", Set.of()))
+        .hasMessageContaining("Docker 23");
+    assertThatThrownBy(() -> MachineCheck.requireFeatures(sse, "26.1.5", Set.of("ssse3")))
+        .hasMessageContaining("SSE4.2");
+    MachineCheck.requireFeatures(zstd, "26.1.5", Set.of("ssse3"));
+    MachineCheck.requireFeatures(sse, "20.10.24", Set.of());
   }
 
   @Test

@@ -82,7 +82,7 @@ announces:
     path: /
 backup:
   volumes: [config]
-needs: [url, proxy, dns, timezone]
+needs: [url, proxy, dns, timezone, zstd]
 fixed: [ADMIN_USER, ADMIN_PASSWORD]
 supported_from: "2026.11"
 setup: {service: app, command: [python3, /cloudy/start.py, first-admin]}

@@ -75,7 +75,7 @@ announces:
     path: /
 backup:
   volumes: [data, media, consume, export]
-needs: [url, ca, dns, sso, mail, timezone]
+needs: [url, ca, dns, sso, mail, timezone, sse42]
 fixed: [ADMIN_USER]
 supported_from: "3"
 version_check:
