@@ -105,7 +105,7 @@ final class AppContractIT {
   @BeforeAll
   static void start() throws Exception {
     node = new AppNode(folder);
-    for (String version : List.of("1.0", "1.1", "2.0", "3.0", "4.0-rc1")) {
+    for (String version : List.of("1.0", "1.1", "2.0", "3.0", "4.0-rc1", "5.0.1", "5.0.3")) {
       node.engine.docker(
           "import",
           "--change=ENV PATH=/bin VERSION=" + version,
@@ -235,6 +235,22 @@ final class AppContractIT {
     publish("kin", "1.0", "1.0", "claim: true");
     assertThat(node.cloudy("app install kin --catalogue near --for me"))
         .contains("have an access rule");
+  }
+
+  @Test
+  void aPatchReleaseComesWithoutANewTemplateAndALaterTemplateKeepsIt() throws Exception {
+    publish("patch", "5.0.1-1", "5.0.1", "");
+    node.cloudy("app install patch --catalogue near");
+
+    assertThat(node.cloudy("app update patch --no-backup")).contains("5.0.1-1+p2");
+
+    assertThat(node.exec("patch", "web", "cat /data/versions"))
+        .startsWith("5.0.1")
+        .endsWith("5.0.3");
+    assertThat(node.tries("app update patch --no-backup").output()).contains("it is at 5.0.1-1+p2");
+    publish("patch", "5.0.1-2", "5.0.1", "");
+    assertThat(node.cloudy("app update patch --no-backup")).contains("5.0.1-2");
+    assertThat(node.exec("patch", "web", "echo $VERSION")).isEqualTo("5.0.3");
   }
 
   @Test

@@ -78,6 +78,11 @@ public final class AppsHost implements AutoCloseable {
   private final DiskFloor floor;
   private final InstantSource clock;
   private final ScheduledThreadPoolExecutor timer;
+
+  /** Backups must not wait for a slow registry. */
+  private final ScheduledThreadPoolExecutor patchTimer =
+      new ScheduledThreadPoolExecutor(1, new DaemonThreads("patches"));
+
   private volatile Supplier<FrontDoor> doors = () -> FrontDoor.NONE;
   private volatile Supplier<List<Issue>> issues = List::of;
 
@@ -171,6 +176,14 @@ public final class AppsHost implements AutoCloseable {
             host.schedules::run,
             log,
             "look after the schedules of backups");
+    unused =
+        Recurring.begin(
+            host.patchTimer,
+            Duration.ofMinutes(10),
+            Duration.ofHours(1),
+            () -> host.installer.findPatches(clock.instant()),
+            log,
+            "look for patch releases of apps");
     StoreRenewal.begin(
         host.timer,
         Duration.ofHours(1),
@@ -381,5 +394,6 @@ public final class AppsHost implements AutoCloseable {
   public void close() {
     schedules.stop();
     timer.shutdownNow();
+    patchTimer.shutdownNow();
   }
 }

@@ -143,9 +143,14 @@ public record App(
             List.of(),
             contract.support(),
             contract.failover());
+    return with(step, without);
+  }
+
+  /** Returns it under another version, with that contract. */
+  App with(String other, AppContract terms) {
     return new App(
         id,
-        step,
+        other,
         title,
         tagline,
         description,
@@ -162,7 +167,7 @@ public record App(
         announces,
         backup,
         openid,
-        without);
+        terms);
   }
 
   /**

@@ -3,6 +3,7 @@ package community.cloudy.containers.apps;
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException.Code;
 import community.cloudy.containers.Progress;
+import community.cloudy.containers.engine.Availability;
 import community.cloudy.containers.policy.Grant;
 import community.cloudy.containers.stacks.Saving;
 import community.cloudy.containers.stacks.StackException;
@@ -28,7 +29,25 @@ record AppChanges(
     Stacks stacks,
     Supplier<FrontDoor> door,
     RandomGenerator random,
-    Optional<RunningApps> running) {
+    Optional<RunningApps> running,
+    AppPatches patches) {
+  AppChanges(
+      Stacks stacks,
+      Supplier<FrontDoor> door,
+      RandomGenerator random,
+      Optional<RunningApps> running) {
+    this(
+        stacks,
+        door,
+        random,
+        running,
+        new AppPatches(
+            image ->
+                running
+                    .map(it -> it.engine().images().availability(image))
+                    .orElse(Availability.UNKNOWN)));
+  }
+
   /**
    * What is asked for.
    *
@@ -47,6 +66,20 @@ record AppChanges(
   InstalledApp installed(String stack) {
     return InstalledApp.among(stacks.appliedFiles(stack).content())
         .orElseThrow(() -> refusal(stack, Message.of("not-installed-as-app")));
+  }
+
+  /** Returns what a stack can become of its catalogue's template. */
+  AppShelf.Offer offer(String stack, InstalledApp installed, AppShelf.Offer template) {
+    String version = installed.app().version();
+    return patches.concerns(template, version)
+        ? patches.offer(template, version, images(stack))
+        : template;
+  }
+
+  /** Returns the images of a stack that is an app, by service. */
+  Map<String, String> images(String stack) {
+    Map<String, byte[]> files = stacks.appliedFiles(stack).content();
+    return InstalledApp.among(files).map(it -> it.images(files)).orElse(Map.of());
   }
 
   /** Returns a stack's files for a filled-in app. */

@@ -134,7 +134,7 @@ public record AppFolder(Map<String, byte[]> files) {
     return images(text(COMPOSE));
   }
 
-  private static Map<String, String> images(String compose) {
+  static Map<String, String> images(String compose) {
     Yaml.Fields services = YamlReader.read(COMPOSE, compose).object("services");
     Map<String, String> images = new LinkedHashMap<>();
     for (String name : services.fields().keySet()) {

@@ -10,6 +10,7 @@ import community.cloudy.containers.stacks.Stack;
 import community.cloudy.containers.stacks.StackException;
 import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.Stacks;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -234,6 +235,12 @@ public final class AppInstaller {
               String.join(", ", app.architectures()),
               machine));
     }
+    changes
+        .running()
+        .ifPresent(
+            it ->
+                MachineCheck.requireFeatures(
+                    app, it.engine().info().version().engine(), MachineCheck.processorFlags()));
     room.accept(action.toString(), app.disk());
   }
 
@@ -278,7 +285,10 @@ public final class AppInstaller {
   }
 
   private Optional<Standing> standing(String stack, InstalledApp installed) {
-    Optional<AppShelf.Offer> offer = shelf.find(installed.catalogue(), installed.app().id());
+    Optional<AppShelf.Offer> offer =
+        shelf
+            .find(installed.catalogue(), installed.app().id())
+            .map(it -> changes.offer(stack, installed, it));
     return installed.hashes().isEmpty() && offer.isEmpty()
         ? Optional.empty()
         : Optional.of(
@@ -337,7 +347,12 @@ public final class AppInstaller {
       Supplier<Saving> savings,
       Progress progress) {
     InstalledApp installed = changes.installed(stack);
-    AppShelf.Offer offer = shelf.get(installed.catalogue(), installed.app().id());
+    AppShelf.Offer template = shelf.get(installed.catalogue(), installed.app().id());
+    AppShelf.Offer offer = changes.offer(stack, installed, template);
+    if (!isNews(offer, installed) && values.isEmpty() && !force) {
+      changes.patches().find(changes.images(stack).values());
+      offer = changes.offer(stack, installed, template);
+    }
     AppChanges.Request request =
         new AppChanges.Request(stack, values, force, allow, by, savings, progress);
     if (!isNews(offer, installed)) {
@@ -360,6 +375,17 @@ public final class AppInstaller {
       throw e;
     }
     return offer.app().version();
+  }
+
+  /** Asks the registries for patch releases of all apps, each about once a day. */
+  public void findPatches(Instant now) {
+    for (String stack : stacks.names()) {
+      try {
+        changes.patches().findIfDue(changes.images(stack).values(), now);
+      } catch (StackException e) {
+        // It is being removed, or its own check reports its damaged file.
+      }
+    }
   }
 
   /** Applies other answers to an installed app, which stays at its version. */

@@ -55,6 +55,12 @@ public final class AppShelf {
       return new Offer(catalogue, folder.at(step), app.atStep(step.version()), notes);
     }
 
+    /** Returns it with other images, by service, under another version. */
+    Offer patched(String version, Map<String, String> images) {
+      AppFolder files = folder.at(new AppContract.Step(version, images, Optional.empty()));
+      return new Offer(catalogue, files, app.with(version, app.contract()), notes);
+    }
+
     /** Returns one of our own format. */
     public static Offer of(String catalogue, AppFolder folder) {
       return new Offer(catalogue, folder, folder.app(), List.of());

@@ -141,6 +141,7 @@ public final class AppUpgrades {
     Optional<AppShelf.Offer> offer =
         shelf
             .find(app.catalogue(), app.app().id())
+            .map(it -> changes.offer(stack, app, it))
             .filter(
                 it -> it.app().version().equals(record.to()) && record.resumed() < MOST_RESUMES);
     if (offer.isEmpty()) {

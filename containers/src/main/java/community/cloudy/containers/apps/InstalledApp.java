@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.containers.compose.EnvFile;
+import community.cloudy.settings.TextFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -32,6 +33,7 @@ public record InstalledApp(String catalogue, App app, Map<String, String> hashes
   public static final String FILE = ".app.json";
 
   private static final int MAX = 16 * 1024;
+  private static final String VERSION = "[\\w.+~-]{1,50}";
   private static final ObjectMapper JSON =
       new ObjectMapper(
           JsonFactory.builder()
@@ -55,9 +57,11 @@ public record InstalledApp(String catalogue, App app, Map<String, String> hashes
       String catalogue = json.path("catalogue").asText();
       json.path("files").properties().forEach(e -> hashes.put(e.getKey(), e.getValue().asText()));
       String step = json.path("step").asText();
+      String patched = json.path("patched").asText();
+      App named = patched.matches(VERSION) ? app.with(patched, app.contract()) : app;
       return new InstalledApp(
           catalogue.isEmpty() ? AppShelf.SHIPPED : catalogue,
-          step.matches("[\\w.+~-]{1,40}") ? app.atStep(step) : app,
+          step.matches(VERSION) ? app.atStep(step) : named,
           hashes);
     } catch (IOException e) {
       return new InstalledApp(AppShelf.SHIPPED, app, Map.of());
@@ -67,11 +71,9 @@ public record InstalledApp(String catalogue, App app, Map<String, String> hashes
   /** Returns the content of {@link #FILE} for a stack that is made of {@code offer}. */
   public static byte[] origin(AppShelf.Offer offer) {
     ObjectNode json = JSON.createObjectNode().put("catalogue", offer.catalogue());
-    if (!offer
-        .app()
-        .version()
-        .equals(Metadata.read(offer.folder().text(AppFolder.METADATA)).version())) {
-      json.put("step", offer.app().version());
+    String version = offer.app().version();
+    if (!version.equals(Metadata.read(offer.folder().text(AppFolder.METADATA)).version())) {
+      json.put(AppPatches.isPatched(version) ? "patched" : "step", version);
     }
     ObjectNode hashes = json.putObject("files");
     offer.folder().files().forEach((name, bytes) -> hashes.put(name, AppFolder.hash(bytes)));
@@ -104,6 +106,14 @@ public record InstalledApp(String catalogue, App app, Map<String, String> hashes
       edited.add(Installation.ENV);
     }
     return edited;
+  }
+
+  /** Returns the images of a stack with these files, by service; none if its file was edited. */
+  Map<String, String> images(Map<String, byte[]> files) {
+    byte[] compose = files.getOrDefault(AppFolder.COMPOSE, new byte[0]);
+    return AppFolder.hash(compose).equals(hashes.get(AppFolder.COMPOSE))
+        ? AppFolder.images(TextFile.text(compose))
+        : Map.of();
   }
 
   /** Returns the ports that a stack with these files was given. */

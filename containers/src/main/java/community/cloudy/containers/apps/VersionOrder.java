@@ -26,7 +26,7 @@ final class VersionOrder {
 
   /** Returns the program's part of a template's version. */
   static String program(String version) {
-    return version.split("-", 2)[0];
+    return version.split("-|\\+p", 2)[0];
   }
 
   private static int compareNumbers(String one, String other) {
