@@ -40,10 +40,16 @@ try {
   await look(page, 'box');
   await button(page.locator('li', { hasText: disk }), t.box.erase).click();
   await button(
-    page.getByRole('dialog').filter({ hasText: disk }).filter({ hasText: /holidays.*Beach/ }),
+    page
+      .getByRole('dialog')
+      .filter({ hasText: disk })
+      .filter({ hasText: /holidays.*Beach/ }),
     t.box.erase,
   ).click();
-  await page.getByText(t.box.inUse('/media/cloudy/cloudy-')).waitFor();
+  await page
+    .locator('li', { hasText: disk })
+    .getByText(/cloudy-[0-9a-f]{4}/)
+    .waitFor();
 
   await button(page, t.box.fix).click();
   const link = await page.getByRole('link', { name: former }).getAttribute('href');

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -153,7 +154,7 @@ public final class Disks {
       Set<String> now = devicesAt(disk);
       if (!now.isEmpty() && Collections.disjoint(known.computeIfAbsent(disk, any -> now), now)) {
         if (isRunning.getAsBoolean()) {
-          drops.put(disk, Instant.now());
+          drops.put(disk, Instant.now().truncatedTo(ChronoUnit.SECONDS));
           return Optional.of(disk);
         }
         known.put(disk, now);
