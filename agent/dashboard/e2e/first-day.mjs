@@ -260,7 +260,7 @@ const STEPS = {
     await look('home');
     await nuriaReads(url);
   },
-  /** Without the name and home network access, Open uses the port, and that stays open. */
+  /** Without the name and home network access, Open uses the port, and that closes only with that access. */
   async cannotLockOut() {
     await page.context().clearCookies();
     await page.goto('about:blank');
@@ -279,6 +279,10 @@ const STEPS = {
     await page.getByText(t.access.atHomeHow).waitFor();
     await page.keyboard.press('Escape');
     await page.getByText(t.access.lockedOut).waitFor();
+    await button(access, t.access.save).click();
+    await button(page.getByRole('dialog'), t.access.atHome).click();
+    await page.locator('a.primary[href*="/.cloudy/open"]').waitFor();
+    await access.getByText(t.access.around).waitFor({ state: 'detached' });
   },
   async alerts() {
     await openStep(t.alerts.title);

@@ -63,6 +63,12 @@ async function requireName(site: Site) {
   await enable('web', { home: { enabled: true } });
 }
 
+/** A Compose file of the owner's is theirs to change. */
+async function closePort(stack: string) {
+  const base = path`/v1/stacks/${stack}`;
+  if ((await get<Stack>(base)).app) await begin('POST', `${base}/by-door`);
+}
+
 function Reopen({ stack }: { stack: string }) {
   const isApp = useLive<Stack>(path`/v1/stacks/${stack}`).value?.app !== undefined;
   return useMay('operator') && isApp ? (
@@ -86,11 +92,7 @@ function Around({ site }: { site: Site }) {
       {!isApp
         ? t.byHand
         : operator && (
-            <Button
-              onClick={() =>
-                requireName(site).then(() => begin('POST', path`/v1/stacks/${stack}/by-door`))
-              }
-            >
+            <Button onClick={() => requireName(site).then(() => closePort(stack))}>
               {t.close}
             </Button>
           )}
@@ -129,6 +131,7 @@ function Access({ site, show }: { site: Site; show: (invited: UserInvited) => vo
     if (!everybody && !site.allow) await requireName(site);
     await call('PUT', path`/v1/modules/web/sites/${site.id}/access`, { everybody, ...rule });
     toast(t.saved);
+    if (!everybody && !site.allow && site.around) await closePort(site.stack!);
   };
   /** The friend gets an account whose password nobody knows, and chooses one by the link. */
   const inviteFriend = async () => {

@@ -223,8 +223,10 @@ const TASKS = {
         login: 'joan',
         password: PASSWORD,
       });
-      const { sites } = await stage.attic.get('/v1/modules/web/sites');
-      assert.ok(sites.find((one) => one.stack === 'album').allow.logins.includes('joan'));
+      await until('the friend may open it', async () => {
+        const { sites } = await stage.attic.get('/v1/modules/web/sites');
+        return sites.find((one) => one.stack === 'album').allow.logins.includes('joan');
+      });
     },
   ],
   'help with a forgotten password': [

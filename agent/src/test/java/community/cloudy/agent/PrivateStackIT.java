@@ -290,11 +290,13 @@ final class PrivateStackIT {
     String backup = run("backup create photos").replaceAll("(?s).*(photos_[0-9TZ]{16}).*", "$1");
     assertThat(node.run("web", "allow", "our Album", "Maria", "joan").output())
         .contains("maria; joan");
+    await().atMost(SOON).until(() -> node.run("doctor").output().contains("its own port is open"));
     run("stack update photos -f " + site("gallery", "127.0.0.1:18080:80"));
     opensFor("photos", "joan", "maria");
     assertThat(run("stack update --no-backup photos -f " + site("gallery", "18080:80")))
         .contains("stays closed");
     assertThat(curl("http://" + OUTSIDE + ":18080/")).contains("Failed to connect");
+    assertThat(node.run("doctor").output()).doesNotContain("its own port is open");
     return backup;
   }
 

@@ -564,13 +564,12 @@ public final class WebInstance
     SortedMap<String, Message> all = new TreeMap<>(alerts);
     all.putAll(made.lodgers().alerts());
     Instant now = context.clock().instant();
+    SiteIssues sites = new SiteIssues(now);
     return Stream.of(
             all.entrySet().stream().map(it -> Issue.failing(it.getKey(), it.getValue(), now)),
             acme.issues(settings.publicCertificate()).stream(),
-            doorkeeper.refusedForms().stream()
-                .filter(id -> !settings.home().nullOrigin().contains(id))
-                .map(id -> Issue.warning("site " + id, Message.of("home-forms-refused", id), now))
-                .map(it -> it.withFix(Message.of("home-forms-refused-fix"))))
+            sites.openPorts(context.containerServices(), made.lodgers().allowed().keySet()),
+            sites.refusedForms(doorkeeper.refusedForms(), settings.home().nullOrigin()))
         .flatMap(it -> it)
         .toList();
   }

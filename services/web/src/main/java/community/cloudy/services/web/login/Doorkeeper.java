@@ -134,7 +134,10 @@ public final class Doorkeeper implements AutoCloseable {
 
   /** Returns the present sites on the home network whose forms were refused for their origin. */
   public List<String> refusedForms() {
-    return homeGate.refusedForms().stream().filter(home.sites()::containsKey).sorted().toList();
+    return homeGate.refusedForms().stream()
+        .filter(id -> home.site(id).isPresent())
+        .sorted()
+        .toList();
   }
 
   /** Has Caddy ask about everybody again: sessions end by themselves, too. */

@@ -1,0 +1,33 @@
+package community.cloudy.services.web;
+
+import community.cloudy.base.Message;
+import community.cloudy.containers.activation.ContainerService;
+import community.cloudy.services.spi.Issue;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Warnings about single sites. */
+record SiteIssues(Instant now) {
+  /** Of those services, the ones with a login that strangers can go around. */
+  Stream<Issue> openPorts(List<ContainerService> services, Set<String> privateSites) {
+    return services.stream()
+        .filter(it -> it.isOpen() && privateSites.contains(it.spec().id()))
+        .map(
+            it ->
+                Issue.warning(
+                        "site " + it.spec().id(), Message.of("private-port-open", it.stack()), now)
+                    .withFix(Message.of("private-port-open-fix", it.stack())));
+  }
+
+  /** Of the sites whose forms were refused for their origin, the ones that still are. */
+  Stream<Issue> refusedForms(List<String> ids, List<String> admitted) {
+    return ids.stream()
+        .filter(id -> !admitted.contains(id))
+        .map(
+            id ->
+                Issue.warning("site " + id, Message.of("home-forms-refused", id), now)
+                    .withFix(Message.of("home-forms-refused-fix")));
+  }
+}
