@@ -17,6 +17,7 @@ import community.cloudy.agent.updates.Updates;
 import community.cloudy.auth.Person;
 import community.cloudy.base.Message;
 import community.cloudy.base.Printable;
+import community.cloudy.base.RefusedException;
 import community.cloudy.containers.apps.App;
 import community.cloudy.containers.apps.AppCard;
 import community.cloudy.containers.apps.AppId;
@@ -215,8 +216,6 @@ final class AppsEndpoint {
     AppId id = id(call);
     AppInstall asked = call.body().as(AppInstall.class);
     List<Grant> allow = StackBody.allowed(asked.allow(), call.caller());
-    String by = call.caller().signature();
-    AppsHost apps = calls.host().apps();
     AppInstaller.Order order =
         new AppInstaller.Order(
             asked.place().catalogue(),
@@ -226,12 +225,30 @@ final class AppsEndpoint {
             asked.byDoor(),
             allow,
             asked.audience());
+    // Pages follow the job to its object, which must not be the first instance of this app.
+    return asked.name().isEmpty() && calls.host().stacks().keeps(id.value())
+        ? calls.on(host -> nextName(host, order)).thenCompose(name -> install(call, order, name))
+        : install(call, order, asked.name().orElse(id.value()));
+  }
+
+  private static String nextName(ContainerHost host, AppInstaller.Order order) {
+    try {
+      return host.apps().installer().name(order);
+    } catch (RefusedException e) {
+      // The job tells of that.
+      return order.id().value();
+    }
+  }
+
+  private CompletableFuture<Reply> install(Call call, AppInstaller.Order order, String name) {
+    String by = call.caller().signature();
+    AppsHost apps = calls.host().apps();
     return jobs.start(
         call.caller(),
         "app.install",
-        asked.name().orElse(id.value()),
+        name,
         progress -> {
-          apps.sticks().load(order.catalogue(), id, progress);
+          apps.sticks().load(order.catalogue(), order.id(), progress);
           RootGrantGuard.check(calls.host().stacks(), call.caller(), apps.installer().name(order));
           List<String> notes = new ArrayList<>();
           String stack =
