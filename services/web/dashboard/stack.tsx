@@ -1,7 +1,7 @@
 /** Who may open the web sites of a stack that have a name at the node's front door. */
 import { useRef, useState } from 'preact/hooks';
 import { call, get, path } from 'cloudy/api';
-import { begin } from 'cloudy/jobs';
+import { begin, useWorkOn } from 'cloudy/jobs';
 import { ofModule, useLive } from 'cloudy/live';
 import { invite, Invited } from 'cloudy/pages/inviteuser';
 import { enable } from 'cloudy/pages/needs';
@@ -112,6 +112,8 @@ function Access({ site, show }: { site: Site; show: (invited: UserInvited) => vo
   const [who, setWho] = useState(whoOf(site.allow));
   const person = usePerson();
   const shown = useOpens(site.home && site.url) ? site.url : (site.home ?? site.url);
+  // Its port could not be closed while other work on it goes on.
+  const mustWait = useWorkOn(site.stack!).length > 0 && !site.allow && site.around === true;
   const friend = useRef<HTMLInputElement>(null);
   const save = async (...more: string[]) => {
     const given = new FormData(form.current!);
@@ -186,7 +188,7 @@ function Access({ site, show }: { site: Site; show: (invited: UserInvited) => vo
       {who !== 'everybody' && site.around && <Around site={site} />}
       {!site.allow && !site.around && <Reopen stack={site.stack!} />}
       {admin && (
-        <Button type="submit" onClick={() => save()}>
+        <Button type="submit" disabled={mustWait} onClick={() => save()}>
           {t.save}
         </Button>
       )}
@@ -195,7 +197,7 @@ function Access({ site, show }: { site: Site; show: (invited: UserInvited) => vo
           <Field label={t.friend} hint={t.friendHint}>
             <input ref={friend} required autocapitalize="none" />
           </Field>
-          <Button icon="share" onClick={inviteFriend}>
+          <Button icon="share" disabled={mustWait} onClick={inviteFriend}>
             {t.invite}
           </Button>
         </div>

@@ -254,6 +254,14 @@ final class AppContractIT {
   }
 
   @Test
+  void theJobOfASecondInstanceNamesThatAndNotTheFirst() throws Exception {
+    install("twin", "multi_instance: true");
+    node.cloudy("app install twin --catalogue near");
+    assertThat(new Bash(folder).said("curl -sS --unix-socket sock http://localhost/v1/jobs"))
+        .contains("\"action\":\"app.install\",\"object\":\"twin-2\"");
+  }
+
+  @Test
   void anAppThatMakesItsAdminIsOpenedAndTakesOtherAnswersAtAnyTime() throws Exception {
     install("made", "setup: {service: web, command: [touch, /data/admin]}");
     assertThat(byPort("made")).contains("Notes at");
@@ -271,6 +279,9 @@ final class AppContractIT {
 
     node.cloudy("app by-door made");
     eventually(() -> assertThat(node.cloudy("services")).contains(url("made")));
+    Path compose = folder.resolve("state/stacks/made/compose.yaml");
+    Files.writeString(compose, Files.readString(compose).replace("${HTTP_PORT}", "18099"));
+    assertThat(node.tries("app by-door made").output()).contains("is still open");
     node.cloudy("stack rm made");
     Exec.run("rm", "-r", folder + "/state/stacks/.removed");
     assertThat(node.tries("app install made --catalogue near").output())

@@ -427,6 +427,9 @@ public final class AppInstaller {
         by,
         CheckedSaving.sameImages(saving),
         progress);
+    if (changes.running().filter(it -> it.hasOpenPort(stack)).isPresent()) {
+      throw new StackException(Code.CONFLICT, Message.of("app-port-edited", stack));
+    }
   }
 
   /** Undoes {@link #closePorts}. An app stays closed while it is private or has no admin yet. */

@@ -138,6 +138,22 @@ public record RunningApps(Engine engine, Supplier<FrontDoor> door, Supplier<Stri
         .isPresent();
   }
 
+  /** Tells whether the network reaches a stack's site at a port of its own. */
+  boolean hasOpenPort(String stack) {
+    return site(stack)
+        .filter(site -> site.ports().stream().anyMatch(it -> isSite(site, it) && !isLoopback(it)))
+        .isPresent();
+  }
+
+  private static boolean isSite(Container site, PublishedPort port) {
+    String inner = Integer.toString(port.containerPort());
+    return site.labels().getOrDefault(LABEL + "port", inner).equals(inner);
+  }
+
+  private static boolean isLoopback(PublishedPort port) {
+    return port.address().startsWith("127.");
+  }
+
   private Optional<FrontDoor.Route> route(String stack, Container site) {
     Map<String, String> labels = site.labels();
     return door.get()
@@ -161,11 +177,9 @@ public record RunningApps(Engine engine, Supplier<FrontDoor> door, Supplier<Stri
                             .forEach(url -> origins.put(url, proxy))));
     Optional<FrontDoor.HomePort> home = route.flatMap(FrontDoor.Route::home);
     for (PublishedPort port : site.ports()) {
-      String inner = Integer.toString(port.containerPort());
       boolean isSite =
-          labels.getOrDefault(LABEL + "port", inner).equals(inner)
-              && labels.getOrDefault(LABEL + "scheme", "http").equals("http");
-      boolean loopback = port.address().startsWith("127.");
+          isSite(site, port) && labels.getOrDefault(LABEL + "scheme", "http").equals("http");
+      boolean loopback = isLoopback(port);
       if (isSite && loopback) {
         home.ifPresent(it -> origins.put(it.origin(), it.proxy()));
       }
