@@ -183,6 +183,30 @@ const STEPS = {
     await hers.getByText('It works').waitFor();
   },
   relativeAgain: () => nuriaReads(read('app')),
+  /** Somebody has signed in to the apps and to the dashboard, each by itself. */
+  async sharedTablet() {
+    const apps = await tab();
+    const dashboard = await apps.context().newPage();
+    const asks = (at) => at.locator('[name=password]').waitFor();
+    const enterBoth = async () => {
+      await apps.goto(read('app'));
+      await apps.fill('[name=login]', 'admin');
+      await apps.fill('[name=password]', PASSWORD);
+      await apps.keyboard.press('Enter');
+      await apps.getByText('It works').waitFor();
+      await dashboard.goto(BOX);
+      await signIn(dashboard, 'admin', PASSWORD);
+    };
+    await enterBoth();
+    await button(dashboard, t.app.signOut).click();
+    await asks(dashboard);
+    await enterBoth();
+    await apps.goto(`http://${ADDRESS}/.cloudy/logout`);
+    await apps.getByRole('button').click();
+    await apps.getByText('signed out').waitFor();
+    await dashboard.reload();
+    await asks(dashboard);
+  },
   async family() {
     await guide();
     await isDone(t.start.family);

@@ -287,6 +287,17 @@ public final class Sessions implements AutoCloseable {
     return close(session -> session.person().login().equals(login));
   }
 
+  /** Ends a session, and the same person's others that were opened from the same address. */
+  public void closeDevice(Secret id) {
+    find(id)
+        .ifPresent(
+            own ->
+                close(
+                    it ->
+                        it.person().login().equals(own.person().login())
+                            && it.from().equals(own.from())));
+  }
+
   /** Ends the other sessions of whose that is. */
   public void closeOthers(Secret id) {
     String own = key(id);

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +42,19 @@ final class SessionsTest {
 
   private static Person person(String login) {
     return new Person(login, login, Role.VIEWER, Person.Means.LDAP_OFFLINE);
+  }
+
+  @Test
+  void leavingADeviceEndsOnlyThatPersonsSessionsThere() {
+    Opened apps = sessions.open(MARIA, "10.1.2.3");
+    Opened dashboard = sessions.open(MARIA, "10.1.2.3");
+    Opened phone = sessions.open(MARIA, "10.1.2.4");
+    Opened other = sessions.open(person("joan"), "10.1.2.3");
+
+    sessions.closeDevice(apps.id());
+
+    assertThat(Stream.of(apps, dashboard, phone, other).map(it -> sessions.isOpen(it.id())))
+        .containsExactly(false, false, true, true);
   }
 
   @Test

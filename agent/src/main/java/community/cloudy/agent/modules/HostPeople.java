@@ -288,6 +288,11 @@ public record HostPeople(community.cloudy.agent.people.People people, Optional<L
   }
 
   @Override
+  public void leaveDevice(String session) {
+    people.sessions().closeDevice(Secret.of(session));
+  }
+
+  @Override
   public ModuleContext.Cancellable onLeave(Runnable listener) {
     return people.sessions().onClose(listener)::run;
   }

@@ -100,6 +100,7 @@ final class LoginApiTest {
     RawHttp.Answer logout = rig.tcp().send("POST", "/v1/logout", "", cookie(login), csrf(login));
     assertThat(logout.body()).isEqualTo("{\"ended\":1}");
     assertThat(logout.header("Set-Cookie")).contains("Max-Age=0");
+    assertThat(logout.head()).containsPattern("Set-Cookie: cloudy-home=;.*Max-Age=0");
     assertThat(rig.tcp().get("/v1/whoami", cookie(login)).status()).isEqualTo(401);
   }
 

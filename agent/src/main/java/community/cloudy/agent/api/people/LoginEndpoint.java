@@ -28,6 +28,11 @@ import java.util.concurrent.CompletableFuture;
 /** Lets people in and out, and tells them who they are. */
 final class LoginEndpoint {
   static final String LOGOUT = "/v1/logout";
+
+  /** Somebody may have signed in to the home network's apps by itself, in another session. */
+  private static final String NO_HOME_COOKIE =
+      community.cloudy.services.spi.People.HOME_COOKIE + "=; Path=/; HttpOnly; Max-Age=0";
+
   private static final String COOKIE = "%s=%s; Path=/; HttpOnly; SameSite=Strict%s";
 
   // Who comes to an app by a link from elsewhere is still known: Lax.
@@ -249,7 +254,7 @@ final class LoginEndpoint {
             : (int) caller.session().stream().filter(sessions::close).count();
     return CompletableFuture.completedFuture(
         Reply.json(new SessionsEndpoint.Ended(ended))
-            .with("Set-Cookie", cookies(caller, "", "; Max-Age=0")));
+            .with("Set-Cookie", cookies(caller, "", "; Max-Age=0") + "\n" + NO_HOME_COOKIE));
   }
 
   CompletableFuture<Reply> whoami(Call call) {

@@ -11,6 +11,9 @@ public interface People {
   /** The cookie by which browsers show a session, by HTTPS at the node's own name alone. */
   String COOKIE = "__Host-cloudy";
 
+  /** The same on the home network, at all ports of the node's address. */
+  String HOME_COOKIE = "cloudy-home";
+
   /**
    * The directory that the node asks, for services that can ask it themselves.
    *
@@ -269,6 +272,11 @@ public interface People {
 
   /** Ends a session, if it has not ended. */
   default void leave(String session) {}
+
+  /** Also ends the same person's other sessions from the same address. */
+  default void leaveDevice(String session) {
+    leave(session);
+  }
 
   /**
    * Calls {@code listener} whenever sessions were ended by somebody, be it their owner or who took

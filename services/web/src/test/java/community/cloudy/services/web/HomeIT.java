@@ -122,6 +122,7 @@ final class HomeIT {
     assertThat(got(joan.open(login + back)))
         .contains("Path: /page?a=%20b")
         .containsIgnoringCase("Remote-User: joan");
+    assertThat(joan.open(wiki)).contains("Cache-Control: private, no-cache");
     assertThat(joan.open(photos)).contains(" 403 ", "signed in as “joan”").doesNotContain("Path:");
     assertThat(joan.open(login + "/")).contains("Tom &amp; wiki").doesNotContain("photos");
     String form = Device.field("form", joan.open(wiki + ".cloudy/logout"));

@@ -163,7 +163,16 @@ public record Home(
     replace(replaced.putArray("Referrer-Policy"), "no-referrer\\s*$", "same-origin");
     response.putObject("set").putArray("Cross-Origin-Resource-Policy").add("same-origin");
     response.putObject("add").putArray("Content-Security-Policy").add("frame-ancestors 'self'");
-    return proxy;
+    return Json.all(Json.route(List.of(), revalidated(), proxy));
+  }
+
+  /** A browser would otherwise guess how long to keep a page, and show it after the logout. */
+  private static ObjectNode revalidated() {
+    ObjectNode headers = Json.handler("headers");
+    ObjectNode response = headers.putObject("response");
+    response.putObject("require").putObject("headers").putNull("Cache-Control");
+    response.putObject("set").putArray("Cache-Control").add("private, no-cache");
+    return headers;
   }
 
   private static ObjectNode response(ObjectNode proxy) {

@@ -1,5 +1,6 @@
 package community.cloudy.services.web.login;
 
+import community.cloudy.services.spi.People;
 import community.cloudy.settings.Hosts;
 import java.net.InetAddress;
 import java.util.Optional;
@@ -10,7 +11,7 @@ import java.util.Optional;
  */
 record DeviceCookies(Seal seal) implements Cookies {
   private static String plain(String name) {
-    return name.replace("__Host-cloudy", "cloudy-home");
+    return name.replace(People.COOKIE, People.HOME_COOKIE);
   }
 
   /** Returns the value that a device keeps. */

@@ -195,7 +195,8 @@ final class Forms {
       String form = token(asked);
       return cookies.set(asked, Pages.of(asked).logout(asked.host(), form), FORM, form);
     }
-    session(asked).ifPresent(people::leave);
+    // Without HTTPS, the dashboard's cookie can be neither read nor deleted from here.
+    session(asked).ifPresent(cookies.equals(Cookies.SECURE) ? people::leave : people::leaveDevice);
     return cookies.set(
         asked, Pages.of(asked).leads(200, "/.cloudy/login", "out"), People.COOKIE, "");
   }
