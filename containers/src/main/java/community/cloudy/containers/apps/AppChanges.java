@@ -5,6 +5,7 @@ import community.cloudy.base.RefusedException.Code;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.engine.Availability;
 import community.cloudy.containers.policy.Grant;
+import community.cloudy.containers.policy.PolicyException;
 import community.cloudy.containers.stacks.Saving;
 import community.cloudy.containers.stacks.StackException;
 import community.cloudy.containers.stacks.StackFiles;
@@ -71,9 +72,14 @@ record AppChanges(
   /** Returns what a stack can become of its catalogue's template. */
   AppShelf.Offer offer(String stack, InstalledApp installed, AppShelf.Offer template) {
     String version = installed.app().version();
-    return patches.concerns(template, version)
-        ? patches.offer(template, version, images(stack))
-        : template;
+    try {
+      return patches.concerns(template, version)
+          ? patches.offer(template, version, images(stack))
+          : template;
+    } catch (PolicyException e) {
+      // The update names what is wrong with its Compose file; the list of stacks must not fail.
+      return template;
+    }
   }
 
   /** Returns the images of a stack that is an app, by service. */
