@@ -46,6 +46,10 @@ final class Documented {
               "contributing.md",
               "(PARTS=tutorial )?packaging/(install-test( trixie)?|record-release NAME)",
               "takes minutes on a machine of its own"),
+          new Untyped(
+              "install.md",
+              "sudo packaging/image/build .*",
+              "takes ten minutes; packaging/image/boot-test tries the result"),
           new Untyped("install.md", "gpg --verify .*", "needs what is signed at a release"),
           new Untyped(
               "backup.md",
