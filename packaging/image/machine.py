@@ -15,8 +15,10 @@ from lab.commands import Failure, run
 
 FIRMWARE = Path("/usr/share/OVMF")
 DISK_BYTES = 8 << 30
-# Without KVM the guest's clock counts instructions, so that no time limit depends on the host's load.
-EMULATED = ["-accel", "tcg,tb-size=512", "-icount", "shift=0", "-cpu", "Westmere"]
+EMULATED = ["-accel", "tcg,tb-size=512", "-cpu", "Westmere"]
+# The guest's clock counts instructions, so that no time limit depends on the host's load. The delays of
+# the UEFI firmware would then take many minutes.
+OWN_CLOCK = ["-icount", "shift=0"]
 
 
 def has_kvm() -> bool:
@@ -40,7 +42,8 @@ class Machine:
         if not Path("/sys/class/net", tap).exists():
             run("sh", "-ec", 'ip tuntap add "$0" mode tap; ip link set "$0" master lan up', tap)
         command = ["qemu-system-x86_64", "-machine", "q35", "-m", "2048", "-nodefaults", "-vga", "std"]
-        command += ["-accel", "kvm", "-cpu", "host"] if has_kvm() else EMULATED
+        emulated = EMULATED if self.uefi else EMULATED + OWN_CLOCK
+        command += ["-accel", "kvm", "-cpu", "host"] if has_kvm() else emulated
         command += ["-display", "none", "-serial", "file:serial", "-monitor", "unix:monitor,server,nowait"]
         command += ["-netdev", f"tap,id=lan,ifname={tap},script=no,downscript=no"]
         card = "virtio-net-pci" if self.uefi else "e1000"
