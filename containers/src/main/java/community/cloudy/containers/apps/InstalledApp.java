@@ -33,7 +33,8 @@ public record InstalledApp(String catalogue, App app, Map<String, String> hashes
   public static final String FILE = ".app.json";
 
   private static final int MAX = 16 * 1024;
-  private static final String VERSION = "[\\w.+~-]{1,50}";
+  private static final String VERSION = "[\\w.+~-]{1,40}";
+  private static final String PATCHED = VERSION + "\\+p[0-9]{1,8}";
   private static final ObjectMapper JSON =
       new ObjectMapper(
           JsonFactory.builder()
@@ -58,7 +59,7 @@ public record InstalledApp(String catalogue, App app, Map<String, String> hashes
       json.path("files").properties().forEach(e -> hashes.put(e.getKey(), e.getValue().asText()));
       String step = json.path("step").asText();
       String patched = json.path("patched").asText();
-      App named = patched.matches(VERSION) ? app.with(patched, app.contract()) : app;
+      App named = patched.matches(PATCHED) ? app.with(patched, app.contract()) : app;
       return new InstalledApp(
           catalogue.isEmpty() ? AppShelf.SHIPPED : catalogue,
           step.matches(VERSION) ? app.atStep(step) : named,
