@@ -181,7 +181,10 @@ final class ShippedAppsTest {
         .allSatisfy(field -> assertThat(field.among(updated)).isEqualTo(field.among(files)));
     assertThat(today.app().backup().volumes()).containsAll(old.app().backup().volumes());
     assertThat(AppChanges.steps(old.app().version(), Optional.empty(), today.app()))
-        .isEqualTo(today.app().contract().upgrades());
+        .isEqualTo(
+            today.app().contract().upgrades().stream()
+                .filter(step -> !old.app().contract().upgrades().contains(step))
+                .toList());
   }
 
   @Test

@@ -1,6 +1,6 @@
 id: apt-cacher-ng
-version: "3.7.5-2"
-released: "2026-12-27"
+version: "3.7.5-3"
+released: "2026-12-31"
 title:
   ca: "Paquets de Debian"
   es: "Paquetes de Debian"

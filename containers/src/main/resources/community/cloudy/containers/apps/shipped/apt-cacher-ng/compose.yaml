@@ -1,7 +1,8 @@
-# Source: docker-library/official-images (library/debian). Its makers publish no image.
+# Source: Debian's package; its makers publish no image. The tag was taken from public deployments that pin
+# its digest.
 services:
   cache:
-    image: debian:13.6-slim
+    image: debian:13.8-slim
     ports:
       - "${PROXY_PORT}:3142"
     environment:

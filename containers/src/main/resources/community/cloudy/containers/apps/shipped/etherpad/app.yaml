@@ -1,6 +1,6 @@
 id: etherpad
-version: "3.3.3-1"
-released: "2026-12-27"
+version: "3.3.22-1"
+released: "2026-12-31"
 title:
   ca: "Etherpad"
   es: "Etherpad"
@@ -72,6 +72,6 @@ supported_from: "3"
 version_check:
   service: app
   command: [wget, -q, -O, "-", "http://127.0.0.1:9001/health"]
-  at_least: "3.3.3"
+  at_least: "3.3.22"
 failover:
   read_only: false

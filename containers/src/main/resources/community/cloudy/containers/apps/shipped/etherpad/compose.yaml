@@ -1,7 +1,8 @@
-# Source: ether/etherpad (Dockerfile, settings.json.docker). The tag is that of Umbrel's store.
+# Source: ether/etherpad (Dockerfile, settings.json.docker). The tag is newer than those files, and was taken
+# from two public deployments and a report of its release.
 services:
   app:
-    image: etherpad/etherpad:3.3.3
+    image: etherpad/etherpad:3.3.22
     ports:
       - "${HTTP_PORT}:9001"
     environment:

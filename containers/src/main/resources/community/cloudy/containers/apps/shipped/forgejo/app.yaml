@@ -1,5 +1,5 @@
 id: forgejo
-version: "15.0.10-2"
+version: "15.0.12-1"
 released: "2026-12-31"
 title:
   ca: "Forgejo"
@@ -85,7 +85,7 @@ advisories:
 version_check:
   service: app
   command: [gitea, --version]
-  at_least: "15.0.10"
+  at_least: "15.0.12"
 actions:
   - id: reset-admin
     label:

@@ -2,7 +2,7 @@
 # (endoflife.date). The tag is newer than those files, and was taken from public deployments.
 services:
   app:
-    image: codeberg.org/forgejo/forgejo:15.0.10-rootless
+    image: codeberg.org/forgejo/forgejo:15.0.12-rootless
     entrypoint: ["/cloudy/start.sh"]
     init: true
     ports:

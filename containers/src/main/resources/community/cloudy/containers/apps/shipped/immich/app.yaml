@@ -1,6 +1,6 @@
 id: immich
-version: "3.3.6-1"
-released: "2026-12-27"
+version: "3.3.6-2"
+released: "2026-12-31"
 title:
   ca: "Immich"
   es: "Immich"

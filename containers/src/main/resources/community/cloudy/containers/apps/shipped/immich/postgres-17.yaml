@@ -123,7 +123,7 @@ services:
       retries: 5
       start_period: 120s
   cache:
-    image: redis:7.4.11-alpine
+    image: redis:7.4.12-alpine
     command: ["redis-server", "--save", ""]
     volumes:
       - cache:/data

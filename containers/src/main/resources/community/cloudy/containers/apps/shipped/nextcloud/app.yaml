@@ -1,6 +1,6 @@
 id: nextcloud
-version: "34.0.4-1"
-released: "2026-12-27"
+version: "34.0.6-1"
+released: "2026-12-31"
 title:
   ca: "Nextcloud"
   es: "Nextcloud"
@@ -101,7 +101,7 @@ supported_from: "33"
 version_check:
   service: app
   command: [curl, -fsS, "http://127.0.0.1:80/status.php"]
-  at_least: "34.0.4"
+  at_least: "34.0.6"
 upgrades:
   - {version: "30.0.17", images: {app: "nextcloud:30.0.17-apache"}}
   - {version: "31.0.14", images: {app: "nextcloud:31.0.14-apache"}}

@@ -1,8 +1,8 @@
 # Source: nextcloud/docker (docker-entrypoint.sh, docker-cron.sh, .config) and docker-library/official-images.
-# The tag is newer than those files, and was taken from public deployments.
+# The tags are newer than those files, and were taken from public deployments.
 services:
   app:
-    image: nextcloud:34.0.4-apache
+    image: nextcloud:34.0.6-apache
     depends_on:
       db:
         condition: service_healthy
@@ -60,7 +60,7 @@ services:
       cloudy.service.description: Files, calendars and contacts
       cloudy.service.path: /
   db:
-    image: mariadb:11.4.12
+    image: mariadb:11.4.14
     command: ["mariadbd", "--transaction-isolation=READ-COMMITTED"]
     environment:
       MARIADB_AUTO_UPGRADE: "1"
@@ -89,7 +89,7 @@ services:
       retries: 5
       start_period: 120s
   cache:
-    image: redis:7.4.11-alpine
+    image: redis:7.4.12-alpine
     command: ["redis-server", "--save", "", "--maxmemory", "64mb", "--maxmemory-policy", "allkeys-lru"]
     volumes:
       - cache:/data

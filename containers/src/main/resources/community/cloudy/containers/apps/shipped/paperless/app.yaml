@@ -1,6 +1,6 @@
 id: paperless
-version: "3.3.4-2"
-released: "2026-12-27"
+version: "3.4.2-1"
+released: "2026-12-31"
 title:
   ca: "Paperless-ngx"
   es: "Paperless-ngx"
@@ -81,7 +81,7 @@ supported_from: "3"
 version_check:
   service: app
   command: [python3, -c, "import runpy; print(runpy.run_path('/usr/src/paperless/src/paperless/version.py')['__full_version_str__'])"]
-  at_least: "3.3.4"
+  at_least: "3.4.2"
 upgrades:
   - {version: "2.20.15", images: {app: "ghcr.io/paperless-ngx/paperless-ngx:2.20.15"}}
 actions:

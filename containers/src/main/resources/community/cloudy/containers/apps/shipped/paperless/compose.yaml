@@ -1,8 +1,9 @@
 # Source: paperless-ngx/paperless-ngx (Dockerfile, settings, docs/migration-v3.md). The tag is newer than
-# those files, and was taken from public deployments.
+# those files, and was taken from public deployments that pin its digest. By a report of its release notes,
+# 3.5 answers only to the host of PAPERLESS_URL unless PAPERLESS_ALLOWED_HOSTS is set.
 services:
   app:
-    image: ghcr.io/paperless-ngx/paperless-ngx:3.3.4
+    image: ghcr.io/paperless-ngx/paperless-ngx:3.4.2
     entrypoint: ["/cloudy/start.sh"]
     ports:
       - "${HTTP_PORT}:8000"
@@ -61,7 +62,7 @@ services:
       cloudy.service.path: /
       cloudy.service.openid: /accounts/oidc/cloudy/login/callback/
   cache:
-    image: redis:7.4.11-alpine
+    image: redis:7.4.12-alpine
     command: ["redis-server", "--save", ""]
     volumes:
       - cache:/data

@@ -1,6 +1,6 @@
 id: registry-mirror
-version: "3.1.1-1"
-released: "2026-12-27"
+version: "3.1.2-1"
+released: "2026-12-31"
 title:
   ca: "Mirall d'imatges"
   es: "Espejo de imágenes"
@@ -66,6 +66,6 @@ supported_from: "3"
 version_check:
   service: registry
   command: [registry, --version]
-  at_least: "3.1.1"
+  at_least: "3.1.2"
 failover:
   read_only: false

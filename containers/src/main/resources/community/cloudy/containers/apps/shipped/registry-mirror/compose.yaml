@@ -1,8 +1,9 @@
 # Source: distribution/distribution-library-image (Dockerfile, config-example.yml) and
-# docker-library/official-images.
+# distribution/distribution at 3.1.1 (registry/proxy). The tag was taken from public deployments that pin its
+# digest.
 services:
   registry:
-    image: registry:3.1.1
+    image: registry:3.1.2
     ports:
       - "${HTTP_PORT}:5000"
     environment:

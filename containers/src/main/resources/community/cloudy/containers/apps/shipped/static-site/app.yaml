@@ -1,6 +1,6 @@
 id: static-site
-version: "2.4.68-1"
-released: "2026-12-27"
+version: "2.4.71-1"
+released: "2026-12-31"
 title:
   ca: "Web estàtica"
   es: "Web estática"
@@ -70,7 +70,9 @@ announces:
 backup:
   volumes: [pages]
 supported_from: "2.4"
+advisories:
+  - {id: CVE-2026-93546, fixed_in: "2.4.69"}
 version_check:
   service: web
   command: [httpd, -v]
-  at_least: "2.4.68"
+  at_least: "2.4.71"

@@ -1,7 +1,8 @@
-# Source: docker-library/httpd (2.4/Dockerfile) and docker-library/official-images.
+# Source: docker-library/httpd (2.4/Dockerfile). The tag is newer than that file, and was taken from public
+# deployments and a quotation of its change log.
 services:
   web:
-    image: httpd:2.4.68
+    image: httpd:2.4.71
     ports:
       - "${HTTP_PORT}:80"
     environment:

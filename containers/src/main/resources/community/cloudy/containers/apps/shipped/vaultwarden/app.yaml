@@ -1,6 +1,6 @@
 id: vaultwarden
-version: "1.37.4-1"
-released: "2026-12-27"
+version: "1.37.5-1"
+released: "2026-12-31"
 title:
   ca: "Vaultwarden"
   es: "Vaultwarden"
@@ -74,7 +74,7 @@ needs: [https, url, ca, dns, sso, mail, timezone]
 version_check:
   service: app
   command: [/vaultwarden, --version]
-  at_least: "1.37.4"
+  at_least: "1.37.5"
 failover:
   reads:
     - POST /identity/accounts/prelogin/password

@@ -1,8 +1,8 @@
-# Source: dani-garcia/vaultwarden (Dockerfile.debian, .env.template, config.rs). The tag is newer than those
-# files, and was taken from public deployments.
+# Source: dani-garcia/vaultwarden at 1.37.2 (Dockerfile.debian, .env.template, config.rs). The tag was taken
+# from public deployments that pin its digest.
 services:
   app:
-    image: vaultwarden/server:1.37.4
+    image: vaultwarden/server:1.37.5
     entrypoint: ["/cloudy/start.sh"]
     ports:
       - "${HTTP_PORT}:80"

@@ -1,6 +1,6 @@
 id: wordpress
-version: "7.1.3-1"
-released: "2026-12-27"
+version: "7.1.5-1"
+released: "2026-12-31"
 title:
   ca: "WordPress"
   es: "WordPress"
@@ -94,10 +94,12 @@ backup:
 needs: [url, ca, dns, mail, timezone]
 fixed: [DB_PASSWORD, DB_ROOT_PASSWORD]
 supported_from: "7.1"
+advisories:
+  - {id: CVE-2026-119977, fixed_in: "7.1.4"}
 version_check:
   service: app
   command: [apache2-cloudy, version]
-  at_least: "7.1.3"
+  at_least: "7.1.5"
 actions:
   - id: reset-admin
     label:

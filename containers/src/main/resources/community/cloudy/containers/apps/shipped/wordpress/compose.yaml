@@ -1,8 +1,8 @@
 # Source: docker-library/wordpress (docker-entrypoint.sh, wp-config-docker.php) and
-# docker-library/official-images. The tag is newer than those files, and was taken from public deployments.
+# docker-library/official-images. The tags are newer than those files, and were taken from public deployments.
 services:
   app:
-    image: wordpress:7.1.3-php8.3-apache
+    image: wordpress:7.1.5-php8.3-apache
     depends_on:
       db:
         condition: service_healthy
@@ -57,7 +57,7 @@ services:
       cloudy.service.description: A web site
       cloudy.service.path: /
   db:
-    image: mariadb:11.4.12
+    image: mariadb:11.4.14
     environment:
       MARIADB_AUTO_UPGRADE: "1"
       MARIADB_DATABASE: wordpress
