@@ -1,6 +1,6 @@
 id: mealie
-version: "3.31.0-2"
-released: "2026-12-27"
+version: "3.31.0-3"
+released: "2026-12-31"
 title:
   ca: "Mealie"
   es: "Mealie"
@@ -10,9 +10,9 @@ tagline:
   es: "Recetas, menús y la lista de la compra"
   en: "Recipes, meal plans and the shopping list"
 description:
-  ca: "El receptari de la família. L'administrador entra com a changeme@example.com, amb la contrasenya que mostra Cloudy."
-  es: "El recetario de la familia. El administrador entra como changeme@example.com, con la contraseña que muestra Cloudy."
-  en: "The family's cookbook. The administrator signs in as changeme@example.com, with the password that Cloudy shows."
+  ca: "El receptari de la família. L'administrador entra com a admin, amb la contrasenya que mostra Cloudy."
+  es: "El recetario de la familia. El administrador entra como admin, con la contraseña que muestra Cloudy."
+  en: "The family's cookbook. The administrator signs in as admin, with the password that Cloudy shows."
 icon: icon.svg
 category: home
 licence: AGPL-3.0-only
