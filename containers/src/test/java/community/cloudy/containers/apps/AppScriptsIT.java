@@ -12,6 +12,8 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Test;
@@ -67,5 +69,59 @@ final class AppScriptsIT {
     assertThat(put.get("/api/users/password").path("newPassword").asText()).isEqualTo("sesame");
     assertThat(put.get("/api/users/7"))
         .hasToString("{\"id\":\"7\",\"email\":\"admin@mealie.invalid\",\"admin\":true}");
+  }
+
+  /** Starts with what the node supplies, and returns the saved settings that then count. */
+  private List<String> startVaultwarden(String mail, String issuer) throws Exception {
+    Map<String, String> swaps =
+        Map.of(
+            "/etc/ssl/certs/ca-certificates.crt /run/secrets/cloudy_ca", "/dev/null",
+            "/tmp/trusted.crt", "trusted.crt",
+            "/data/", "./",
+            "exec /start.sh", "");
+    List<String> command = new ArrayList<>(List.of("env", "-C", folder.toString()));
+    command.addAll(List.of("CLOUDY_SMTP_HOST=" + mail, "CLOUDY_SMTP_PORT=25", "CLOUDY_MAIL_FROM="));
+    command.addAll(
+        List.of("CLOUDY_OIDC_ISSUER=" + issuer, "CLOUDY_OIDC_CLIENT=", "CLOUDY_OIDC_SECRET="));
+    command.add(script("vaultwarden", "start.sh", swaps));
+    Exec.run(command);
+    Path file = folder.resolve("config.json");
+    JsonNode saved = Mappers.STRICT.readTree(Files.exists(file) ? Files.readString(file) : "{}");
+    return saved.properties().stream()
+        .filter(it -> !it.getValue().isNull())
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  private void saveInVaultwarden(String mail, String issuer) throws IOException {
+    Files.writeString(
+        folder.resolve("config.json"),
+        """
+        {
+          "domain": "https://vault.attic.test",
+          "sso_enabled": true,
+          "sso_client_secret": "a \\", b",
+          "sso_authority": "%s",
+          "smtp_host": "%s",
+          "smtp_from_name": "Vault",
+          "smtp_port": 25
+        }"""
+            .formatted(issuer, mail));
+  }
+
+  @Test
+  void vaultwardenFollowsTheNodeAfterItsSettingsWereSaved() throws Exception {
+    assertThat(startVaultwarden("relay", "https://attic.test")).isEmpty();
+    saveInVaultwarden("relay", "https://attic.test");
+    assertThat(startVaultwarden("", "https://cellar.test")).containsExactly("smtp_from_name");
+
+    saveInVaultwarden("", "");
+    assertThat(startVaultwarden("relay", "https://attic.test")).containsExactly("smtp_from_name");
+  }
+
+  @Test
+  void vaultwardenKeepsTheOwnersMailServerAndIssuer() throws Exception {
+    saveInVaultwarden("mail.test", "https://own.test");
+    assertThat(startVaultwarden("relay", "https://attic.test")).hasSize(6).doesNotContain("domain");
   }
 }
