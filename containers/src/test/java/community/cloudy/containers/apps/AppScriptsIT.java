@@ -1,26 +1,34 @@
 package community.cloudy.containers.apps;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
 import community.cloudy.base.Mappers;
 import community.cloudy.containers.Exec;
+import community.cloudy.gossip.discovery.store.Sha256;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs scripts of the bundled apps without their images. */
 final class AppScriptsIT {
+  private static final String MANIFEST = "application/vnd.oci.image.manifest.v1+json";
+
   @TempDir private Path folder;
 
   /** Returns a copy of a script in which each key of {@code swaps} is replaced. */
@@ -123,5 +131,120 @@ final class AppScriptsIT {
   void vaultwardenKeepsTheOwnersMailServerAndIssuer() throws Exception {
     saveInVaultwarden("mail.test", "https://own.test");
     assertThat(startVaultwarden("relay", "https://attic.test")).hasSize(6).doesNotContain("domain");
+  }
+
+  private static String freeAddress() throws IOException {
+    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      return "127.0.0.1:" + socket.getLocalPort();
+    }
+  }
+
+  /** Starts a registry by {@code command}, which gets the settings' file, and waits for it. */
+  private Process registry(String address, String... command) throws IOException {
+    String name = folder.resolve(address.replace(':', '-')).toString();
+    Files.writeString(
+        Path.of(name + ".yml"),
+        "{version: 0.1, storage: {filesystem: {rootdirectory: %s}}, http: {addr: '%s'}}"
+            .formatted(name, address));
+    ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+    builder.command().add(name + ".yml");
+    builder.environment().keySet().retainAll(List.of("PATH"));
+    Process process = builder.redirectOutput(Path.of(name + ".log").toFile()).start();
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> !process.isAlive() || status(address + "/v2/") == 200);
+    assertThat(process.isAlive()).as(Files.readString(Path.of(name + ".log"))).isTrue();
+    return process;
+  }
+
+  private static int status(String url, String... more) throws Exception {
+    String curl = "curl -s --noproxy '*' -o /dev/null -w '%{http_code}' \"$@\" || true";
+    List<String> command = new ArrayList<>(List.of("sh", "-c", curl, "sh", url));
+    command.addAll(List.of("-H", "Accept: " + MANIFEST));
+    command.addAll(List.of(more));
+    return Integer.parseInt(Exec.run(command));
+  }
+
+  /** Pushes an image with the tag 1, and returns the digest of its one blob. */
+  private static String push(String address, String name) throws Exception {
+    String base = address + "/v2/" + name;
+    String digest = "sha256:" + Sha256.of("{}".getBytes(StandardCharsets.UTF_8));
+    String upload =
+        Exec.run(
+            "curl",
+            "-s",
+            "--noproxy",
+            "*",
+            "-d",
+            "",
+            "-w",
+            "%header{location}",
+            base + "/blobs/uploads/");
+    String plain = "Content-Type: application/octet-stream";
+    assertThat(status(upload + "&digest=" + digest, "-XPUT", "-H", plain, "-d", "{}"))
+        .isEqualTo(201);
+    String blob = "{\"size\": 2, \"digest\": \"" + digest + "\"}";
+    String manifest =
+        "{\"schemaVersion\": 2, \"config\": %1$s, \"layers\": [%1$s]}".formatted(blob);
+    assertThat(
+            status(
+                base + "/manifests/1", "-XPUT", "-H", "Content-Type: " + MANIFEST, "-d", manifest))
+        .isEqualTo(201);
+    return digest;
+  }
+
+  private static void stop(Process process) throws InterruptedException {
+    List<ProcessHandle> children = process.descendants().toList();
+    process.destroy();
+    assertThat(process.waitFor(1, TimeUnit.MINUTES)).isTrue();
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> children.stream().noneMatch(ProcessHandle::isAlive));
+  }
+
+  @Test
+  void theMirrorServesWhatItHasUntilTheUplinkIsBack() throws Exception {
+    assumeTrue(Files.isExecutable(Path.of("/usr/bin/docker-registry")), "needs docker-registry");
+    String far = freeAddress();
+    String near = freeAddress();
+    Map<String, String> swaps =
+        Map.of(
+            "registry serve", "docker-registry serve",
+            "wget", "busybox wget",
+            "sleep 30", "sleep 0.2");
+    String[] start = {
+      "env", "REGISTRY_PROXY_REMOTEURL=http://" + far, script("registry-mirror", "start.sh", swaps)
+    };
+    List<Process> all = new ArrayList<>();
+    try {
+      all.add(registry(far, "docker-registry", "serve"));
+      String layer = near + "/v2/old/blobs/" + push(far, "old");
+      String unused = push(far, "new");
+      all.add(registry(near, start));
+      assertThat(status(near + "/v2/old/manifests/1")).isEqualTo(200);
+      assertThat(status(layer)).isEqualTo(200);
+      await("the layer is kept")
+          .atMost(Duration.ofMinutes(1))
+          .until(
+              () ->
+                  Exec.run("find", folder.toString(), "-path", "*/old/_layers/*/link")
+                      .contains(near.replace(':', '-')));
+      stop(all.get(0));
+      stop(all.get(1));
+
+      all.add(registry(near, start));
+      assertThat(status(near + "/v2/old/manifests/1")).isEqualTo(200);
+      assertThat(status(layer)).isEqualTo(200);
+      assertThat(status(near + "/v2/old/blobs/uploads/", "-d", "")).isEqualTo(405);
+
+      all.add(registry(far, "docker-registry", "serve"));
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .until(() -> status(near + "/v2/new/manifests/1") == 200);
+    } finally {
+      for (Process process : all) {
+        stop(process);
+      }
+    }
   }
 }

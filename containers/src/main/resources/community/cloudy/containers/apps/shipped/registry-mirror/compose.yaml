@@ -4,6 +4,7 @@
 services:
   registry:
     image: registry:3.1.2
+    entrypoint: ["/cloudy/start.sh", "/etc/distribution/config.yml"]
     ports:
       - "${HTTP_PORT}:5000"
     environment:
@@ -13,6 +14,7 @@ services:
       OTEL_TRACES_EXPORTER: "none"
     volumes:
       - images:/var/lib/registry
+      - ./start.sh:/cloudy/start.sh:ro
     restart: unless-stopped
     mem_limit: 256m
     cpus: 1.0
