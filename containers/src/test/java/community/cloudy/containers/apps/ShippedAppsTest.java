@@ -188,6 +188,13 @@ final class ShippedAppsTest {
   }
 
   @Test
+  void jellyfinIsInstalledOnlyWhereItsImageLeavesTheRoomThatItNeedsToStart() {
+    long image = 2L << 30;
+    assertThat(APPS.get(new AppId("jellyfin")).app().disk() - image)
+        .isGreaterThanOrEqualTo(2L << 30);
+  }
+
+  @Test
   void nextcloudGoesOneMajorAtATimeFromWhatItReports() {
     AppFolder nextcloud = APPS.get(new AppId("nextcloud"));
     assertThat(AppChanges.steps("30.0.4-1", Optional.of("31.0.14.1"), nextcloud.app()))

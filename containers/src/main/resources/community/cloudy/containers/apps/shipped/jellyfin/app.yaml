@@ -1,6 +1,6 @@
 id: jellyfin
-version: "12.4-1"
-released: "2026-12-27"
+version: "12.4-2"
+released: "2026-12-31"
 title:
   ca: "Jellyfin"
   es: "Jellyfin"
@@ -19,7 +19,8 @@ licence: GPL-2.0-only
 homepage: https://jellyfin.org/
 architectures: [amd64, arm64]
 memory: 2g
-disk: 3g
+# It does not start with less than 2 GiB free; the rest is for its image.
+disk: 4g
 multi_instance: true
 healthy_within: 5m
 fields:
