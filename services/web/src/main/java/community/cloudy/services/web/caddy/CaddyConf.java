@@ -188,7 +188,8 @@ public final class CaddyConf {
         .sites()
         .forEach(
             (name, id) ->
-                routes.addAll(site(Objects.requireNonNull(outside.byId().get(id)), Set.of(name))));
+                routes.addAll(
+                    secured(Objects.requireNonNull(outside.byId().get(id)), Set.of(name), 443)));
     outside
         .login()
         .ifPresent(
@@ -297,10 +298,11 @@ public final class CaddyConf {
     door.guard()
         .ifPresent(guard -> routes.add(Json.route(List.of(path(Guard.OWN + "*")), guard.proxy())));
     List<Base> secure = door.bases().stream().filter(Base::isSecure).toList();
-    door.sites().forEach(site -> routes.addAll(site(site, hosts(site, secure))));
+    door.sites()
+        .forEach(site -> routes.addAll(secured(site, hosts(site, secure), door.httpsPort())));
     door.carried().stream()
         .filter(one -> one.entry() != Doorway.Entry.PAGE)
-        .forEach(one -> routes.addAll(site(one.site(), one.hosts())));
+        .forEach(one -> routes.addAll(secured(one.site(), one.hosts(), door.httpsPort())));
     Set<String> own = new TreeSet<>(secure.stream().map(Base::name).toList());
     door.dashboard()
         .filter(site -> !own.isEmpty())
@@ -340,6 +342,23 @@ public final class CaddyConf {
       return site(site, hosts);
     }
     return List.of(Json.route(List.of(host(hosts)), Json.text(403, NO_HTTPS)));
+  }
+
+  /**
+   * Returns a site with HTTPS at {@code port}. An app that hears plain HTTP redirects to that, and
+   * some clients do not follow. Other ports of its names are not the door's, or are home ports.
+   */
+  private List<ObjectNode> secured(Site site, Set<String> hosts, int port) {
+    String names = String.join("|", hosts.stream().map(Pattern::quote).toList());
+    String ports = "80|" + door.httpPort() + "|" + port;
+    ObjectNode proxy = proxy(site);
+    proxy
+        .withObject("/headers/response/replace")
+        .putArray("Location")
+        .addObject()
+        .put("search_regexp", "(?i)^http://(" + names + ")(?::(?:" + ports + "))?([/?#]|$)")
+        .put("replace", "https://$1" + (port == 443 ? "" : ":" + port) + "$2");
+    return site(site, host(hosts), door.guard(), proxy);
   }
 
   private List<ObjectNode> site(Site site, Set<String> hosts) {

@@ -176,6 +176,62 @@ final class CaddyConfIT {
     }
   }
 
+  /** Asserts where a browser is led when a site redirects to each key of {@code cases}. */
+  private void leads(boolean isSecure, Map<String, String> cases) throws Exception {
+    HttpServer server = server();
+    server.createContext(
+        "/go",
+        exchange -> {
+          exchange
+              .getResponseHeaders()
+              .set("Location", exchange.getRequestHeaders().getFirst("To"));
+          answer(exchange, 301, "moved");
+        });
+    ServiceEndpoint at =
+        new ServiceEndpoint("http", "127.0.0.1", server.getAddress().getPort(), "");
+    Site site = new Site(List.of("shop", "store"), "Shop", at, Optional.empty(), new TreeMap<>());
+    String url = (isSecure ? "https" : "http") + "://shop.attic.test/go";
+    try {
+      with(
+          door(List.of(new Base("attic.test", isSecure)), site, false),
+          () -> {
+            for (Map.Entry<String, String> one : cases.entrySet()) {
+              assertThat(curl(url, "-H", "To: " + one.getKey()))
+                  .contains("Location: " + one.getValue() + "\r\n");
+            }
+          });
+    } finally {
+      server.stop(0);
+    }
+  }
+
+  @Test
+  void aRedirectToTheSitesOwnNameStaysWithHttps() throws Exception {
+    String own = "https://shop.attic.test:" + port;
+    Map<String, String> cases = new TreeMap<>();
+    cases.put("http://shop.attic.test/dav/?a=$1&b={c}", own + "/dav/?a=$1&b={c}");
+    cases.put("http://shop.attic.test", own);
+    cases.put("HTTP://shop.attic.test:80?a", own + "?a");
+    cases.put("http://shop.attic.test:" + port + "/", own + "/");
+    cases.put("http://store.attic.test/", "https://store.attic.test:" + port + "/");
+    for (String same :
+        List.of(
+            "http://shop.attic.test:809/",
+            "http://shop.attic.test.example/",
+            "http://shop.attic.test@example.test/",
+            "http://shop-attic.test/",
+            "http://other.attic.test/",
+            "/?next=http://shop.attic.test/")) {
+      cases.put(same, same);
+    }
+    leads(true, cases);
+  }
+
+  @Test
+  void aRedirectOfASiteWithoutHttpsIsLeftAlone() throws Exception {
+    leads(false, Map.of("http://shop.attic.test/a", "http://shop.attic.test/a"));
+  }
+
   /** Leaves one that is good for as long as this test takes, whenever that begins. */
   private void leave(Note note) throws IOException {
     for (Instant at : List.of(Instant.now(), Instant.now().plusSeconds(100))) {
