@@ -8,4 +8,15 @@ package community.cloudy.containers.engine;
  * @param system operating system and architecture: {@code linux/amd64}
  * @param kernel the node's
  */
-public record EngineVersion(String engine, String api, String system, String kernel) {}
+public record EngineVersion(String engine, String api, String system, String kernel) {
+  /**
+   * Tells whether it unpacks layers in zstd: Docker from 23 on, and Podman with its low numbers.
+   */
+  public boolean unpacksZstd() {
+    return !engine.matches("(1[7-9]|2[0-2])\\..*");
+  }
+
+  String architecture() {
+    return system.replaceFirst(".*/", "");
+  }
+}

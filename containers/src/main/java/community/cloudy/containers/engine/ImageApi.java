@@ -131,11 +131,7 @@ public final class ImageApi {
 
   /** Returns the engine's architecture, as {@link Image#architecture} names it. */
   public String machine() {
-    return connection
-        .open(Message.of("action-list-images"))
-        .version()
-        .system()
-        .replaceFirst(".*/", "");
+    return connection.open(Message.of("action-list-images")).version().architecture();
   }
 
   /**
@@ -262,19 +258,23 @@ public final class ImageApi {
 
   /**
    * Gets one from its registry, or from near by. An interrupt ends the pull; layers that are here
-   * stay.
+   * stay. One that this engine could not unpack is refused first, if its manifest can be read.
    *
    * @param progress hears how far it is, on another thread: each change of a layer's state, and its
    *     bytes five times a second at most
    */
   public Image pull(ImageReference image, Consumer<PullProgress> progress) {
-    Puller.Came came = puller.pull(image, progress);
+    Puller.Came came = puller.pull(image, () -> digests(image), progress);
     came.near().ifPresent(near -> settle(image, near.toString(), came.isNamed()));
     Image here = inspect(nameOf(image.toString()).orElse(image.toString()));
     if (came.near().isPresent()) {
       cameNear.add(here.id());
     }
     return here;
+  }
+
+  private List<String> digests(ImageReference image) {
+    return rawIfHere(image.address()).map(it -> it.texts("RepoDigests")).orElse(List.of());
   }
 
   /** Takes away the name by which one came, unless it has no other: engines give none by digest. */

@@ -11,6 +11,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,8 +45,12 @@ final class Puller {
    */
   record Came(Optional<ImageReference> near, boolean isNamed) {}
 
-  /** Gets one. */
-  Came pull(ImageReference image, Consumer<PullProgress> progress) {
+  /**
+   * Gets one.
+   *
+   * @param here gives the digests of the image that has this name now
+   */
+  Came pull(ImageReference image, Supplier<List<String>> here, Consumer<PullProgress> progress) {
     Optional<AuthConfig> credentials =
         connection
             .config()
@@ -53,6 +58,8 @@ final class Puller {
             .flatMap(file -> RegistryCredentials.find(file, image.registry()));
     // What a password opens is not for others, nor asked of them.
     Optional<Near> near = credentials.isPresent() ? Optional.empty() : near(image);
+    EngineVersion engine = connection.open(Message.of("action-pull-image", image)).version();
+    ZstdCheck.check(engine, image, near.map(Near::name).orElse(image), here);
     if (near.isPresent()) {
       boolean answers = near.get().registryAnswers();
       if (!answers && hasProxy() && answers(image, progress)) {

@@ -68,7 +68,11 @@ class PullIT {
 
   /** The engine's network has nothing but loopback. */
   private static void hasNoInternet(Engine engine) {
-    assertThatThrownBy(() -> engine.images().pull(ImageReference.parse("nginx:1"), report -> {}))
+    assertThatThrownBy(
+            () ->
+                engine
+                    .images()
+                    .pull(ImageReference.parse("registry.invalid/nginx:1"), report -> {}))
         .isInstanceOfSatisfying(
             EngineException.class, e -> assertThat(e.code()).isEqualTo(Code.REGISTRY))
         .hasMessageStartingWith("This box has no Internet.")
