@@ -19,7 +19,7 @@ import java.util.function.Consumer;
  * Makes the stack of an app: a new one, or the one that was removed with its data kept.
  *
  * @param claim whether a new stack is closed until it has its admin
- * @param fits refuses an app for which the processor or the disk will not do
+ * @param fits refuses an app for which the machine will not do
  */
 record AppCreation(Stacks stacks, AppChanges changes, boolean claim, Consumer<App> fits) {
   void install(
@@ -50,7 +50,7 @@ record AppCreation(Stacks stacks, AppChanges changes, boolean claim, Consumer<Ap
         .ifPresent(
             it ->
                 MachineCheck.of(it.engine())
-                    .check(app)
+                    .warnings(app)
                     .forEach(warning -> progress.note(warning.toString())));
     Runnable create = () -> create(stack, files, order, by, accounts, progress);
     if (removed.isPresent()) {

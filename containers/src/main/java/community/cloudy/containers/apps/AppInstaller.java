@@ -168,7 +168,7 @@ public final class AppInstaller {
             stacks,
             changes,
             shelf.needsClaim(offer),
-            app -> checkMachine(Message.of("action-install", order.id()), app))
+            app -> checkMachine(Message.of("action-install", order.id()), app, true))
         .install(stack, offer, order, by, accounts, progress);
     return stack;
   }
@@ -189,9 +189,9 @@ public final class AppInstaller {
       changes
           .running()
           .ifPresent(it -> warnings.addAll(MachineCheck.of(it.engine()).warnings(app)));
-      checkMachine(Message.of("action-install", app.id()), app);
+      checkMachine(Message.of("action-install", app.id()), app, true);
     } catch (RefusedException e) {
-      warnings.add(e.message());
+      warnings.add(0, e.message());
     }
     if (needsHttps(app) && !door.get().isOpen()) {
       warnings.add(Message.of("app-needs-https"));
@@ -224,7 +224,7 @@ public final class AppInstaller {
     return name;
   }
 
-  private void checkMachine(Message action, App app) {
+  private void checkMachine(Message action, App app, boolean isNew) {
     String machine = architecture();
     if (!app.architectures().contains(machine)) {
       throw new StackException(
@@ -235,12 +235,7 @@ public final class AppInstaller {
               String.join(", ", app.architectures()),
               machine));
     }
-    changes
-        .running()
-        .ifPresent(
-            it ->
-                MachineCheck.requireFeatures(
-                    app, it.engine().info().version().engine(), MachineCheck.processorFlags()));
+    changes.running().ifPresent(it -> MachineCheck.of(it.engine()).check(app, isNew));
     room.accept(action.toString(), app.disk());
   }
 
@@ -365,7 +360,7 @@ public final class AppInstaller {
       changes.configure(request);
       return version;
     }
-    checkMachine(Message.of("action-update", stack), offer.app());
+    checkMachine(Message.of("action-update", stack), offer.app(), false);
     try {
       upgrades.update(request, offer);
     } catch (StackException e) {

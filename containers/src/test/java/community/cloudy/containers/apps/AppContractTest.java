@@ -2,9 +2,12 @@ package community.cloudy.containers.apps;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.fail;
 
 import com.sun.net.httpserver.HttpServer;
 import community.cloudy.base.Message;
+import community.cloudy.containers.engine.EngineInfo;
+import community.cloudy.containers.engine.EngineVersion;
 import community.cloudy.containers.engine.ImageReference;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -12,9 +15,11 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,26 +58,41 @@ final class AppContractTest {
         .isEqualTo(codes);
   }
 
+  private static Supplier<EngineInfo> docker(String version, boolean limitsMemory) {
+    EngineVersion engine = new EngineVersion(version, "1.41", "linux/amd64", "6.1");
+    return () -> new EngineInfo(engine, "/", "overlay2", 2, limitsMemory, false, List.of());
+  }
+
+  private static MachineCheck machine(long total, long available, boolean limitsMemory) {
+    return new MachineCheck(total, available, docker("26.1.5", limitsMemory), Set::of);
+  }
+
+  private static MachineCheck machine(String version, String... flags) {
+    return new MachineCheck(1L << 40, 1L << 40, docker(version, true), () -> Set.of(flags));
+  }
+
   @Test
   void refusesAMachineThatIsTooSmallAndWarnsOfOneThatIsFullOrHasNoLimits() {
-    assertThatThrownBy(() -> new MachineCheck(32 << 20, 32 << 20, true).check(APP))
-        .hasMessageContaining("needs 64 MiB");
-    assertThat(new MachineCheck(60 << 20, 8 << 20, false).check(APP))
+    MachineCheck small = machine(32 << 20, 32 << 20, true);
+    assertThatThrownBy(() -> small.check(APP, true)).hasMessageContaining("needs 64 MiB");
+    small.check(APP, false);
+    assertThat(machine(60 << 20, 8 << 20, false).warnings(APP))
         .extracting(Message::code)
         .containsExactly("app-memory-short", "no-memory-limits");
-    assertThat(new MachineCheck(1 << 30, 64 << 20, true).check(APP)).isEmpty();
+    assertThat(machine(1 << 30, 64 << 20, true).warnings(APP)).isEmpty();
   }
 
   @Test
   void refusesAnAppThatThisDockerOrProcessorCannotRun() {
     App zstd = ShippedApps.all().get(new AppId("home-assistant")).app();
     App sse = ShippedApps.all().get(new AppId("paperless")).app();
-    assertThatThrownBy(() -> MachineCheck.requireFeatures(zstd, "20.10.24+dfsg1", Set.of()))
+    assertThatThrownBy(() -> machine("20.10.24+dfsg1").check(zstd, false))
         .hasMessageContaining("Docker 23");
-    assertThatThrownBy(() -> MachineCheck.requireFeatures(sse, "26.1.5", Set.of("ssse3")))
+    assertThatThrownBy(() -> machine("26.1.5", "ssse3").check(sse, false))
         .hasMessageContaining("SSE4.2");
-    MachineCheck.requireFeatures(zstd, "26.1.5", Set.of("ssse3"));
-    MachineCheck.requireFeatures(sse, "20.10.24", Set.of());
+    machine("26.1.5", "ssse3").check(zstd, true);
+    machine("20.10.24").check(sse, true);
+    new MachineCheck(1 << 30, 1 << 30, () -> fail("asked"), () -> fail("asked")).check(APP, true);
   }
 
   @Test
