@@ -138,7 +138,11 @@ final class Rehearsal {
     String tcp = "http://127.0.0.1:" + api.port().orElseThrow();
     // Over TCP it is not known who calls, and that they are told so is an answer, too.
     boolean refused = quietly(() -> command("members", "--api", tcp)) == 1;
+    // It fails for want of an engine, but has loaded its classes by then.
+    int unused = quietly(() -> command("ps", "--api", socket()));
     return command("members", "--api", socket())
+        + command("services", "--api", socket())
+        + command("status", "--api", socket())
         + command("members", "-o", "json", "--status", "alive", "--api", socket())
         + (refused ? 0 : 1);
   }

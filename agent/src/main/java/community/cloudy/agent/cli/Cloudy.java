@@ -9,6 +9,7 @@ import community.cloudy.settings.TextFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
+import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,7 +46,14 @@ public final class Cloudy extends Terminal implements Runnable {
   private final InputStream in;
   private final ApiClient.Observer observer;
 
-  @Spec private CommandSpec spec = CommandSpec.create();
+  private PrintWriter out = new PrintWriter(Writer.nullWriter());
+  private PrintWriter err = out;
+  private Optional<CommandSpec> spec = Optional.empty();
+
+  @Spec
+  void spec(CommandSpec parsed) {
+    spec = Optional.of(parsed);
+  }
 
   @Option(
       names = {"-o", "--output"},
@@ -144,9 +152,14 @@ public final class Cloudy extends Terminal implements Runnable {
       return run(agent, files.get(), err);
     }
     Cloudy cloudy = new Cloudy(version, environment, in, observer);
+    cloudy.out = out;
+    cloudy.err = err;
+    Optional<Runnable> plain = PlainLine.parse(cloudy, args);
+    if (plain.isPresent()) {
+      return cloudy.execute(plain.get());
+    }
     Optional<String> suggestion = Synonyms.suggestion(args);
     if (suggestion.isPresent()) {
-      new CommandLine(cloudy).setOut(out).setErr(err);
       return cloudy.misused(new CliException(WRONG_USE, suggestion.get()), args);
     }
     String[] words = Synonyms.resolved(args);
@@ -155,10 +168,21 @@ public final class Cloudy extends Terminal implements Runnable {
 
   /** Runs one of the commands of {@code line}, and reports its failure. */
   int execute(CommandLine line, String... words) {
+    out = line.getOut();
+    err = line.getErr();
     IParameterExceptionHandler usual = line.getParameterExceptionHandler();
     return line.setParameterExceptionHandler((wrong, all) -> refused(wrong, words, usual))
         .setExecutionExceptionHandler((failure, command, result) -> failed(failure))
         .execute(words);
+  }
+
+  private int execute(Runnable command) {
+    try {
+      command.run();
+      return 0;
+    } catch (RuntimeException e) {
+      return failed(e);
+    }
   }
 
   private static int run(AgentRunner agent, ConfigFiles files, PrintWriter err) {
@@ -211,7 +235,7 @@ public final class Cloudy extends Terminal implements Runnable {
   /** Explains that a command is missing. */
   @Override
   public void run() {
-    throw new ParameterException(spec.commandLine(), "Which command?");
+    throw new ParameterException(spec.orElseThrow().commandLine(), "Which command?");
   }
 
   @Override
@@ -259,12 +283,12 @@ public final class Cloudy extends Terminal implements Runnable {
 
   @Override
   public PrintWriter out() {
-    return spec.commandLine().getOut();
+    return out;
   }
 
   @Override
   public PrintWriter err() {
-    return spec.commandLine().getErr();
+    return err;
   }
 
   @Override
