@@ -117,7 +117,7 @@ final class Labels {
     return new ContainerService(
         labels.getOrDefault(ComposeLabels.PROJECT, container.name()),
         new ServiceSpec(id(container), offer, Optional.of(PLAN)),
-        !isLoopback(port),
+        !port.isOnLoopback(),
         host(labels.getOrDefault(PREFIX + "host", "")),
         headers(labels.getOrDefault(PREFIX + "headers", "")),
         openid(labels.getOrDefault(PREFIX + "openid", "")));
@@ -173,10 +173,6 @@ final class Labels {
       throw new IllegalArgumentException(
           "it publishes several ports: name one by the label cloudy.service.port");
     }
-    return wanted.stream().min(Comparator.comparing(Labels::isLoopback)).orElseThrow();
-  }
-
-  private static boolean isLoopback(PublishedPort port) {
-    return port.address().startsWith("127.") || port.address().equals("::1");
+    return wanted.stream().min(Comparator.comparing(PublishedPort::isOnLoopback)).orElseThrow();
   }
 }

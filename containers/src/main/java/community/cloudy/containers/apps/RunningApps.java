@@ -141,17 +141,14 @@ public record RunningApps(Engine engine, Supplier<FrontDoor> door, Supplier<Stri
   /** Tells whether the network reaches a stack's site at a port of its own. */
   boolean hasOpenPort(String stack) {
     return site(stack)
-        .filter(site -> site.ports().stream().anyMatch(it -> isSite(site, it) && !isLoopback(it)))
+        .filter(
+            site -> site.ports().stream().anyMatch(it -> isSite(site, it) && !it.isOnLoopback()))
         .isPresent();
   }
 
   private static boolean isSite(Container site, PublishedPort port) {
     String inner = Integer.toString(port.containerPort());
     return site.labels().getOrDefault(LABEL + "port", inner).equals(inner);
-  }
-
-  private static boolean isLoopback(PublishedPort port) {
-    return port.address().startsWith("127.");
   }
 
   private Optional<FrontDoor.Route> route(String stack, Container site) {
@@ -179,7 +176,7 @@ public record RunningApps(Engine engine, Supplier<FrontDoor> door, Supplier<Stri
     for (PublishedPort port : site.ports()) {
       boolean isSite =
           isSite(site, port) && labels.getOrDefault(LABEL + "scheme", "http").equals("http");
-      boolean loopback = isLoopback(port);
+      boolean loopback = port.isOnLoopback();
       if (isSite && loopback) {
         home.ifPresent(it -> origins.put(it.origin(), it.proxy()));
       }

@@ -23,6 +23,16 @@ public record PublishedPort(String address, int port, int containerPort, Protoco
     }
   }
 
+  /** Returns whether only programs on the node reach it. */
+  public boolean isOnLoopback() {
+    return isLoopback(address);
+  }
+
+  /** Returns the same of an address as the engine or a Compose file has it. */
+  public static boolean isLoopback(String address) {
+    return address.startsWith("127.") || address.equals("::1") || address.equals("[::1]");
+  }
+
   /** Returns whether anybody who reaches the node reaches it. */
   public boolean isOnAllAddresses() {
     return address.isEmpty() || address.equals("0.0.0.0") || address.equals("::");

@@ -1,6 +1,7 @@
 package community.cloudy.containers.policy;
 
 import community.cloudy.base.Message;
+import community.cloudy.containers.engine.PublishedPort;
 import community.cloudy.containers.policy.Grant.Kind;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,7 +73,7 @@ final class PortRules {
     if (everywhere) {
       return judging.settings().address();
     }
-    if (!isLoopback(address) && !address.equals(judging.settings().address())) {
+    if (!PublishedPort.isLoopback(address) && !address.equals(judging.settings().address())) {
       judging
           .findings()
           .refuse(
@@ -82,9 +83,5 @@ final class PortRules {
               new Grant(Kind.ADDRESS, address));
     }
     return address;
-  }
-
-  static boolean isLoopback(String address) {
-    return address.startsWith("127.") || address.equals("::1");
   }
 }

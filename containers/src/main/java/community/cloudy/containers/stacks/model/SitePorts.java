@@ -1,6 +1,7 @@
 package community.cloudy.containers.stacks.model;
 
 import community.cloudy.base.Message;
+import community.cloudy.containers.engine.PublishedPort;
 import community.cloudy.containers.policy.Port;
 import community.cloudy.containers.policy.Yaml;
 import community.cloudy.containers.stacks.deploy.SwarmFile;
@@ -49,7 +50,7 @@ public final class SitePorts {
 
   private static Yaml onLoopback(Yaml port, Map<String, String> labels) {
     return singleTcp(port)
-        .filter(it -> isSite(labels, it.target()) && !it.address().matches("127\\..*|\\[?::1]?"))
+        .filter(it -> isSite(labels, it.target()) && !PublishedPort.isLoopback(it.address()))
         .map(it -> it.on("127.0.0.1").yaml())
         .orElse(port);
   }
