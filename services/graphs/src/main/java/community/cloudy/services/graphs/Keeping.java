@@ -34,7 +34,6 @@ final class Keeping implements AutoCloseable {
   Keeping(Store store, Runnable kept) {
     this.store = store;
     this.kept = kept;
-    var unused = thread.scheduleWithFixedDelay(this::write, 1, 1, TimeUnit.SECONDS);
   }
 
   /** Takes samples, which are written within seconds. */
@@ -42,6 +41,9 @@ final class Keeping implements AutoCloseable {
     if (waiting.size() + samples.size() > MOST_WAITING) {
       problem = Optional.of("the disk is too slow: values had to be left out");
       return;
+    }
+    if (waiting.isEmpty() && !thread.isShutdown()) {
+      var unused = thread.schedule(this::write, 1, TimeUnit.SECONDS);
     }
     waiting.addAll(samples);
   }

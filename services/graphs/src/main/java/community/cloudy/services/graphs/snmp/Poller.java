@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -29,6 +30,10 @@ import org.slf4j.LoggerFactory;
 public final class Poller implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Poller.class);
   private static final long TICK_MILLIS = 100;
+
+  /** The cycles go by the time of day, which may be set meanwhile. */
+  private static final long LONGEST_MILLIS = 20_000;
+
   private static final long STOP_SECONDS = 5;
 
   private final ScheduledExecutorService loop =
@@ -36,6 +41,7 @@ public final class Poller implements AutoCloseable {
   private final Supplier<Inventory> listed;
   private final Numbering numbering;
   private final Polling polling;
+  private Optional<Future<?>> next = Optional.empty();
   private volatile SnmpSettings settings;
   private volatile Session session;
   private volatile AdaptiveAsker adaptive;
@@ -73,14 +79,20 @@ public final class Poller implements AutoCloseable {
 
   /** Begins the first cycle. */
   public void start() {
-    var unused = loop.scheduleWithFixedDelay(this::tick, 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
+    loop.execute(this::tick);
   }
 
   private void tick() {
+    next.ifPresent(it -> it.cancel(false));
+    long pause = TICK_MILLIS;
     try {
       polling.tick();
+      pause = Math.max(pause, Math.min(LONGEST_MILLIS, polling.idleFor().toMillis()));
     } catch (RuntimeException e) {
       LOG.error("event=cycle_failed", e); // The next one must come all the same.
+    }
+    if (!loop.isShutdown()) {
+      next = Optional.of(loop.schedule(this::tick, pause, TimeUnit.MILLISECONDS));
     }
   }
 
@@ -93,6 +105,7 @@ public final class Poller implements AutoCloseable {
           session = new Session(other, credentials, loop);
           adaptive = new AdaptiveAsker(session);
           polling.set(interval, other.maxRepetitions());
+          tickIfStarted();
         });
   }
 
@@ -118,7 +131,16 @@ public final class Poller implements AutoCloseable {
 
   /** Asks a device that rests since it was silent at once: it was seen to be there. */
   public void wake(String device) {
-    loop.execute(() -> polling.wake(device));
+    loop.execute(
+        () -> {
+          if (polling.wake(device)) {
+            tickIfStarted();
+          }
+        });
+  }
+
+  private void tickIfStarted() {
+    next.ifPresent(any -> tick());
   }
 
   /**
@@ -152,6 +174,7 @@ public final class Poller implements AutoCloseable {
   @Override
   public void close() {
     loop.execute(session::close);
+    loop.execute(() -> next.ifPresent(it -> it.cancel(false)));
     loop.shutdown();
     try {
       if (!loop.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS)) {

@@ -98,17 +98,25 @@ final class Polling {
     return cycle;
   }
 
-  /** Visits a device that rests with the next tick. */
-  void wake(String device) {
+  /** Visits a device that rests with the next tick; returns whether it did rest. */
+  boolean wake(String device) {
     Machine machine = machines.get(device);
     if (machine != null && machine.isSilent() && !machine.busy && !waiting.contains(machine)) {
       machine.wake(clock.instant(), true);
       waiting.add(machine);
       due++;
+      return true;
     }
+    return false;
   }
 
-  /** Begins what is due and hands on what has come; called several times a second. */
+  /** Returns for how long no tick is needed, unless it is woken or set otherwise. */
+  Duration idleFor() {
+    boolean isBusy = running > 0 || !waiting.isEmpty() || !hasty.isEmpty();
+    return isBusy ? Duration.ZERO : Duration.between(clock.instant(), next);
+  }
+
+  /** Begins what is due and hands on what has come; called several times a second while busy. */
   void tick() {
     Instant now = clock.instant();
     // A clock that was put back must not stop the cycles for as long.
