@@ -29,6 +29,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -47,6 +48,7 @@ import org.slf4j.LoggerFactory;
 public final class Activation implements EngineListener, AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(Activation.class);
   private static final Duration PERIOD = Duration.ofSeconds(10);
+  private static final int USES_OF_LIST = 6;
   private static final Duration SETTLE = Duration.ofMillis(300);
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5);
 
@@ -66,6 +68,8 @@ public final class Activation implements EngineListener, AutoCloseable {
       live -> List.of();
   private volatile boolean isListed;
   private Runnable leave = () -> {};
+  private final AtomicInteger usesLeft = new AtomicInteger();
+  private List<Container> list = List.of();
 
   private Activation(
       Engine engine,
@@ -168,6 +172,7 @@ public final class Activation implements EngineListener, AutoCloseable {
   }
 
   private void lookSoon() {
+    usesLeft.set(0);
     if (!worker.isShutdown() && due.compareAndSet(false, true)) {
       var unused = worker.schedule(this::lookSafely, SETTLE.toMillis(), TimeUnit.MILLISECONDS);
     }
@@ -189,7 +194,7 @@ public final class Activation implements EngineListener, AutoCloseable {
     board.own().stream().filter(Labels::isOurs).forEach(spec -> announced.put(spec.id(), spec));
     List<Container> containers;
     try {
-      containers = engine.containers().list(Map.of(Labels.TYPE, ""));
+      containers = listed();
     } catch (EngineException e) {
       announced
           .keySet()
@@ -233,6 +238,20 @@ public final class Activation implements EngineListener, AutoCloseable {
           }
         });
     tell(found);
+  }
+
+  /** Every change has an event, so a list is kept while none comes and all services are well. */
+  private List<Container> listed() {
+    if (usesLeft.getAndDecrement() <= 0) {
+      usesLeft.set(USES_OF_LIST - 1);
+      try {
+        list = engine.containers().list(Map.of(Labels.TYPE, ""));
+      } catch (EngineException e) {
+        usesLeft.set(0);
+        throw e;
+      }
+    }
+    return list;
   }
 
   private SortedMap<String, ContainerService> known(Map<String, Container> offered) {
@@ -286,6 +305,9 @@ public final class Activation implements EngineListener, AutoCloseable {
       spec = announced;
     }
     Health health = health(container, spec.offer().endpoints().get(0));
+    if (health.state() != Health.State.OK) {
+      usesLeft.set(0);
+    }
     // It stands still, or is about to answer again.
     boolean saving =
         health.state() == Health.State.FAILING
