@@ -167,6 +167,7 @@ final class Agent implements AutoCloseable {
     FirstAdmin.make(people, System.err, FirstAdmin.isRead(System.getenv()));
     Changes changes = new Changes();
     EventLog events = new EventLog(clock, new SecureRandom());
+    events.onPublish(changes.activity()::changed);
     Community community =
         parts.add(
             starter.start(
@@ -212,7 +213,9 @@ final class Agent implements AutoCloseable {
         host -> {
           host.engine().listen(new EngineEvents(events));
           host.apps().doorBy(() -> modules.atWork(FrontDoor.class).orElse(FrontDoor.NONE));
-          parts.add(AppSupply.start(host, community, courier, people.accounts(), clock));
+          parts.add(
+              AppSupply.start(
+                  host, community, courier, people.accounts(), changes.activity(), clock));
         });
     Updates updates =
         parts.add(

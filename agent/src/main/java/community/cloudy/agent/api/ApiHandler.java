@@ -14,6 +14,7 @@ import community.cloudy.agent.api.call.Reply;
 import community.cloudy.agent.api.stream.Download;
 import community.cloudy.agent.api.stream.EventStream;
 import community.cloudy.agent.api.stream.StreamWriter;
+import community.cloudy.agent.timing.Activity;
 import community.cloudy.base.Message;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
@@ -52,12 +53,14 @@ final class ApiHandler extends Handler.Abstract {
   private final Outgoing outgoing = new Outgoing(Runtime.getRuntime().maxMemory() / 4);
   private final Incoming incoming = new Incoming(Runtime.getRuntime().maxMemory() / 8 * 3);
   private final Heap heap;
+  private final Activity activity;
 
   /** Unpacking for many would keep the processor from what is short. */
   private final Semaphore unpacking = new Semaphore(16);
 
   ApiHandler(Node node, Routes routes, Supplier<SocketUsers> socketUsers) {
     this.routes = routes;
+    activity = node.changes().activity();
     gate = new HostGate(node.config().api());
     containers =
         node.config().api().fromContainers()
@@ -150,6 +153,7 @@ final class ApiHandler extends Handler.Abstract {
         .thenCompose(content -> change(request, caller, found, query, content))
         .whenComplete(
             (answer, failure) -> {
+              activity.changed();
               var unused =
                   end(Optional.ofNullable(answer))
                       .orElse(CompletableFuture.completedFuture(Optional.empty()))

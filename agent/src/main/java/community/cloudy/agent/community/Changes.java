@@ -1,5 +1,6 @@
 package community.cloudy.agent.community;
 
+import community.cloudy.agent.timing.Activity;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -10,6 +11,13 @@ public final class Changes {
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
   private final List<Consumer<Optional<String>>> nodeListeners = new CopyOnWriteArrayList<>();
   private final List<Consumer<Optional<String>>> memberListeners = new CopyOnWriteArrayList<>();
+
+  private final Activity activity = new Activity(System::nanoTime);
+
+  /** Returns what hears of these changes, and of all others on this node. */
+  public Activity activity() {
+    return activity;
+  }
 
   /** Calls {@code listener} at every change, on the gossip loop: it must return at once. */
   public void onChange(Runnable listener) {
@@ -50,5 +58,6 @@ public final class Changes {
   private void signal(Optional<String> node) {
     nodeListeners.forEach(listener -> listener.accept(node));
     listeners.forEach(Runnable::run);
+    activity.changed();
   }
 }

@@ -2,6 +2,7 @@ package community.cloudy.agent.containers;
 
 import community.cloudy.agent.alerts.Courier;
 import community.cloudy.agent.community.Community;
+import community.cloudy.agent.timing.Activity;
 import community.cloudy.agent.timing.Recurring;
 import community.cloudy.auth.AccountService;
 import community.cloudy.base.Message;
@@ -38,7 +39,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class AppSupply implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(AppSupply.class);
-  private static final Duration LOOK = Duration.ofSeconds(10);
+  private static final Duration LOOK = Recurring.paced(Duration.ofSeconds(10));
   private static final int DNS_PORT = 53;
 
   private final ContainerHost host;
@@ -69,19 +70,19 @@ public final class AppSupply implements AutoCloseable {
       Community community,
       Courier courier,
       AccountService accounts,
+      Activity activity,
       InstantSource clock) {
     AppSupply supply = new AppSupply(host, community, courier, accounts, clock);
     host.stacks().hooks().supplyBy(new NodeValues(supply::facts));
     host.apps().issuesBy(supply::issues);
-    var unused =
-        Recurring.begin(supply.timer, LOOK, LOOK, supply.watch::look, log, "check the apps");
-    unused =
-        Recurring.begin(supply.timer, LOOK, LOOK, supply::resumeUpdates, log, "resume updates");
+    var unused = activity.follow(supply.timer, LOOK, LOOK, supply.watch::look, "check the apps");
+    unused = activity.follow(supply.timer, LOOK, LOOK, supply::resumeUpdates, "resume updates");
     return supply;
   }
 
-  private void resumeUpdates() {
+  private boolean resumeUpdates() {
     host.apps().installer().upgrades().resume((stack, job) -> host.apps().saving(stack, true, job));
+    return true;
   }
 
   private NodeValues.Facts facts(String stack) {

@@ -8,6 +8,7 @@ import community.cloudy.gossip.discovery.ServiceSpec;
 import community.cloudy.gossip.discovery.health.Check;
 import community.cloudy.gossip.discovery.health.CheckPlan;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +24,10 @@ import org.slf4j.LoggerFactory;
  */
 final class Announcer {
   private static final Logger log = LoggerFactory.getLogger(Announcer.class);
+
+  /** An idle node pushes twice a minute. */
+  private static final CheckPlan PUSHED =
+      new CheckPlan(new Check.Pushed(), Duration.ofSeconds(30), Duration.ofSeconds(5), 3, 2);
 
   private final Services services;
   private final ServiceIds file;
@@ -72,7 +77,7 @@ final class Announcer {
   private static ServiceSpec pushed(ServiceSpec spec) {
     return spec.plan().isPresent()
         ? spec
-        : new ServiceSpec(spec.id(), spec.offer(), Optional.of(CheckPlan.of(new Check.Pushed())));
+        : new ServiceSpec(spec.id(), spec.offer(), Optional.of(PUSHED));
   }
 
   private void withdraw(Set<String> wanted) {

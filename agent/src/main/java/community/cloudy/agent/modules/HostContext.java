@@ -3,6 +3,7 @@ package community.cloudy.agent.modules;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.agent.containers.ContainerHost;
+import community.cloudy.agent.timing.Activity;
 import community.cloudy.agent.timing.Recurring;
 import community.cloudy.base.Message;
 import community.cloudy.containers.access.AccessStore;
@@ -44,6 +45,7 @@ import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -81,6 +83,7 @@ record HostContext(Shared shared, String id, Path folder, RunMode mode, Workload
       People people,
       Optional<ContainerHost> containers,
       ScheduledExecutorService timer,
+      Activity activity,
       InstantSource clock,
       RandomGenerator random,
       KeyPair keys,
@@ -289,6 +292,15 @@ record HostContext(Shared shared, String id, Path folder, RunMode mode, Workload
         Recurring.begin(
             shared.timer(), Duration.ZERO, period, task, log, "do what the module " + id + " does");
     return () -> future.cancel(false);
+  }
+
+  @Override
+  public Cancellable follow(Duration period, BooleanSupplier task) {
+    String what = "do what the module " + id + " does";
+    return shared
+            .activity()
+            .follow(shared.timer(), Duration.ZERO, Recurring.paced(period), task, what)
+        ::run;
   }
 
   @Override

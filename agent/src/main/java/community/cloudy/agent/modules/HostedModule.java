@@ -159,6 +159,11 @@ final class HostedModule<C extends Record, I extends ServiceInstance<C>> {
     log.warn("Module cannot start module={} reason={} again_at={}", id(), why, nextStart);
   }
 
+  /** Tells whether it was last seen neither waiting to start nor failing. */
+  boolean isSettled() {
+    return phase != Phase.WAITING && shown.health() != Health.State.FAILING;
+  }
+
   /** Tries again what could not start, if it is time. */
   synchronized void tick() {
     if (phase == Phase.WAITING && !clock.instant().isBefore(nextStart)) {

@@ -12,6 +12,7 @@ import community.cloudy.agent.modules.HostContext.Shared;
 import community.cloudy.agent.people.People;
 import community.cloudy.agent.plugins.Plugins;
 import community.cloudy.agent.state.Inventory;
+import community.cloudy.agent.timing.Activity;
 import community.cloudy.auth.LdapConfig;
 import community.cloudy.base.Message;
 import community.cloudy.base.SafeFile;
@@ -41,6 +42,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.KeyPair;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collection;
@@ -76,6 +78,7 @@ public final class ModuleHost implements AutoCloseable {
   private final Announcer announcer;
   private final ModuleEvents events;
   private final Rests rests;
+  private final Activity activity;
   private final HostCatalogue catalogue;
   private final HostPeers peers;
   private final Agreements agreements;
@@ -109,6 +112,7 @@ public final class ModuleHost implements AutoCloseable {
     this.dropIns = dropIns;
     this.folder = folder;
     this.events = events;
+    activity = changes.activity();
     addresses = () -> List.of(community.address(), community.listenAddress());
     address = new AtomicReference<>(addresses.get());
     announcer = new Announcer(community.services(), folder.resolve("announced"));
@@ -166,6 +170,7 @@ public final class ModuleHost implements AutoCloseable {
             new HostPeople(people, ldap),
             containers,
             host.timer,
+            host.activity,
             clock,
             random,
             keys,
@@ -197,6 +202,7 @@ public final class ModuleHost implements AutoCloseable {
               }
             });
     changes.onChange(host::follow);
+    var unused = host.agreements.onChange(host.activity::changed);
     if (host.isNeeded()) {
       host.begin();
     }
@@ -331,7 +337,13 @@ public final class ModuleHost implements AutoCloseable {
                   timer.execute(() -> applied(id, wanted));
                 }
               });
-      var unused = timer.scheduleWithFixedDelay(this::tick, 1, TICK_SECONDS, TimeUnit.SECONDS);
+      var unused =
+          activity.follow(
+              timer,
+              Duration.ofSeconds(1),
+              Duration.ofSeconds(TICK_SECONDS),
+              this::tick,
+              "look after modules");
     }
   }
 
@@ -358,18 +370,16 @@ public final class ModuleHost implements AutoCloseable {
     }
   }
 
-  private void tick() {
-    try {
-      follow();
-      modules.values().forEach(HostedModule::tick);
-      look();
-      catalogue.keep(agreements.all());
-    } catch (RuntimeException e) {
-      log.error("Could not look after modules", e);
-    }
+  private boolean tick() {
+    follow();
+    modules.values().forEach(HostedModule::tick);
+    look();
+    catalogue.keep(agreements.all());
+    return modules.values().stream().allMatch(HostedModule::isSettled);
   }
 
   private void changed(String id) {
+    activity.changed();
     rests.changed(id);
     lookSoon();
   }

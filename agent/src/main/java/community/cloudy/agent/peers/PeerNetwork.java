@@ -299,10 +299,10 @@ final class PeerNetwork implements AutoCloseable {
         reachability.check(ports, tunnels.routes());
         step();
         chosen.ifPresent(gossip::awaitAnnounced);
-      } else {
-        reachability.checkIfDue(ports, tunnels.routes(), rival());
       }
-      step();
+      if (now || reachability.checkIfDue(ports, tunnels.routes(), rival())) {
+        step();
+      }
     }
   }
 
@@ -311,6 +311,11 @@ final class PeerNetwork implements AutoCloseable {
     if (!gossip.local().getAddress().isLoopbackAddress()) {
       redirects.update(result().map(ReachResult::at).orElseGet(gossip::announced).getAddress());
     }
+  }
+
+  /** Tells whether it has no closed port to check again, and no neighbour to ask again. */
+  boolean isSettled() {
+    return result().map(it -> it.closed().isEmpty()).orElse(true) && !exchange.isRetrying();
   }
 
   void checkForClone() {

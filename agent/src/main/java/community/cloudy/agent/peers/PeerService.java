@@ -7,6 +7,7 @@ import community.cloudy.agent.events.EventLog;
 import community.cloudy.agent.events.EventType;
 import community.cloudy.agent.invite.Invitations;
 import community.cloudy.agent.modules.ModuleHost;
+import community.cloudy.agent.timing.Activity;
 import community.cloudy.base.Message;
 import community.cloudy.gossip.serf.DaemonThreads;
 import community.cloudy.services.spi.Issue;
@@ -14,6 +15,7 @@ import community.cloudy.services.spi.json.RecordJson;
 import community.cloudy.services.spi.peer.Agreement;
 import community.cloudy.services.spi.peer.PeerRoute;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +26,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,10 +36,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class PeerService implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(PeerService.class);
-  private static final long STEP_SECONDS = 3;
-
-  /** Once so many steps have found nothing to follow, only one in so many is made. */
-  private static final int RESTING = 5;
+  private static final Duration STEP = Duration.ofSeconds(3);
 
   private final Parts node;
   private final AgreementDecisions decisions;
@@ -53,7 +51,6 @@ public final class PeerService implements AutoCloseable {
   private volatile Optional<PeerNetwork> network = Optional.empty();
   private volatile List<Issue> agreementIssues = List.of();
   private List<Object> shown = List.of();
-  private int idleTicks;
 
   /** What it needs of the node. */
   public record Parts(
@@ -62,6 +59,7 @@ public final class PeerService implements AutoCloseable {
       ModuleHost modules,
       Invitations invitations,
       EventLog events,
+      Activity activity,
       InstantSource clock) {
     Path folder() {
       return config.node().data().resolve("peers");
@@ -82,7 +80,8 @@ public final class PeerService implements AutoCloseable {
   }
 
   public PeerService start() {
-    var unused = timer.scheduleWithFixedDelay(this::tick, 0, STEP_SECONDS, TimeUnit.SECONDS);
+    var unused =
+        node.activity().follow(timer, Duration.ZERO, STEP, this::tick, "keep the peer port");
     node.modules().agreements().onChange(this::stepSoon);
     return this;
   }
@@ -91,10 +90,17 @@ public final class PeerService implements AutoCloseable {
     timer.execute(this::step);
   }
 
-  private synchronized void tick() {
-    if (++idleTicks < RESTING || idleTicks % RESTING == 0) {
-      step();
-    }
+  /** Returns whether nothing is to be retried, and no tunnel to be kept. */
+  private boolean tick() {
+    step();
+    return issues().isEmpty()
+        && network.map(PeerNetwork::isSettled).orElse(true)
+        && node.modules().agreements().all().stream().noneMatch(PeerService::needsCare);
+  }
+
+  private static boolean needsCare(Agreement one) {
+    return one.notes().containsKey(Agreement.UNSENT)
+        || (one.pursued() && (!one.granted() || one.kind().equals(Agreement.TUNNEL)));
   }
 
   private synchronized void step() {
@@ -132,18 +138,11 @@ public final class PeerService implements AutoCloseable {
                 });
           }
           network.ifPresent(open -> tellPages(List.of(all, status())));
-          if (network.isEmpty()
-              || !all.isEmpty()
-              || !node.modules().running().isEmpty()
-              || !issues().isEmpty()) {
-            idleTicks = 0;
-          }
         });
   }
 
   private void tellPages(List<Object> now) {
     if (!shown.isEmpty() && !now.equals(shown)) {
-      idleTicks = 0;
       node.events()
           .publishNewest(
               EventType.RESOURCE,

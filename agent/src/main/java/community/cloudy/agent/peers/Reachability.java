@@ -63,8 +63,9 @@ final class Reachability {
    * all stays the same.
    *
    * @param rival another member that announces this node's endpoint
+   * @return whether it has checked
    */
-  synchronized void checkIfDue(
+  synchronized boolean checkIfDue(
       Map<NetworkPort, String> ports, List<Route> tunnels, Optional<String> rival) {
     List<Object> now =
         List.of(ports, gossip.local(), tunnels.stream().map(Route::gossip).toList(), rival);
@@ -72,11 +73,12 @@ final class Reachability {
     if (!now.equals(inputs)) {
       inputs = now;
       pause = 0;
-      check(ports, tunnels);
-    } else if (waited > pause
-        || (waited > WHILE_SUSPECTED && gossip.refutations() != refutations)) {
-      check(ports, tunnels);
+    } else if (waited <= pause
+        && (waited <= WHILE_SUSPECTED || gossip.refutations() == refutations)) {
+      return false;
     }
+    check(ports, tunnels);
+    return true;
   }
 
   synchronized void check(Map<NetworkPort, String> ports, List<Route> tunnels) {

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,6 +25,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class AppWatch {
   private static final Logger log = LoggerFactory.getLogger(AppWatch.class);
+
+  /** An idle node looks seldom, and must still visit once a minute. */
+  private static final long VISIT_NANOS = TimeUnit.SECONDS.toNanos(55);
 
   // All in looks.
   private static final int VISIT_EVERY = 6;
@@ -42,9 +46,11 @@ public final class AppWatch {
   private static final class Watched {
     String plain = "";
     String pending = "";
+    boolean isChanging;
     int pendingLooks;
     int failedVisits;
     int looks;
+    long visitedAt;
   }
 
   /** Does nothing before {@link #look}. */
@@ -58,8 +64,12 @@ public final class AppWatch {
     return new TreeMap<>(outdated);
   }
 
-  /** Looks at all stacks; to be called about every ten seconds. Blocks. */
-  public void look() {
+  /**
+   * Looks at all stacks; to be called about every ten seconds. Blocks.
+   *
+   * @return whether no change or failure is being confirmed, so that the next look can wait longer
+   */
+  public boolean look() {
     stacks.hooks().refreshBy(this::beforeStart);
     List<Stack> active =
         stacks.names().isEmpty()
@@ -79,6 +89,7 @@ public final class AppWatch {
         log.debug("Stack not checked name={} reason={}", stack.name(), e.getMessage());
       }
     }
+    return watched.values().stream().noneMatch(it -> it.isChanging || it.failedVisits > 0);
   }
 
   private void look(Stack stack, Watched state) {
@@ -96,6 +107,7 @@ public final class AppWatch {
       stacks.hooks().siteProblem(stack.name(), "");
     } else if (!refresh(stack, files, state)
         && (state.looks++ % VISIT_EVERY == 0
+            || System.nanoTime() - state.visitedAt > VISIT_NANOS
             || state.failedVisits > 0
             || !stack.siteProblem().isEmpty())) {
       visit(stack, app, state);
@@ -119,6 +131,7 @@ public final class AppWatch {
     String pending = hash(supplied) + stack.changed();
     state.pendingLooks = pending.equals(state.pending) ? state.pendingLooks + 1 : 1;
     state.pending = pending;
+    state.isChanging = !supplied.isEmpty();
     if (supplied.isEmpty()) {
       outdated.remove(stack.name());
       return false;
@@ -192,6 +205,8 @@ public final class AppWatch {
   }
 
   private void visit(Stack stack, Optional<App> app, Watched state) {
+    state.looks = 1;
+    state.visitedAt = System.nanoTime();
     boolean isHealthy =
         stack.services().orElse(List.of()).stream()
             .allMatch(

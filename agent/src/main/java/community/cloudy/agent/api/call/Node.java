@@ -95,6 +95,7 @@ public record Node(
         stop,
         again,
         new PeerService(
-            new PeerService.Parts(config, community, modules, invitations, events, clock)));
+            new PeerService.Parts(
+                config, community, modules, invitations, events, changes.activity(), clock)));
   }
 }

@@ -108,7 +108,7 @@ final class Bind implements ServiceInstance<BindSettings> {
     }
     workload.start();
     refreshCatalogue();
-    repeated.add(context.every(Duration.ofSeconds(1), this::tick));
+    repeated.add(context.follow(Duration.ofSeconds(1), this::tick));
     repeated.addAll(sight.begin());
     repeated.add(
         context.every(
@@ -274,13 +274,13 @@ final class Bind implements ServiceInstance<BindSettings> {
     }
   }
 
-  private void tick() {
+  private boolean tick() {
     Workload.State state = workload.state();
     if (state.health().state() != Health.State.OK) {
       if (++failures % RETRY == 0 && state.phase() == Workload.Phase.STARTING) {
         sight.lookForAddresses();
       }
-      return;
+      return false;
     }
     failures = 0;
     sight.lookAtZones();
@@ -288,7 +288,7 @@ final class Bind implements ServiceInstance<BindSettings> {
       pid = state.pid();
       catalogue.ifPresent(CatalogueSync::doubt);
     }
-    catalogue.ifPresent(CatalogueSync::tick);
+    return catalogue.map(CatalogueSync::tick).orElse(true) && sight.unserved().isEmpty();
   }
 
   private synchronized void followHousehold() {

@@ -9,6 +9,7 @@ import community.cloudy.services.spi.ModuleContext;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,6 +36,7 @@ final class CatalogueSync implements AutoCloseable {
   private final AtomicBoolean dirty = new AtomicBoolean(true);
   private final Runnable anew;
   private int ticks;
+  private long tickedAt = System.nanoTime();
   private int failures;
   private volatile Seen seen = new Seen(0, 0, Optional.empty(), false);
 
@@ -89,10 +91,22 @@ final class CatalogueSync implements AutoCloseable {
                 });
   }
 
-  /** Brings the zone up to date if anything may have changed; called every second. */
-  synchronized void tick() {
+  /**
+   * Brings the zone up to date if anything may have changed; called every second, and seldom on an
+   * idle node.
+   *
+   * @return whether nothing is left to do
+   */
+  synchronized boolean tick() {
+    long now = System.nanoTime();
+    ticks += (int) Math.max(1, TimeUnit.NANOSECONDS.toSeconds(now - tickedAt));
+    tickedAt = now;
+    syncIfDue();
+    return !dirty.get() && !zone.isBehind();
+  }
+
+  private void syncIfDue() {
     // Who is nearest changes without a word from the catalogue.
-    ticks++;
     boolean isGathering = zone.size() > LARGE && ticks % GATHER != 0;
     if (!zone.isDue(ticks) && (isGathering || !dirty.get())) {
       return;

@@ -87,7 +87,7 @@ final class Peerstreamer implements ServiceInstance<PeerstreamerSettings> {
     }
     cinema.open();
     listening = context.catalogue().onChange(this::heard);
-    looking = context.every(LOOKS, this::look);
+    looking = context.follow(LOOKS, this::look);
   }
 
   /** Sources wait in the file until the streamer runs here again. */
@@ -97,6 +97,7 @@ final class Peerstreamer implements ServiceInstance<PeerstreamerSettings> {
 
   private void hold(Channel channel) {
     held.put(channel.id(), new Held(channel, run(channel)));
+    context.changed();
   }
 
   private Run run(Channel channel) {
@@ -134,7 +135,7 @@ final class Peerstreamer implements ServiceInstance<PeerstreamerSettings> {
     }
   }
 
-  private void look() {
+  private boolean look() {
     Instant now = context.clock().instant();
     held.values().forEach(one -> one.run().tick(now));
     for (Held one : channels()) {
@@ -145,6 +146,7 @@ final class Peerstreamer implements ServiceInstance<PeerstreamerSettings> {
         stop(one.channel().id());
       }
     }
+    return held.isEmpty();
   }
 
   /** What is announced anew is tried at once. */

@@ -85,7 +85,7 @@ final class Relay implements ServiceInstance<RelaySettings>, AgreementHandler, S
       relay.stop();
       throw e;
     }
-    relay.looking = context.every(LOOK, relay::keepUp);
+    relay.looking = context.follow(LOOK, relay::keepUp);
     return relay;
   }
 
@@ -117,15 +117,17 @@ final class Relay implements ServiceInstance<RelaySettings>, AgreementHandler, S
     return own.isPresent();
   }
 
-  private synchronized void keepUp() {
+  /** Returns whether it relays nothing, and so has no traffic to count. */
+  private synchronized boolean keepUp() {
     if (closed) {
-      return;
+      return true;
     }
     proxyGrace = Math.max(0, proxyGrace - 1);
     follow();
     if (!own.equals(ownSites(settings))) {
       reload(settings);
     }
+    return led.isEmpty() && (proxyGrace == 0 || proxyGrace == PROXY_GRACE);
   }
 
   private Health look() throws IOException {

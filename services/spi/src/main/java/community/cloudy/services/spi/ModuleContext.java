@@ -19,6 +19,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
 /** What the node lends to a module. May be used from any thread. */
@@ -218,6 +219,17 @@ public interface ModuleContext {
    * @return ends it
    */
   Cancellable every(Duration period, Runnable task);
+
+  /**
+   * As {@link #every}, for a task that follows the node's state. On an idle node it runs only twice
+   * a minute, until the catalogue, a module, a container or an agreement changes, or the API is
+   * told to change anything.
+   *
+   * @param task returns whether it has nothing left to wait for; if not, it keeps its period
+   */
+  default Cancellable follow(Duration period, BooleanSupplier task) {
+    return every(period, task::getAsBoolean);
+  }
 
   /**
    * Says that {@link ServiceInstance#status}, or what the module's resources answer, is other than

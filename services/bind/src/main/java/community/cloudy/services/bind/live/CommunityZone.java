@@ -53,6 +53,7 @@ public final class CommunityZone {
 
   private boolean isKnown;
   private int size;
+  private long refreshedAt;
 
   /** Makes one that knows nothing of the zone yet. */
   public CommunityZone(Name name, Duration ttl, LiveZone.Server server, Catalogue catalogue) {
@@ -80,7 +81,16 @@ public final class CommunityZone {
 
   /** Tells whether {@link #sync} has work at this second even if nothing was heard. */
   public boolean isDue(long second) {
-    return !postponed.isEmpty() || second % REFRESH_SECONDS == 0;
+    return isBehind() || isRefreshDue(second);
+  }
+
+  /** Tells whether changes wait for the next {@link #sync}. */
+  public boolean isBehind() {
+    return !postponed.isEmpty();
+  }
+
+  private boolean isRefreshDue(long second) {
+    return second / REFRESH_SECONDS != refreshedAt / REFRESH_SECONDS;
   }
 
   /**
@@ -96,7 +106,8 @@ public final class CommunityZone {
     isKnown = false;
     Set<String> labels = new HashSet<>();
     changed.drain(nodes -> nodes.forEach(it -> note(it, labels)), () -> noteAll(node, labels));
-    if (second % REFRESH_SECONDS == 0) {
+    if (isRefreshDue(second)) {
+      refreshedAt = second;
       refresh(node, labels);
     }
     if (wasKnown) {
