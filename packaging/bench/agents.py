@@ -4,6 +4,7 @@ from __future__ import annotations
 import http.client
 import http.server
 import json
+import os
 import socket
 import subprocess
 import threading
@@ -15,6 +16,14 @@ from typing import Any
 
 TREE = Path(__file__).resolve().parents[2] / "agent/target/cloudy"
 PORTS = iter(range(18000, 19000))
+SETTINGS: dict[str, dict[str, object]] = {
+    "bind": {"user": "root"}, "copies": {"offer": {"room": "1g"}}, "graphs": {}, "images": {},
+    "peerstreamer": {}, "relay": {"port": 8443, "address": "203.0.113.5"},
+    "squid": {"who": {"login": "none"}}, "standin": {}, "syncthing": {}, "tally": {},
+    "time": {"internet": False, "battery": True}, "watch": {"everybody": True}, "web": {}}
+MODULES = {module: settings | {"enabled": True} for module, settings in SETTINGS.items()}
+# Everything in it ends with its first process. Without that capability the time module cannot set the clock.
+ALONE = ["unshare", "-nmpf", "--mount-proc", "--kill-child", "setpriv", "--bounding-set=-sys_time"]
 
 
 def free_port() -> int:
@@ -73,6 +82,17 @@ class Agent:
         if self.process:
             (self.process.kill if kill else self.process.terminate)()
             self.process.wait()
+
+    def proc(self, file: str) -> str:
+        assert self.process
+        return Path(f"/proc/{self.process.pid}/{file}").read_text()
+
+    def cpu(self) -> float:
+        """Returns its seconds, with those of the short programs that it has run."""
+        return sum(map(int, self.proc("stat").rsplit(")", 1)[1].split()[11:15])) / os.sysconf("SC_CLK_TCK")
+
+    def rss(self, field: str = "VmRSS") -> float:
+        return int(self.proc("status").split(field + ":")[1].split()[0]) / 1024
 
     def does(self, *words: str) -> bool:
         command = [f"{TREE}/bin/cloudy", *words, f"--api=unix:{self.folder}/sock"]
