@@ -16,13 +16,19 @@ from lab.commands import Failure, run
 FIRMWARE = Path("/usr/share/OVMF")
 DISK_BYTES = 8 << 30
 EMULATED = ["-accel", "tcg,tb-size=512", "-cpu", "Westmere"]
-# The guest's clock counts instructions, so that no time limit depends on the host's load. The delays of
-# the UEFI firmware would then take many minutes.
-OWN_CLOCK = ["-icount", "shift=0"]
+PATIENCE = 3600
 
 
 def has_kvm() -> bool:
     return Path("/dev/kvm").exists() and bool(re.search(r"\b(vmx|svm)\b", Path("/proc/cpuinfo").read_text()))
+
+
+def usb_drive(name: str) -> str:
+    return f"if=none,id={name},format=raw,file={name}"
+
+
+def usb_device(name: str) -> str:
+    return f"usb-storage,drive={name},serial={name}"
 
 
 class Machine:
@@ -32,25 +38,32 @@ class Machine:
         self.disk = folder / "disk"
         self.qemu: subprocess.Popen[bytes] | None = None
         self.csrf = ""
+        self.usb_disks: list[str] = []
         folder.mkdir()
         run("cp", "--sparse=always", image, self.disk)
         run("truncate", "-s", str(DISK_BYTES), self.disk)
-        shutil.copy(FIRMWARE / "OVMF_VARS_4M.fd", folder / "variables")
+        shutil.copy(FIRMWARE / "OVMF_VARS_4M.ms.fd", folder / "variables")
 
     def power_on(self) -> None:
         tap = f"tap{self.mac[-2:]}"
         if not Path("/sys/class/net", tap).exists():
             run("sh", "-ec", 'ip tuntap add "$0" mode tap; ip link set "$0" master lan up', tap)
         command = ["qemu-system-x86_64", "-machine", "q35", "-m", "2048", "-nodefaults", "-vga", "std"]
-        emulated = EMULATED if self.uefi else EMULATED + OWN_CLOCK
+        # The guest's clock counts instructions, so that no time limit depends on the host's load. The UEFI
+        # firmware waits in loops, which a slower processor gets through sooner.
+        emulated = [*EMULATED, "-icount", f"shift={2 if self.uefi else 0}"]
         command += ["-accel", "kvm", "-cpu", "host"] if has_kvm() else emulated
         command += ["-display", "none", "-serial", "file:serial", "-monitor", "unix:monitor,server,nowait"]
         command += ["-netdev", f"tap,id=lan,ifname={tap},script=no,downscript=no"]
         card = "virtio-net-pci" if self.uefi else "e1000"
         command += ["-device", f"{card},netdev=lan,mac={self.mac},romfile=", "-device", "virtio-rng-pci"]
-        command += ["-drive", "file=disk,format=raw,if=virtio"]
+        command += ["-drive", "file=disk,format=raw,if=virtio", "-device", "qemu-xhci"]
+        for name in self.usb_disks:
+            command += ["-drive", usb_drive(name), "-device", usb_device(name)]
         if self.uefi:
-            command += ["-drive", f"if=pflash,format=raw,readonly=on,file={FIRMWARE}/OVMF_CODE_4M.fd"]
+            # With Secure Boot and Microsoft's keys, as PCs are sold.
+            command += ["-machine", "smm=on", "-global", "driver=cfi.pflash01,property=secure,value=on"]
+            command += ["-drive", f"if=pflash,format=raw,readonly=on,file={FIRMWARE}/OVMF_CODE_4M.ms.fd"]
             command += ["-drive", "if=pflash,format=raw,file=variables"]
         (self.folder / "serial").unlink(missing_ok=True)
         self.qemu = subprocess.Popen(command, cwd=self.folder, stdin=subprocess.DEVNULL)
@@ -77,6 +90,12 @@ class Machine:
             said = b""
             while said.count(b"(qemu)") < 2 and (more := monitor.recv(4096)):
                 said += more
+
+    def plug_in(self, name: str) -> None:
+        """Takes a file in its folder as a USB disk, which stays plugged in."""
+        self.usb_disks.append(name)
+        self.tell(f"drive_add 0 {usb_drive(name)}")
+        self.tell(f"device_add {usb_device(name)}")
 
     def has_booted(self) -> bool:
         """Presses Enter meanwhile, because GRUB's one second takes minutes under emulation."""

@@ -1,0 +1,124 @@
+"""What an owner and a tenant do with a box that is set up, from their own computers."""
+from __future__ import annotations
+
+import re
+import ssl
+from pathlib import Path
+from typing import Any
+
+from lab.commands import Failure, run, until
+from machine import PATIENCE, Machine
+from usb import APP, make_disk
+
+TENANTS_APP = "maria-notes"
+
+
+def require(what: str, is_so: object, seen: object = "") -> None:
+    if not is_so:
+        raise Failure(f"not so: {what}. {seen}")
+    print(f"{'':9}{what}", flush=True)
+
+
+class Owner:
+    def __init__(self, box: Machine, name: str, password: str, program: Path) -> None:
+        self.box, self.name, self.program = box, name, program
+        self.secret, self.certificate = box.folder / "password", box.folder / "node.pem"
+        self.secret.write_text(password)
+        self.certificate.write_text(ssl.get_server_certificate((box.address, 7000)))
+        self.notes: dict[str, list[str]] = {APP.name: [], TENANTS_APP: []}
+        self.cloudy("login", "admin", "--password-file", self.secret)
+
+    def cloudy(self, *words: str | Path, who: str = "admin") -> str:
+        return run("env", f"HOME={self.box.folder / who}", self.program, *words,
+                   "--api", f"https://{self.box.address}:7000", "--ca", self.certificate)
+
+    def visit(self, app: str, query: str = "") -> str:
+        return run("curl", "--silent", "--show-error", "--fail", "--insecure", "--noproxy", "*",
+                   "--max-time", "600", "--resolve", f"*:443:{self.box.address}",
+                   f"https://{app}.{self.name}.cloudy.internal/cgi-bin/notes?{query}")
+
+    def write(self, app: str, note: str) -> None:
+        until(f"{app} opens by its name, with its notes", lambda: self.has_notes(app), PATIENCE)
+        require(f"it saves '{note}'", "saved" in self.visit(app, f"add={note}"))
+        self.notes[app].append(note)
+
+    def has_notes(self, app: str) -> bool:
+        return self.visit(app).split() == self.notes[app]
+
+    def disk(self, label: str) -> Any:
+        disks = [it for it in self.box.api("box")["disks"] if label in it["contents"] and it["files"]]
+        return disks[0] if disks else None
+
+    def plug_in(self, label: str, with_app: bool) -> None:
+        make_disk(self.box.folder / f"{label}.usb", label, with_app)
+        self.box.plug_in(f"{label}.usb")
+        until(f"the exFAT disk {label} is mounted", lambda: self.disk(label), PATIENCE)
+
+    def turn_on_https(self) -> None:
+        root = ["--password-file", str(self.secret)]
+        self.cloudy("module", "enable", "bind")
+        self.cloudy("module", "enable", "web")
+        self.cloudy("module", "config", "web", "trusted=true")
+        self.cloudy("web", "root", "create", self.box.folder / "root.p12", *root)
+        sign = ["web", "sign", self.name, "--root", str(self.box.folder / "root.p12"), *root]
+        until("the box is signed", lambda: self.cloudy(*sign), PATIENCE)
+
+    def install_app(self) -> None:
+        self.plug_in("Backups", with_app=True)
+        self.cloudy("app", "install", APP.name, "--catalogue", "usb")
+        self.cloudy("app", "open", APP.name)
+        self.write(APP.name, "tomatoes")
+        limits = self.visit(APP.name, f"limits={self.box.address}")
+        require("the owner's app reaches the node", "reaches" in limits and "No space" not in limits, limits)
+
+    def move_app_to_new_disk(self) -> None:
+        self.plug_in("Elements", with_app=False)
+        disk = self.disk("Elements")
+        require("its contents are shown before it is erased", "Warranty.txt" in disk["files"], disk)
+        self.cloudy("box", "erase", disk["name"], disk["identity"])
+        until("it is prepared for apps", self.data_disk, PATIENCE)
+        self.cloudy("stack", "move", APP.name, "--to", self.data_disk())
+        self.write(APP.name, "onions")
+
+    def data_disk(self) -> str:
+        disks = self.box.api("space")["disks"]
+        return next((it["folder"] for it in disks[1:] if it["for_apps"]), "")
+
+    def host_tenant(self) -> None:
+        offer = "--memory 64m --cpus 1 --disk 256m --total-memory 256m --total-cpus 1 --total-disk 1g"
+        until("the owner offers hosting",
+              lambda: self.cloudy("hosting", "offer", "--compose", *offer.split()), PATIENCE)
+        self.cloudy("user", "add", "maria", "--role", "tenant", "--password-file", self.secret)
+        self.cloudy("login", "maria", "--password-file", self.secret, who="maria")
+        self.cloudy("stack", "create", TENANTS_APP, "-f", APP / "compose.yaml", "--set", "HTTP_PORT=8082",
+                    who="maria")
+        self.write(TENANTS_APP, "basil")
+        self.check_confined()
+
+    def check_confined(self) -> None:
+        limits = self.visit(TENANTS_APP, f"limits={self.box.address}")
+        require("the tenant's app is under AppArmor, has its memory and disk, and cannot reach the node",
+                re.match(rf"docker-default \(enforce\)\n{32 << 20}\n.*No space", limits)
+                and "reaches" not in limits, limits)
+
+    def back_up(self) -> None:
+        self.cloudy("module", "enable", "copies")
+        self.cloudy("backup", "create", APP.name)
+        self.cloudy("copies", "add", "usb", "/media/cloudy/Backups")
+        until("the backup is on the exFAT disk", lambda: self.cloudy("copies", "now"), PATIENCE)
+
+    def check_apps(self) -> None:
+        for app in self.notes:
+            self.write(app, "garlic")
+        self.check_confined()
+
+    def restore(self) -> None:
+        """Loses the local backups, and gets the app's first two notes back from the USB disk."""
+        for backup in self.box.api("backups")["backups"]:
+            self.cloudy("backup", "rm", backup["id"])
+        self.cloudy("copies", "fetch", "usb", APP.name)
+        self.cloudy("backup", "restore", self.box.api("backups")["backups"][0]["id"], "--replace")
+        self.notes[APP.name] = self.notes[APP.name][:2]
+        self.write(APP.name, "leeks")
+        self.cloudy("box", "eject", self.disk("Backups")["name"])
+        require("the exFAT disk is ejected", not self.disk("Backups"))
