@@ -16,8 +16,8 @@ import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.StandardSocketOptions;
-import java.nio.channels.AsynchronousCloseException;
 import java.nio.channels.Channels;
+import java.nio.channels.ClosedChannelException;
 import java.nio.channels.SocketChannel;
 import java.nio.channels.UnresolvedAddressException;
 import java.nio.charset.StandardCharsets;
@@ -392,12 +392,16 @@ final class ApiClient implements Api {
       HttpConnection http = connection(channel, silence);
       return reading.read(
           http.call(request.method(), request.path(), request.fields(), request.body()));
-    } catch (AsynchronousCloseException e) {
-      throw unreachable("it did not answer in " + silence.toSeconds() + " s");
     } catch (UnresolvedAddressException e) {
       throw unreachable("the host is not known");
     } catch (IOException e) {
-      throw unreachable(String.valueOf(e.getMessage()));
+      // TLS wraps it.
+      boolean isSilent =
+          e instanceof ClosedChannelException || e.getCause() instanceof ClosedChannelException;
+      throw unreachable(
+          isSilent
+              ? "it did not answer in " + silence.toSeconds() + " s"
+              : String.valueOf(e.getMessage()));
     }
   }
 
