@@ -32,6 +32,22 @@ class Owner:
         return run("env", f"HOME={self.box.folder / who}", self.program, *words,
                    "--api", f"https://{self.box.address}:7000", "--ca", self.certificate)
 
+    def job(self, *words: str, who: str = "admin") -> None:
+        """Runs a command to the end of its job: under emulation a step outlasts the command's patience."""
+        before = {it["id"] for it in self.jobs()}
+        try:
+            self.cloudy(*words, who=who)
+        except Failure as failure:
+            if "Could not reach the agent" not in str(failure):
+                raise
+            until(f"the job of '{' '.join(words)}' ends", lambda: all("ended" in it for it in self.jobs()),
+                  PATIENCE)
+            begun = [it for it in self.jobs() if it["id"] not in before and it["by"] == who]
+            require("it has succeeded", begun and all(it["state"] == "done" for it in begun), begun)
+
+    def jobs(self) -> Any:
+        return self.box.api("jobs")["jobs"]
+
     def visit(self, app: str, query: str = "") -> str:
         return run("curl", "--silent", "--show-error", "--fail", "--insecure", "--noproxy", "*",
                    "--max-time", "600", "--resolve", f"*:443:{self.box.address}",
@@ -63,10 +79,13 @@ class Owner:
         sign = ["web", "sign", self.name, "--root", str(self.box.folder / "root.p12"), *root]
         until("the box is signed", lambda: self.cloudy(*sign), PATIENCE)
 
+    def install(self, stack: str, who: str) -> None:
+        self.job("app", "install", APP.name, "--catalogue", "usb", who=who)
+        self.job("app", "open", stack, who=who)
+
     def install_app(self) -> None:
         self.plug_in("Backups", with_app=True)
-        self.cloudy("app", "install", APP.name, "--catalogue", "usb")
-        self.cloudy("app", "open", APP.name)
+        self.install(APP.name, "admin")
         self.write(APP.name, "tomatoes")
         limits = self.visit(APP.name, f"limits={self.box.address}")
         require("the owner's app reaches the node", "reaches" in limits and "No space" not in limits, limits)
@@ -75,9 +94,9 @@ class Owner:
         self.plug_in("Elements", with_app=False)
         disk = self.disk("Elements")
         require("its contents are shown before it is erased", "Warranty.txt" in disk["files"], disk)
-        self.cloudy("box", "erase", disk["name"], disk["identity"])
+        self.job("box", "erase", disk["name"], disk["identity"])
         until("it is prepared for apps", self.data_disk, PATIENCE)
-        self.cloudy("stack", "move", APP.name, "--to", self.data_disk())
+        self.job("stack", "move", APP.name, "--to", self.data_disk())
         self.write(APP.name, "onions")
 
     def data_disk(self) -> str:
@@ -86,12 +105,10 @@ class Owner:
 
     def host_tenant(self) -> None:
         offer = "--memory 64m --cpus 1 --disk 256m --total-memory 256m --total-cpus 1 --total-disk 1g"
-        until("the owner offers hosting",
-              lambda: self.cloudy("hosting", "offer", "--compose", *offer.split()), PATIENCE)
+        until("the owner offers hosting", lambda: self.cloudy("hosting", "offer", *offer.split()), PATIENCE)
         self.cloudy("user", "add", "maria", "--role", "tenant", "--password-file", self.secret)
         self.cloudy("login", "maria", "--password-file", self.secret, who="maria")
-        self.cloudy("stack", "create", TENANTS_APP, "-f", APP / "compose.yaml", "--set", "HTTP_PORT=8082",
-                    who="maria")
+        self.install(TENANTS_APP, "maria")
         self.write(TENANTS_APP, "basil")
         self.check_confined()
 
@@ -103,22 +120,25 @@ class Owner:
 
     def back_up(self) -> None:
         self.cloudy("module", "enable", "copies")
-        self.cloudy("backup", "create", APP.name)
+        self.job("backup", "create", APP.name)
         self.cloudy("copies", "add", "usb", "/media/cloudy/Backups")
-        until("the backup is on the exFAT disk", lambda: self.cloudy("copies", "now"), PATIENCE)
+        self.job("copies", "now")
 
     def check_apps(self) -> None:
         for app in self.notes:
             self.write(app, "garlic")
         self.check_confined()
 
+    def backups(self) -> list[Any]:
+        return [it for it in self.box.api("backups")["backups"] if it["stack"] == APP.name]
+
     def restore(self) -> None:
         """Loses the local backups, and gets the app's first two notes back from the USB disk."""
-        for backup in self.box.api("backups")["backups"]:
+        for backup in self.backups():
             self.cloudy("backup", "rm", backup["id"])
-        self.cloudy("copies", "fetch", "usb", APP.name)
-        self.cloudy("backup", "restore", self.box.api("backups")["backups"][0]["id"], "--replace")
+        self.job("copies", "fetch", "usb", APP.name)
+        self.job("backup", "restore", self.backups()[0]["id"], "--replace")
         self.notes[APP.name] = self.notes[APP.name][:2]
         self.write(APP.name, "leeks")
-        self.cloudy("box", "eject", self.disk("Backups")["name"])
+        self.job("box", "eject", self.disk("Backups")["name"])
         require("the exFAT disk is ejected", not self.disk("Backups"))
