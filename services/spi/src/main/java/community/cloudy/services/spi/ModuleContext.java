@@ -228,7 +228,11 @@ public interface ModuleContext {
    * @param task returns whether it has nothing left to wait for; if not, it keeps its period
    */
   default Cancellable follow(Duration period, BooleanSupplier task) {
-    return every(period, task::getAsBoolean);
+    return every(
+        period,
+        () -> {
+          boolean unused = task.getAsBoolean();
+        });
   }
 
   /**
