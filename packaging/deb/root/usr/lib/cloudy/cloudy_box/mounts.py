@@ -47,7 +47,10 @@ def contents(folders: list[Path]) -> Json:
 
 def mount(name: str) -> None:
     if Path("/run/udev/control").exists():
-        run("systemctl", "restart", f"cloudy-disk@{name}.service")
+        # Udev may be starting it, which a restart would kill. One that is active may have been ejected.
+        run("systemctl", "start", f"cloudy-disk@{name}.service")
+        if not (RUN / f"cloudy-disk-{name}").exists():
+            run("systemctl", "restart", f"cloudy-disk@{name}.service")
     else:
         run("sh", "/usr/lib/cloudy/disk", "plugged-in", name)
 
