@@ -61,7 +61,7 @@ public record ServiceState(String name, List<Container> containers, boolean job)
     if (container.state() == ContainerState.CREATED) {
       return State.STARTING;
     }
-    if (!container.state().isUp()) {
+    if (container.state() != ContainerState.RUNNING) {
       return State.FAILING;
     }
     return switch (container.health().state()) {

@@ -55,6 +55,16 @@ final class SettlingTest {
   }
 
   @Test
+  void aPausedServiceIsFailingWhateverItsLastCheckSaid() {
+    for (ContainerHealth.State health : ContainerHealth.State.values()) {
+      ServiceState paused =
+          new ServiceState("web", List.of(container(ContainerState.PAUSED, health)));
+
+      assertThat(paused.state()).isEqualTo(ServiceState.State.FAILING);
+    }
+  }
+
+  @Test
   void aCheckThatHasNotDecidedIsWaitedForAsLongAsItTakes() throws Exception {
     Duration migration = Duration.ofHours(3);
 
