@@ -45,7 +45,7 @@ record AppChanges(
         new AppPatches(
             image ->
                 running
-                    .map(it -> it.engine().images().availability(image))
+                    .map(it -> it.engine().images().availabilityHere(image))
                     .orElse(Availability.UNKNOWN)));
   }
 

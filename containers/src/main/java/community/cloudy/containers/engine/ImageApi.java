@@ -2,12 +2,9 @@ package community.cloudy.containers.engine;
 
 import com.github.dockerjava.api.model.Event;
 import com.github.dockerjava.api.model.EventType;
-import com.github.dockerjava.transport.DockerHttpClient;
 import community.cloudy.base.Message;
 import community.cloudy.containers.engine.EngineException.Code;
-import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -24,7 +21,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -36,8 +32,6 @@ public final class ImageApi {
   private static final Set<String> MAKING = Set.of("tag", "import", "load");
 
   private static final Duration REGISTRY_PATIENCE = Duration.ofSeconds(15);
-  private static final Pattern REFUSAL =
-      Pattern.compile("(?i)(manifest|name) unknown|not found|denied|unauthorized|no basic auth");
 
   private final Connection connection;
   private final ContainerApi containers;
@@ -138,34 +132,39 @@ public final class ImageApi {
    * Has the engine ask an image's registry for it, without credentials; takes 15 seconds at most.
    */
   public Availability availability(ImageReference image) {
+    return distribution(image).availability();
+  }
+
+  /** As {@link #availability}, but an image that is only for other processors counts as refused. */
+  public Availability availabilityHere(ImageReference image) {
+    Distribution found = distribution(image);
+    return found.isForeign(this::machine) ? Availability.REFUSED : found.availability();
+  }
+
+  /**
+   * Refuses an image that is only for other processors, unless its registry does not tell. The
+   * engine itself refuses only those that have an index.
+   */
+  public void requireRunnable(ImageReference image) {
+    Distribution found = distribution(image);
+    if (found.isForeign(this::machine)) {
+      String others = String.join(", ", found.architectures());
+      throw new EngineException(
+          Code.REGISTRY, Message.of("image-other-processor", image, others, machine()));
+    }
+  }
+
+  private Distribution distribution(ImageReference image) {
     try {
       return connection.askApart(
           Message.of("action-inspect-image", image),
           REGISTRY_PATIENCE,
-          http -> availability(http, image));
+          http -> Distribution.ask(http, image));
     } catch (EngineException e) {
       if (e.code() == Code.INTERRUPTED) {
         throw e;
       }
-      return Availability.UNKNOWN;
-    }
-  }
-
-  private static Availability availability(DockerHttpClient http, ImageReference image) {
-    DockerHttpClient.Request request =
-        DockerHttpClient.Request.builder()
-            .method(DockerHttpClient.Request.Method.GET)
-            .path("/distribution/" + image.address() + "/json")
-            .build();
-    try (DockerHttpClient.Response answer = http.execute(request)) {
-      if (answer.getStatusCode() == 200) {
-        return Availability.AVAILABLE;
-      }
-      // Engines pass most refusals on with the status 500.
-      String said = new String(answer.getBody().readNBytes(4096), StandardCharsets.UTF_8);
-      return REFUSAL.matcher(said).find() ? Availability.REFUSED : Availability.UNKNOWN;
-    } catch (IOException e) {
-      return Availability.UNKNOWN;
+      return Distribution.UNKNOWN;
     }
   }
 

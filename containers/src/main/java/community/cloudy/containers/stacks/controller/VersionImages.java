@@ -7,6 +7,7 @@ import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.containers.engine.EngineException;
 import community.cloudy.containers.engine.Image;
 import community.cloudy.containers.engine.ImageApi;
+import community.cloudy.containers.engine.ImageReference;
 import community.cloudy.containers.lifecycle.Action;
 import community.cloudy.containers.lifecycle.Operation;
 import community.cloudy.containers.lifecycle.StackRecord;
@@ -201,6 +202,13 @@ public record VersionImages(
       Optional<StackFiles> sources,
       Progress progress) {
     Journal journal = store.journal(stack);
+    unpinned(model, pins).stream()
+        .filter(it -> !isBuilt(model, it) && service(model, it).get("platform").isEmpty())
+        .map(it -> name(model, it))
+        .distinct()
+        // A Swarm may have nodes with other processors.
+        .filter(name -> !journal.swarm() && images.nameOf(name).isEmpty())
+        .forEach(name -> images.requireRunnable(ImageReference.parse(name)));
     unpinned(model, pins).stream()
         .filter(it -> !isBuilt(model, it))
         .map(it -> name(model, it))

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,6 +30,10 @@ import org.slf4j.LoggerFactory;
 public final class Moves {
   private static final Logger log = LoggerFactory.getLogger(Moves.class);
   private static final String FOLDER = "cloudy-data";
+
+  /** The copy would succeed there, and lose all owners and modes. NTFS by FUSE is "fuseblk". */
+  private static final Set<String> WITHOUT_OWNERS =
+      Set.of("vfat", "msdos", "exfat", "ntfs", "ntfs3", "fuseblk");
 
   private final StackStore store;
   private final Engine engine;
@@ -60,6 +65,9 @@ public final class Moves {
       throw refusal(name, Message.of("move-nothing-left"));
     }
     try {
+      if (WITHOUT_OWNERS.contains(Files.getFileStore(disk).type())) {
+        throw refusal(name, Message.of("move-no-owners", disk));
+      }
       long size =
           Sizes.of(engine, volumes).values().stream().mapToLong(it -> Math.max(0, it)).sum();
       long free = Files.getFileStore(disk).getUsableSpace();
