@@ -5,6 +5,7 @@ import static community.cloudy.agent.AppNode.url;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import community.cloudy.base.Sha256;
 import community.cloudy.containers.Dockerd;
 import community.cloudy.containers.Exec;
 import java.io.IOException;
@@ -251,6 +252,47 @@ final class AppContractIT {
     publish("patch", "5.0.1-2", "5.0.1", "");
     assertThat(node.cloudy("app update patch --no-backup")).contains("5.0.1-2");
     assertThat(node.exec("patch", "web", "echo $VERSION")).isEqualTo("5.0.3");
+  }
+
+  /** Leaves the image in the registry alone. */
+  private static void push(String tag, String architecture, String path) throws Exception {
+    String image = "127.0.0.1:5000/pad:" + tag;
+    Path files = Files.createDirectory(folder.resolve("image-" + tag));
+    Path layer = Files.copy(folder.resolve("engine/busybox.tar"), files.resolve("layer.tar"));
+    Files.writeString(
+        files.resolve("config.json"),
+        """
+        {"os": "linux", "architecture": "%s", "config": {"Env": ["PATH=%s", "VERSION=%s"]},
+         "rootfs": {"type": "layers", "diff_ids": ["sha256:%s"]}}"""
+            .formatted(architecture, path, tag, Sha256.of(layer)));
+    Files.writeString(
+        files.resolve("manifest.json"),
+        "[{\"Config\": \"config.json\", \"RepoTags\": [\"%s\"], \"Layers\": [\"layer.tar\"]}]"
+            .formatted(image));
+    Exec.run("tar", "-C", files.toString(), "-cf", files + ".tar", ".");
+    node.engine.docker("load", "-i", files + ".tar");
+    node.engine.docker("push", image);
+    node.engine.docker("rmi", image);
+  }
+
+  @Test
+  void aBrokenPatchGivesWayToTheNextAndOneForAnotherProcessorIsNeverFetched() throws Exception {
+    String own = node.engine.docker("version", "--format={{.Server.Arch}}");
+    push("6.0.1", own, "/bin");
+    push("6.0.2", own, "/nowhere");
+    publish("broken", "6.0.1-1", "6.0.1", "");
+    node.cloudy("app install broken --catalogue near");
+    assertThat(node.tries("app update broken --no-backup").output()).contains("is back");
+    push("6.0.3", own, "/bin");
+    push("6.0.4", "s390x", "/bin");
+
+    assertThat(node.cloudy("app update broken --no-backup")).contains("6.0.1-1+p2");
+
+    publish("broken", "6.0.4-1", "6.0.4", "");
+    assertThat(node.tries("app update broken --no-backup").output()).contains("is only for s390x");
+    assertThat(node.engine.docker("images")).doesNotContain("6.0.4");
+    assertThat(node.exec("broken", "web", "echo $VERSION")).isEqualTo("6.0.3");
+    node.cloudy("stack rm broken --data --no-backup");
   }
 
   @Test

@@ -344,7 +344,9 @@ public final class AppInstaller {
     InstalledApp installed = changes.installed(stack);
     AppShelf.Offer template = shelf.get(installed.catalogue(), installed.app().id());
     AppShelf.Offer offer = changes.offer(stack, installed, template);
-    if (!isNews(offer, installed) && values.isEmpty() && !force) {
+    // A patch that is offered may be broken, and followed by a good one.
+    boolean takesPatches = !isNews(offer, installed) || AppPatches.isPatched(offer.app().version());
+    if (takesPatches && values.isEmpty() && !force) {
       changes.patches().find(changes.images(stack).values());
       offer = changes.offer(stack, installed, template);
     }
