@@ -121,6 +121,9 @@ def is_held(disk: Json) -> bool:
 def release(disk: Json, refusal: str) -> None:
     """Unmounts what Cloudy has mounted of it. If anything else holds the disk, all stays as it was."""
     own, unmounted = own_mounts(disk), []
+    # NTFS could not be mounted again while its first driver serves an app.
+    if any(map(mounts.is_mounted_elsewhere, own.values())):
+        raise Refused(refusal, disk["name"])
     with contextlib.suppress(Refused):
         for name, place in own.items():
             mounts.unmount(name, place)

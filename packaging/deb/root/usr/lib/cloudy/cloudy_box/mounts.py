@@ -45,6 +45,21 @@ def contents(folders: list[Path]) -> Json:
     return {}
 
 
+def is_mounted_elsewhere(folder: Path) -> bool:
+    """Tells whether a volume or a container has a part of that file system."""
+    if not os.path.exists(folder):  # Its driver has died.
+        return False
+    number = folder.stat().st_dev
+    device, own = f"{os.major(number)}:{os.minor(number)}", os.fsencode(folder)
+    for process in Path("/proc").glob("[0-9]*"):
+        with contextlib.suppress(OSError):
+            listed = (line.split() for line in (process / "mountinfo").read_bytes().splitlines())
+            # Sandboxes have copies of this very mount, which go with it.
+            if any(it[2].decode() == device and it[3] != b"/" and own not in it[4] for it in listed):
+                return True
+    return False
+
+
 def mount(name: str) -> None:
     if Path("/run/udev/control").exists():
         # Udev may be starting it, which a restart would kill. One that is active may have been ejected.
