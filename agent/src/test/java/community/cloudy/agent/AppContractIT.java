@@ -5,9 +5,9 @@ import static community.cloudy.agent.AppNode.url;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import community.cloudy.base.Sha256;
 import community.cloudy.containers.Dockerd;
 import community.cloudy.containers.Exec;
+import community.cloudy.gossip.discovery.store.Sha256;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
