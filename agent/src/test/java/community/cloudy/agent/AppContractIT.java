@@ -282,7 +282,7 @@ final class AppContractIT {
     push("6.0.2", own, "/nowhere");
     publish("broken", "6.0.1-1", "6.0.1", "");
     node.cloudy("app install broken --catalogue near");
-    assertThat(node.tries("app update broken --no-backup").output()).contains("is back");
+    assertThat(node.tries("app update broken").output()).contains("pad:6.0.2", "exited");
     push("6.0.3", own, "/bin");
     push("6.0.4", "s390x", "/bin");
 
