@@ -235,7 +235,11 @@ public final class Cloudy extends Terminal implements Runnable {
   /** Explains that a command is missing. */
   @Override
   public void run() {
-    throw new ParameterException(spec.orElseThrow().commandLine(), "Which command?");
+    throw new ParameterException(commandLine(), "Which command?");
+  }
+
+  private CommandLine commandLine() {
+    return spec.orElseThrow().commandLine();
   }
 
   @Override
