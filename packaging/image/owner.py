@@ -8,7 +8,7 @@ from typing import Any
 
 from lab.commands import Failure, run, until
 from machine import PATIENCE, Machine
-from usb import APP, make_disk
+from shop_disks import APP, make_disk
 
 TENANTS_APP = "maria-notes"
 
