@@ -1,8 +1,12 @@
 """The generated tables of the page on performance."""
 import json
+import sys
 import unittest
+from pathlib import Path
 
-from bench import figures
+sys.path.insert(0, str(Path(__file__).parent / "bench"))
+
+import figures  # noqa: E402
 
 
 class FiguresTest(unittest.TestCase):
