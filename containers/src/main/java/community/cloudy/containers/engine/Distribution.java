@@ -2,11 +2,13 @@ package community.cloudy.containers.engine;
 
 import com.github.dockerjava.transport.DockerHttpClient;
 import community.cloudy.base.Mappers;
+import community.cloudy.containers.registry.RemoteRepository;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -44,16 +46,38 @@ record Distribution(Availability availability, List<String> architectures) {
     }
   }
 
-  /** Attestations are listed as images for the architecture "unknown". */
   private static List<String> architectures(String answer) throws IOException {
     return Mappers.STRICT
         .readTree(answer)
         .path("Platforms")
         .valueStream()
         .map(it -> it.path("architecture").asText())
-        .filter(it -> it.matches("(?!unknown)[a-z0-9]{1,16}"))
+        .filter(Distribution::isArchitecture)
         .distinct()
         .toList();
+  }
+
+  /**
+   * Reads the architecture of a single manifest in OCI's format, which the engine does not tell.
+   */
+  Distribution withArchitecture(ImageReference image) {
+    if (availability != Availability.AVAILABLE || !architectures.isEmpty()) {
+      return this;
+    }
+    try {
+      Optional<String> read =
+          new RemoteRepository(image.registry(), image.repository(), Optional.empty())
+              .architecture(image.digest().or(image::tag).orElseThrow());
+      return new Distribution(
+          availability, read.filter(Distribution::isArchitecture).stream().toList());
+    } catch (IOException e) {
+      return this;
+    }
+  }
+
+  /** Attestations are listed as images for the architecture "unknown". */
+  private static boolean isArchitecture(String name) {
+    return name.matches("(?!unknown)[a-z0-9]{1,16}");
   }
 
   /** Tells whether a machine of that architecture cannot run it. */

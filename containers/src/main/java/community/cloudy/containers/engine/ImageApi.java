@@ -137,7 +137,7 @@ public final class ImageApi {
 
   /** As {@link #availability}, but an image that is only for other processors counts as refused. */
   public Availability availabilityHere(ImageReference image) {
-    Distribution found = distribution(image);
+    Distribution found = distribution(image).withArchitecture(image);
     return found.isForeign(this::machine) ? Availability.REFUSED : found.availability();
   }
 
@@ -146,7 +146,7 @@ public final class ImageApi {
    * engine itself refuses only those that have an index.
    */
   public void requireRunnable(ImageReference image) {
-    Distribution found = distribution(image);
+    Distribution found = distribution(image).withArchitecture(image);
     if (found.isForeign(this::machine)) {
       String others = String.join(", ", found.architectures());
       throw new EngineException(

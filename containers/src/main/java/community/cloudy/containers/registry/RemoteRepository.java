@@ -96,6 +96,14 @@ public final class RemoteRepository {
     return !digests.isEmpty() || hasZstd(top);
   }
 
+  /** Returns the architecture of an image with a single manifest; empty for an index. */
+  public Optional<String> architecture(String reference) throws IOException {
+    String config = json(ask("GET", "/manifests/" + reference)).at("/config/digest").asText();
+    return config.matches("\\w+:\\w+")
+        ? Optional.ofNullable(json(ask("GET", "/blobs/" + config)).path("architecture").textValue())
+        : Optional.empty();
+  }
+
   private static boolean hasZstd(JsonNode manifest) {
     return manifest
         .path("layers")

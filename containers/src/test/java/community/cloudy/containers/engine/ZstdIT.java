@@ -118,6 +118,17 @@ final class ZstdIT {
   }
 
   @Test
+  void theArchitectureOfASingleManifestIsReadFromItsConfiguration() {
+    manifests.put("1", "{'config': {'digest': '%s'}}".formatted(GZIP));
+    manifests.put(GZIP, "{'architecture': 's390x'}");
+    Distribution told = new Distribution(Availability.AVAILABLE, List.of());
+
+    assertThat(told.withArchitecture(ImageReference.parse(host + "/app:1")).architectures())
+        .containsExactly("s390x");
+    assertThat(told.withArchitecture(ImageReference.parse(host + "/app:2"))).isEqualTo(told);
+  }
+
+  @Test
   void anUnchangedManifestIsNotRead() {
     assumeTrue(isOld(), "needs Docker 20");
     ImageReference image = ImageReference.parse(host + "/app:1");
