@@ -210,6 +210,8 @@ final class PrivateStackIT {
       assertThat(api("/doctor")).doesNotContain("data-disk-");
       bash.said("head -c 9M /dev/zero >two/filler || :");
       assertThat(api("/doctor")).contains("data-disk-full", folder + "/two");
+      bash.said("mount -o remount,ro two");
+      assertThat(api("/doctor")).contains("data-disk-read-only");
     } finally {
       bash.said("umount --lazy two");
     }

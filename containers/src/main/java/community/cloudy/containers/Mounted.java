@@ -28,8 +28,25 @@ public record Mounted(Path place, String device) {
 
   /** Returns what is mounted on this node, as its kernel says. */
   public static List<Mounted> all() {
+    return lines().stream().map(Mounted::of).toList();
+  }
+
+  /**
+   * Tells whether the file system at a mount point takes no writes from anybody. The mount's own
+   * options would not tell, because the agent's sandbox makes most of them read-only.
+   */
+  public static boolean isReadOnly(Path place) {
+    return lines().stream()
+        .filter(line -> of(line).place().equals(place))
+        .reduce((hidden, above) -> above)
+        .map(line -> List.of(line.substring(line.lastIndexOf(' ') + 1).split(",", -1)))
+        .filter(options -> options.contains("ro") || options.contains("emergency_ro"))
+        .isPresent();
+  }
+
+  private static List<String> lines() {
     try {
-      return Files.readAllLines(MOUNTS).stream().map(Mounted::of).toList();
+      return Files.readAllLines(MOUNTS);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -30,6 +30,7 @@ public record BoxIssues(RootService service, Path data) {
     List<Issue> all = new ArrayList<>();
     // The package mounts USB disks also without box care.
     service.unmounted().forEach((device, note) -> all.add(ofUnmounted(device, note, now)));
+    service.cloned().forEach((device, note) -> all.add(ofCloned(device, note, now)));
     if (!service.isOn()) {
       return all;
     }
@@ -90,6 +91,12 @@ public record BoxIssues(RootService service, Path data) {
     String cause = Printable.of(note.stream().skip(1).findFirst().orElse(""));
     return Issue.warning("disk " + device, Message.of("box-disk-unmounted", name, cause), now)
         .withFix(Message.of("box-disk-unmounted-fix"));
+  }
+
+  private static Issue ofCloned(String device, List<String> note, Instant now) {
+    String place = Printable.of(String.join("", note));
+    return Issue.warning("disk " + device, Message.of("box-disk-cloned", device, place), now)
+        .withFix(Message.of("box-disk-cloned-fix"));
   }
 
   private String mode() {

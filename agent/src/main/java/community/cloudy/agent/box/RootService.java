@@ -69,14 +69,22 @@ public record RootService(Path root) {
 
   /** Returns the disks that are plugged in and did not mount, by device: a name, then the cause. */
   SortedMap<String, List<String>> unmounted() {
+    return notes(UNMOUNTED);
+  }
+
+  /** Returns, by device, the place of the disk whose UUID it has too. */
+  SortedMap<String, List<String>> cloned() {
+    return notes("cloudy-cloned-");
+  }
+
+  private SortedMap<String, List<String>> notes(String prefix) {
     SortedMap<String, List<String>> all = new TreeMap<>();
     try (DirectoryStream<Path> notes =
-        Files.newDirectoryStream(root.resolve("run"), UNMOUNTED + "*")) {
+        Files.newDirectoryStream(root.resolve("run"), prefix + "*")) {
       for (Path note : notes) {
         String text = new String(SafeFile.read(note, MAX_ANSWER), StandardCharsets.UTF_8);
         all.put(
-            String.valueOf(note.getFileName()).substring(UNMOUNTED.length()),
-            text.lines().toList());
+            String.valueOf(note.getFileName()).substring(prefix.length()), text.lines().toList());
       }
     } catch (IOException e) {
       // It was unplugged just now.

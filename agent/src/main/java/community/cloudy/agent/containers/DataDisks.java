@@ -2,6 +2,7 @@ package community.cloudy.agent.containers;
 
 import community.cloudy.base.Message;
 import community.cloudy.base.Printable;
+import community.cloudy.containers.Mounted;
 import community.cloudy.containers.stacks.Stacks;
 import community.cloudy.services.spi.Issue;
 import java.io.IOException;
@@ -12,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reports full disks that hold the data of apps.
+ * Reports full and read-only disks that hold the data of apps.
  *
  * @param state the node's own folder, whose disk has a check of its own
  * @param keepFree the bytes below which a disk is nearly full
@@ -20,7 +21,7 @@ import java.util.Optional;
 public record DataDisks(Stacks stacks, Path state, long keepFree) {
   private static final long LEAST_FREE = 64L << 20;
 
-  /** Returns one for each disk that is full, or nearly. */
+  /** Returns one for each disk that is read-only, full, or nearly full. */
   public List<Issue> issues(Instant now) {
     return stacks.storage().disks().entrySet().stream()
         .flatMap(it -> issue(it.getKey(), String.join(", ", it.getValue()), now).stream())
@@ -28,6 +29,12 @@ public record DataDisks(Stacks stacks, Path state, long keepFree) {
   }
 
   private Optional<Issue> issue(Path disk, String apps, Instant now) {
+    String name = Printable.of(disk.toString());
+    if (Mounted.isReadOnly(disk) && !holdsState(disk)) {
+      return Optional.of(
+          Issue.failing("disk " + name, Message.of("data-disk-read-only", name, apps), now)
+              .withFix(Message.of("data-disk-read-only-fix")));
+    }
     long size = disk.toFile().getTotalSpace();
     long free = disk.toFile().getUsableSpace();
     // A small disk is not full merely because it is small.
@@ -35,7 +42,6 @@ public record DataDisks(Stacks stacks, Path state, long keepFree) {
     if (!(isFull || free < Math.min(keepFree, size / 10)) || holdsState(disk)) {
       return Optional.empty();
     }
-    String name = Printable.of(disk.toString());
     Issue issue =
         isFull
             ? Issue.failing(

@@ -29,6 +29,7 @@ import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TimeZone;
 import java.util.concurrent.CompletableFuture;
@@ -254,12 +255,12 @@ public final class BoxEndpoint {
     ObjectNode asked = RecordJson.of(call.body().as(DiskErasure.class));
     String disk = call.at("disk");
     return blocking
-        .run(() -> requireNoApps(disk))
+        .run(() -> requireUnneeded(disk))
         .thenCompose(any -> start(call, "box.erase", disk, asked.put("disk", disk), () -> {}));
   }
 
   /** Root cannot know of an app that is stopped, or that waits for its ejected disk. */
-  private Doc.Nothing requireNoApps(String disk) {
+  private Doc.Nothing requireUnneeded(String disk) {
     Set<Path> places =
         rootStatus()
             .path("disks")
@@ -273,6 +274,16 @@ public final class BoxEndpoint {
     if (!apps.isEmpty()) {
       throw new ApiException(
           ProblemCode.CONFLICT, Message.of("box-disk-has-apps", disk, String.join(", ", apps)));
+    }
+    // Its backups would go on counting, as those of any disk that is unplugged.
+    Optional<String> destination =
+        node.modules().offSite().stream()
+            .flatMap(it -> places.stream().flatMap(place -> it.placeAt(place).stream()))
+            .findFirst();
+    if (destination.isPresent()) {
+      throw new ApiException(
+          ProblemCode.CONFLICT,
+          Message.of("box-disk-has-copies", disk, destination.get(), destination.get()));
     }
     return new Doc.Nothing();
   }

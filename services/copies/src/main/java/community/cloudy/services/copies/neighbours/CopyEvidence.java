@@ -4,6 +4,7 @@ import community.cloudy.services.copies.keys.Sheet;
 import community.cloudy.services.spi.Archives;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.restore.OffSite;
+import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -25,6 +26,14 @@ record CopyEvidence(Ledger ledger, Supplier<Sheet> sheet, Archives archives) imp
         .max(
             Comparator.comparing((OffSite.Held it) -> !lacksNode(it.place()))
                 .thenComparing(OffSite.Held::made));
+  }
+
+  @Override
+  public Optional<String> placeAt(Path folder) {
+    return places()
+        .filter(it -> (it.host() + "/").startsWith(folder + "/"))
+        .map(Ledger.Neighbour::node)
+        .findFirst();
   }
 
   @Override

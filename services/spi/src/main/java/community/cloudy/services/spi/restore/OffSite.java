@@ -1,5 +1,6 @@
 package community.cloudy.services.spi.restore;
 
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -30,6 +31,11 @@ public interface OffSite {
   /** Tells whether a place lacks the node's own backup, which a new box needs before any stack. */
   default boolean lacksNode(String place) {
     return false;
+  }
+
+  /** Returns the name of the place whose copies are in that folder of a disk. */
+  default Optional<String> placeAt(Path folder) {
+    return Optional.empty();
   }
 
   /** Returns the last restore test of a stack that could be run. */
