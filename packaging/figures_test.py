@@ -1,3 +1,4 @@
+#!/usr/bin/env python3
 """The generated tables of the page on performance."""
 import json
 import sys
