@@ -83,7 +83,9 @@ public final class Activity {
       try {
         isSettled = work.getAsBoolean();
       } catch (RuntimeException | Error e) {
-        log.warn("Could not {}", what, e);
+        if (!timer.isShutdown()) {
+          log.warn("Could not {}", what, e);
+        }
       }
       plan(isSettled);
     }
