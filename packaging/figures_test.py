@@ -11,13 +11,13 @@ import figures  # noqa: E402
 
 
 class FiguresTest(unittest.TestCase):
-    def test_the_page_has_the_recorded_results_and_each_of_them_once(self):
+    def test_the_page_has_the_recorded_results_and_each_of_them_once(self) -> None:
         results, text = json.loads(figures.DATA.read_text()), figures.PAGE.read_text()
 
         self.assertEqual(figures.page(text, results), text)
         self.assertEqual(sorted(it[1] for it in figures.MARKED.findall(text)), sorted(results))
 
-    def test_a_new_result_replaces_its_table_and_nothing_else(self):
+    def test_a_new_result_replaces_its_table_and_nothing_else(self) -> None:
         result = {"version": "1", "machine": "a box", "load": 0.1, "rows": [["a", "s"], ["C:\\1", "2"]]}
 
         text = figures.page("Before\n<!-- figures: x -->\n| old |\n<!-- end -->\nAfter", {"x": result})
