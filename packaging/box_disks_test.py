@@ -73,6 +73,15 @@ class HealthTest(unittest.TestCase):
         with mock.patch.object(smart, "run", smartctl):
             self.assertEqual(smart.report("/dev/sdx", wake=False), FAILED)
 
+    def test_a_malformed_report_stops_no_other_disk_from_being_checked(self) -> None:
+        said = {"a": '{"smart_status": null}', "b": '{"smart_st', "c": json.dumps(FAILED)}
+        listed = [{"name": name, "path": name, "serial": name, "size": 1, "model": ""} for name in said]
+        state: dict[str, dict[str, dict[str, str]]] = {"health": {}}
+        with (mock.patch.multiple(disks, load=state.get, save=state.__setitem__, devices=lambda: listed),
+              mock.patch.object(smart, "run", lambda *argv, check: said[argv[-1]])):
+            disks.check_health(asked=True)
+        self.assertEqual([it["health"] for it in state["health"].values()], ["unknown", "unknown", "failing"])
+
     def test_a_bad_disk_that_vanishes_is_kept_until_the_owner_checks(self) -> None:
         state = {"health": {"a 1": {"health": "failing"}, "b 1": {"health": "ok"}}}
         with mock.patch.multiple(disks, load=state.get, save=state.__setitem__, devices=list):

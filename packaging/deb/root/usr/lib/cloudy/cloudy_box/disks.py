@@ -83,7 +83,11 @@ def check_health(asked: bool) -> None:
     now: Json = {key: {**disk, "gone": True} for key, disk in before.items()
                  if disk["health"] in smart.BAD and not asked}
     for disk in devices():
-        found = smart.noted(smart.report(disk["path"], wake=asked), before.get(health_key(disk), {}))
+        earlier = before.get(health_key(disk), {})
+        try:
+            found = smart.noted(smart.report(disk["path"], wake=asked), earlier)
+        except (ValueError, TypeError, KeyError, AttributeError):  # The other disks must still be checked.
+            found = smart.noted({}, earlier)
         now[health_key(disk)] = {"name": disk["name"], "title": title(disk), **found}
     if now != before:
         save("health", now)
