@@ -78,6 +78,9 @@ final class MovesIT {
       assertThat(in(dockerd, look)).isEqualTo("33 640 2 300000");
 
       Path broken = disk("broken", "8m,ro");
+      Path engines = Path.of(rig.engine.info().root());
+      assertThatThrownBy(() -> rig.stacks.move("album", engines, "ana", Progress.NONE))
+          .hasMessageContaining("Docker's own folder");
       assertThatThrownBy(() -> rig.stacks.move("album", broken, "ana", Progress.NONE))
           .hasMessageEndingWith("can only be read. It may be failing: the kernel's log says why.");
       assertThat(rig.stacks.granted("album").granted()).as("what failed allows nothing").isEmpty();

@@ -64,6 +64,10 @@ public final class Moves {
     if (volumes.isEmpty()) {
       throw refusal(name, Message.of("move-nothing-left"));
     }
+    // The policy would refuse it only after the data had moved.
+    if (Disks.real(disk).startsWith(engine.info().root())) {
+      throw refusal(name, Message.of("move-into-engine", disk));
+    }
     try {
       if (WITHOUT_OWNERS.contains(Files.getFileStore(disk).type())) {
         throw refusal(name, Message.of("move-no-owners", disk));
