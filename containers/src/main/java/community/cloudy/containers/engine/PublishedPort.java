@@ -28,9 +28,9 @@ public record PublishedPort(String address, int port, int containerPort, Protoco
     return isLoopback(address);
   }
 
-  /** Returns the same of an address as the engine or a Compose file has it. */
+  /** Returns the same of an address without brackets. */
   public static boolean isLoopback(String address) {
-    return address.startsWith("127.") || address.equals("::1") || address.equals("[::1]");
+    return address.startsWith("127.") || address.equals("::1");
   }
 
   /** Returns whether anybody who reaches the node reaches it. */

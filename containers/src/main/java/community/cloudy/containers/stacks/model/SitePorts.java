@@ -50,7 +50,8 @@ public final class SitePorts {
 
   private static Yaml onLoopback(Yaml port, Map<String, String> labels) {
     return singleTcp(port)
-        .filter(it -> isSite(labels, it.target()) && !PublishedPort.isLoopback(it.address()))
+        .filter(it -> isSite(labels, it.target()))
+        .filter(it -> !PublishedPort.isLoopback(it.address()) && !it.address().equals("[::1]"))
         .map(it -> it.on("127.0.0.1").yaml())
         .orElse(port);
   }
