@@ -296,11 +296,11 @@ final class AgreementExchange {
     }
   }
 
-  /** At a start, a grant may come from a restored backup, and be news to the other node. */
   boolean isRetrying() {
     return attempts.values().stream().anyMatch(it -> it.failures() > 0);
   }
 
+  /** At a start, a grant may come from a restored backup, and be news to the other node. */
   private boolean owesNews(Agreement one) {
     Attempt last = attempts.get(one);
     return last == null
