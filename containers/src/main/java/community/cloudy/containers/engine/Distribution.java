@@ -64,15 +64,12 @@ record Distribution(Availability availability, List<String> architectures) {
     if (availability != Availability.AVAILABLE || !architectures.isEmpty()) {
       return this;
     }
-    try {
-      Optional<String> read =
-          new RemoteRepository(image.registry(), image.repository(), Optional.empty())
-              .architecture(image.digest().or(image::tag).orElseThrow());
-      return new Distribution(
-          availability, read.filter(Distribution::isArchitecture).stream().toList());
-    } catch (IOException e) {
-      return this;
-    }
+    return new Distribution(
+        availability,
+        Manifests.ask(image, RemoteRepository::architecture).stream()
+            .flatMap(Optional::stream)
+            .filter(Distribution::isArchitecture)
+            .toList());
   }
 
   /** Attestations are listed as images for the architecture "unknown". */
