@@ -3,6 +3,7 @@
 import importlib
 import json
 import sys
+import tempfile
 import unittest
 from pathlib import Path
 from typing import Any
@@ -10,7 +11,7 @@ from unittest import mock
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(Path(__file__).parent / "deb/root/usr/lib/cloudy"))
-disks, smart = (importlib.import_module(f"cloudy_box.{name}") for name in ("disks", "smart"))
+disks, mounts, smart = (importlib.import_module(f"cloudy_box.{name}") for name in ("disks", "mounts", "smart"))
 Json = dict[str, Any]
 FAILED = {"smart_status": {"passed": False}}
 
@@ -90,6 +91,18 @@ class HealthTest(unittest.TestCase):
                 self.assertEqual(state["health"], {"a 1": {"health": "failing", "gone": True}})
             disks.check_health(asked=True)
             self.assertEqual(state["health"], {})
+
+    def test_backups_and_apps_show_on_a_disk_but_not_the_folders_that_they_have_left(self) -> None:
+        with tempfile.TemporaryDirectory() as folder:
+            disk = Path(folder)
+            for empty in ("cloudy-copies", "cloudy-data/wiki.1"):
+                (disk / empty).mkdir(parents=True)
+            self.assertEqual((mounts.has_own_data(disk), mounts.contents([disk])), (False, {}))
+            for used in ("cloudy-copies/attic", "cloudy-data/wiki.1/wiki_data"):
+                (disk / used).mkdir()
+                self.assertTrue(mounts.has_own_data(disk))
+                self.assertEqual(mounts.contents([disk])["files"], [used.partition("/")[0]])
+                (disk / used).rmdir()
 
 
 if __name__ == "__main__":

@@ -10,7 +10,7 @@ MEDIA = Path("/media/cloudy")
 RUN = Path("/run")
 FILES_SHOWN = 5
 # What an empty disk has, from the shop or from Cloudy.
-NO_FILES = ("lost+found", "System Volume Information", "$RECYCLE.BIN", "cloudy-apps", "cloudy-copies")
+NO_FILES = ("lost+found", "System Volume Information", "$RECYCLE.BIN")
 
 
 def place(part: Json) -> Path | None:
@@ -25,10 +25,17 @@ def kept_places(part: Json) -> list[str]:
     return sorted({str(each) for each in (*kept, place(part)) if each})
 
 
+def is_unused(own: Path) -> bool:
+    """Tells whether it is one of Cloudy's folders, with nothing in it. A move leaves an empty folder behind."""
+    if not own.name.startswith("cloudy-") or not own.is_dir():
+        return False
+    return all(own.name == "cloudy-data" and not os.listdir(own / name) for name in os.listdir(own))
+
+
 def has_own_data(folder: Path) -> bool:
     """Tells whether apps or backups are there, also those of another box; in doubt they are."""
     try:
-        return any(own.is_dir() and os.listdir(own) for own in folder.glob("cloudy-*"))
+        return any(own.is_dir() and not is_unused(own) for own in folder.glob("cloudy-*"))
     except OSError:
         return True
 
@@ -37,7 +44,7 @@ def contents(folders: list[Path]) -> Json:
     """Returns the bytes in use and the first names, for who confirms that they are erased."""
     with contextlib.suppress(OSError):
         names = sorted(name for folder in folders for name in os.listdir(folder)
-                       if name not in NO_FILES and not name.startswith("."))
+                       if name not in NO_FILES and not name.startswith(".") and not is_unused(folder / name))
         shown = [os.fsencode(name).decode(errors="replace") for name in names[:FILES_SHOWN]]
         if names:
             return {"files": shown + ["…"] * (len(names) > FILES_SHOWN),
