@@ -64,10 +64,16 @@ public final class CopiesCommand implements Runnable {
     if (answer.path("neighbours").isEmpty()) {
       cloudy.say("No neighbour was asked. See who has room: cloudy services --type copies");
     }
+    List<String> taken = answer.path("neighbours").findValuesAsText("node");
+    String name = "usb";
+    for (int number = 2; taken.contains(name); number++) {
+      name = "usb" + number;
+    }
     for (JsonNode disk : pluggedIn(answer)) {
       cloudy.say(
-          "A disk is plugged in: %s, with %s free. Have copies there, too: cloudy copies add usb"
-              .formatted(disk.path("folder").asText(), Size.text(disk.path("free").asLong())));
+          "A disk is plugged in: %s, with %s free. Have copies there, too: cloudy copies add %s"
+              .formatted(
+                  disk.path("folder").asText(), Size.text(disk.path("free").asLong()), name));
     }
     if (!answer.path("doing").asText().isEmpty()) {
       cloudy.say("Now: " + answer.path("doing").asText());
