@@ -48,4 +48,12 @@ public record Container(
     return new Container(
         id, name, image, imageId, state, status, other, created, labels, ports, networks);
   }
+
+  /** Returns one that has exited as Docker shows it between two tries. */
+  public Container restarting() {
+    ContainerState next = ContainerState.RESTARTING;
+    String told = status.replace("Exited", "Restarting");
+    return new Container(
+        id, name, image, imageId, next, told, health, created, labels, ports, networks);
+  }
 }

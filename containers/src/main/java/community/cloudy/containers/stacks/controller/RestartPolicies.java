@@ -48,9 +48,8 @@ record RestartPolicies(String name, StackStore store, AppliedStacks applied, Eng
             .isPresent();
   }
 
-  /** Many apps exit once or twice until their database is up, and count on Docker meanwhile. */
   void starting() {
-    set(declared(), !hasStandby());
+    set(declared(), !isSupervised());
   }
 
   void healthy() {

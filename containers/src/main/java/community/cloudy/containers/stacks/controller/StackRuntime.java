@@ -53,6 +53,12 @@ public record StackRuntime(String name, StackStore store, AppliedStacks applied,
         images().get(version, allowed(store.journal(name), version, Progress.NONE), true, progress);
   }
 
+  /** Throws what the policy has against the applied version by now. */
+  void requireAllowed() {
+    Journal journal = store.journal(name);
+    Yaml.Fields unused = allowed(journal, journal.applied(), Progress.NONE);
+  }
+
   RestartPolicies policies() {
     return new RestartPolicies(name, store, applied, engine);
   }
@@ -68,7 +74,7 @@ public record StackRuntime(String name, StackStore store, AppliedStacks applied,
   /** Does the same; if it is {@code urgent}, health checks are run ahead of Docker's. */
   void bringUp(int version, boolean build, boolean urgent, Runnable starting, Progress progress) {
     Journal journal = store.journal(name);
-    Deployment deployment = applied.deployment();
+    Deployment deployment = startingDeployment();
     if (urgent) {
       deployment.probeEarly();
     }
@@ -89,6 +95,10 @@ public record StackRuntime(String name, StackStore store, AppliedStacks applied,
               progress));
       return;
     }
+    if (journal.applied() == 0) {
+      // After a power cut in its first start, it must wait for its disks like any other.
+      applied.disks().note(name, run);
+    }
     Runnable gate =
         () -> {
           starting.run();
@@ -105,6 +115,12 @@ public record StackRuntime(String name, StackStore store, AppliedStacks applied,
             gate,
             progress));
     healthy(run);
+  }
+
+  private Deployment startingDeployment() {
+    Deployment deployment = applied.deployment();
+    deployment.restartIf(policies()::restarts);
+    return deployment;
   }
 
   private Yaml.Fields allowed(Journal journal, int version, Progress progress) {
@@ -222,8 +238,7 @@ public record StackRuntime(String name, StackStore store, AppliedStacks applied,
     }
     Yaml.Fields run = applied.run(name, journal);
     if (journal.swarm()
-        || !applied
-            .deployment()
+        || !startingDeployment()
             .goOn(
                 applied.running(name, journal),
                 run,
@@ -240,7 +255,7 @@ public record StackRuntime(String name, StackStore store, AppliedStacks applied,
     Journal journal = store.journal(name);
     progress.report(Message.of("step-restart"), 0, Progress.UNKNOWN);
     Duration patience = applied.patience(name, AppliedStacks.applied(name, journal));
-    Deployment deployment = applied.deployment();
+    Deployment deployment = startingDeployment();
     if (journal.swarm()) {
       noteEnded(
           deployment.share(

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -47,6 +48,7 @@ public final class Deployment {
   private final Settling settling;
   private final Duration steady;
   private UnaryOperator<Container> probes = UnaryOperator.identity();
+  private UnaryOperator<ServiceState> restarts = UnaryOperator.identity();
   private boolean ready;
 
   public Deployment(
@@ -64,6 +66,15 @@ public final class Deployment {
   /** Has it run health checks itself, instead of waiting for Docker's first. */
   public void probeEarly() {
     probes = new StartupProbes(engine);
+  }
+
+  /**
+   * Has it restart containers that exit while it waits for them.
+   *
+   * @param wanted tells that of a service, and of whether it has failed
+   */
+  public void restartIf(BiPredicate<String, Boolean> wanted) {
+    restarts = new StartupRestarts(engine, wanted);
   }
 
   private List<Container> probed(String project) {
@@ -210,7 +221,7 @@ public final class Deployment {
               Projects.services(probed(project), List.of()).stream()
                   .filter(it -> !skipped.contains(it.name()))
                   .toList();
-      new Starter(engine, project, run, look, settling.pause()).start(progress);
+      new Starter(engine, project, run, look, restarts, settling.pause()).start(progress);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw stopped(project, e);
@@ -275,8 +286,9 @@ public final class Deployment {
   /** Waits until all is well, and returns the services whose work came to its end. */
   private Set<String> settle(
       String project, Yaml.Fields model, Duration patience, Progress progress) {
-    return settle(
-        project, () -> Projects.services(probed(project), expected(model)), patience, progress);
+    Supplier<List<ServiceState>> look =
+        () -> Projects.services(probed(project), expected(model)).stream().map(restarts).toList();
+    return settle(project, look, patience, progress);
   }
 
   private Set<String> settle(

@@ -24,6 +24,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * Starts the containers that Compose made, each when those it waits for are as far as it asks. Not
@@ -40,6 +41,7 @@ final class Starter {
   private final String project;
   private final Yaml.Fields run;
   private final Supplier<List<ServiceState>> look;
+  private final UnaryOperator<ServiceState> restarts;
   private final Settling.Pause pause;
 
   /** Starts what {@code run} describes; {@code look} returns its services as they are. */
@@ -48,11 +50,13 @@ final class Starter {
       String project,
       Yaml.Fields run,
       Supplier<List<ServiceState>> look,
+      UnaryOperator<ServiceState> restarts,
       Settling.Pause pause) {
     this.engine = engine;
     this.project = project;
     this.run = run;
     this.look = look;
+    this.restarts = restarts;
     this.pause = pause;
   }
 
@@ -79,7 +83,10 @@ final class Starter {
     try {
       while (!waiting.isEmpty()) {
         Map<String, ServiceState> now = new LinkedHashMap<>();
-        look.get().forEach(service -> now.put(service.name(), service));
+        for (ServiceState service : look.get()) {
+          now.put(
+              service.name(), waiting.contains(service.name()) ? service : restarts.apply(service));
+        }
         List<String> ready =
             waiting.stream()
                 .filter(name -> now.containsKey(name) && isReady(name, now, waiting))
