@@ -23,14 +23,15 @@ public record DataDisks(Stacks stacks, Path state, long keepFree) {
 
   /** Returns one for each disk that is read-only, full, or nearly full. */
   public List<Issue> issues(Instant now) {
+    List<Mounted> mounted = Mounted.all();
     return stacks.storage().disks().entrySet().stream()
-        .flatMap(it -> issue(it.getKey(), String.join(", ", it.getValue()), now).stream())
+        .flatMap(it -> issue(it.getKey(), String.join(", ", it.getValue()), mounted, now).stream())
         .toList();
   }
 
-  private Optional<Issue> issue(Path disk, String apps, Instant now) {
+  private Optional<Issue> issue(Path disk, String apps, List<Mounted> mounted, Instant now) {
     String name = Printable.of(disk.toString());
-    if (Mounted.isReadOnly(disk) && !holdsState(disk)) {
+    if (Mounted.isReadOnly(disk, mounted) && !holdsState(disk)) {
       return Optional.of(
           Issue.failing("disk " + name, Message.of("data-disk-read-only", name, apps), now)
               .withFix(Message.of("data-disk-read-only-fix")));

@@ -8,6 +8,7 @@ import community.cloudy.containers.Exec;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.policy.Grant;
+import community.cloudy.containers.policy.PolicyException;
 import community.cloudy.containers.stacks.store.Moves;
 import community.cloudy.containers.stacks.store.StackStore;
 import java.io.IOException;
@@ -114,15 +115,32 @@ final class MovesIT {
           .as("it waits for that disk")
           .endsWith("\t" + bigger + "\n");
 
-      rig.stacks.remove("album", false, Progress.NONE);
+      rig.stacks.move("album", big, "ana", Progress.NONE);
+      assertThat(rig.stacks.granted("album").granted())
+          .as("it keeps no right to the disks that it has left")
+          .singleElement()
+          .satisfies(it -> assertThat(it.grant().value()).startsWith(big + "/"));
+
+      Grant other = Grant.parse("bind:" + small);
+      rig.stacks.grant("album", other, "ana");
+      rig.stacks.update(
+          "album", files("two", "'" + small + ":/more'"), Optional.empty(), "ana", Progress.NONE);
+      rig.stacks.revoke("album", other, "ana");
+      assertThatThrownBy(() -> rig.stacks.move("album", bigger, "ana", Progress.NONE))
+          .as("it could not start there")
+          .isInstanceOf(PolicyException.class);
+      assertThat(in(dockerd, look)).isEqualTo("33 640 2 300000");
       assertThat(files(bigger)).isEmpty();
+
+      rig.stacks.remove("album", false, Progress.NONE);
+      assertThat(files(big)).isEmpty();
     }
   }
 
-  private static StackFiles files(String word) {
+  private static StackFiles files(String word, String... mounts) {
     String text =
-        "{services: {a: {image: '%s', network_mode: none, init: true, command: [sleep, '999'], environment: {WORD: %s}, volumes: ['data:/data']}}, volumes: {data: {}}}"
-            .formatted(Dockerd.BUSYBOX, word);
+        "{services: {a: {image: '%s', network_mode: none, init: true, command: [sleep, '999'], environment: {WORD: %s}, volumes: ['data:/data', %s]}}, volumes: {data: {}}}"
+            .formatted(Dockerd.BUSYBOX, word, String.join(", ", mounts));
     return new StackFiles(
         new TreeMap<>(Map.of(StackFiles.COMPOSE, text.getBytes(StandardCharsets.UTF_8))));
   }

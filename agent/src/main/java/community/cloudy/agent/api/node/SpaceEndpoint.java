@@ -25,8 +25,7 @@ import java.util.stream.Stream;
 
 /** Tells how full the disks are, and how much of it the node's own folders take. */
 final class SpaceEndpoint {
-  private static final Set<String> OF_LINUX =
-      Set.of("ext2", "ext3", "ext4", "xfs", "btrfs", "f2fs", "zfs");
+  private static final Set<String> IMAGES = Set.of("squashfs", "iso9660", "udf", "erofs");
   private static final int MOST_FILES = 500_000;
 
   private final Node node;
@@ -80,9 +79,10 @@ final class SpaceEndpoint {
   private static Optional<SpaceDisk> disk(Path place, boolean isOwn) {
     try {
       FileStore store = Files.getFileStore(place);
-      boolean forApps = OF_LINUX.contains(store.type());
+      boolean forApps = Mounted.keepsOwners(store.type());
       boolean isDisk =
-          forApps || (store.name().startsWith("/dev/") && !store.type().equals("squashfs"));
+          store.type().equals("zfs")
+              || (store.name().startsWith("/dev/") && !IMAGES.contains(store.type()));
       return isOwn || (isDisk && Files.isDirectory(place))
           ? Optional.of(
               new SpaceDisk(

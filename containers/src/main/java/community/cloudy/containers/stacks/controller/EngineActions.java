@@ -233,6 +233,7 @@ final class EngineActions implements StackActions {
   private void switchVolumes(Operation move) {
     applied.moves().finish(name, move.places(), Path.of(move.folder()));
     store.writeRun(name, Moved.placed(engine, name, applied.run(name, store.journal(name))));
+    applied.moves().dropOldGrants(name);
   }
 
   private void delete(Operation removal, Progress progress) {

@@ -389,6 +389,10 @@ public final class Updates {
     Journal journal = store.journal(name);
     if (journal.applied() != 0) {
       images(name).adopt();
+      if (controllers.holds().missingDisk(name, journal.state()).isPresent()) {
+        // The refusal below promises that it starts once its disk is there.
+        controllers.of(name).upAfterHold();
+      }
       controllers.refresh(controllers.of(name));
       controllers.of(name).up(progress);
       return;
@@ -415,6 +419,8 @@ public final class Updates {
     StackData data = stacks.data(name, journal);
     List<Place> volumes = stacks.moves().volumes(name, data, disk);
     Path folder = Moves.folder(disk, name, clock.instant());
+    // It starts anew after the move, when its old volumes are gone.
+    controllers.runtime(name).requireAllowed();
     StackController stack = controllers.of(name);
     Runnable copy =
         () -> {

@@ -4,6 +4,7 @@ import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException.Code;
 import community.cloudy.containers.FileTrouble;
 import community.cloudy.containers.HostFiles;
+import community.cloudy.containers.Mounted;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.data.Moved;
 import community.cloudy.containers.data.Place;
@@ -11,15 +12,18 @@ import community.cloudy.containers.data.Sizes;
 import community.cloudy.containers.data.StackData;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.engine.Volume;
+import community.cloudy.containers.policy.Exceptions;
+import community.cloudy.containers.policy.Grant;
 import community.cloudy.containers.policy.Yaml;
 import community.cloudy.containers.stacks.StackException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,10 +34,6 @@ import org.slf4j.LoggerFactory;
 public final class Moves {
   private static final Logger log = LoggerFactory.getLogger(Moves.class);
   private static final String FOLDER = "cloudy-data";
-
-  /** The copy would succeed there, and lose all owners and modes. NTFS by FUSE is "fuseblk". */
-  private static final Set<String> WITHOUT_OWNERS =
-      Set.of("vfat", "msdos", "exfat", "ntfs", "ntfs3", "fuseblk");
 
   private final StackStore store;
   private final Engine engine;
@@ -64,12 +64,12 @@ public final class Moves {
     if (volumes.isEmpty()) {
       throw refusal(name, Message.of("move-nothing-left"));
     }
-    // The policy would refuse it only after the data had moved.
+    // Docker gives mounts from there a propagation that the policy refuses.
     if (Disks.real(disk).startsWith(engine.info().root())) {
       throw refusal(name, Message.of("move-into-engine", disk));
     }
     try {
-      if (WITHOUT_OWNERS.contains(Files.getFileStore(disk).type())) {
+      if (!Mounted.keepsOwners(Files.getFileStore(disk).type())) {
         throw refusal(name, Message.of("move-no-owners", disk));
       }
       long size =
@@ -132,6 +132,21 @@ public final class Moves {
     } catch (IOException e) {
       throw refusal(name, FileTrouble.clauseMessage(e));
     }
+  }
+
+  /** Withdraws the grants for folders that a stack's volumes have left. */
+  public void dropOldGrants(String name) {
+    Collection<Path> used = Moved.in(name, store.lastRun(name)).values();
+    Exceptions kept = store.exceptions(name);
+    for (Exceptions.Granted granted : kept.granted()) {
+      Grant grant = granted.grant();
+      if (grant.kind() == Grant.Kind.BIND
+          && grant.value().matches(".*/" + FOLDER + "/" + Pattern.quote(name) + "\\.[0-9]+")
+          && used.stream().noneMatch(it -> it.startsWith(grant.value()))) {
+        kept = kept.without(grant);
+      }
+    }
+    store.write(name, kept);
   }
 
   private void exchange(String name, Place place, Path folder) throws IOException {
