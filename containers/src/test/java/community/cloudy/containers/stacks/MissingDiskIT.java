@@ -1,5 +1,6 @@
 package community.cloudy.containers.stacks;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -13,7 +14,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +44,7 @@ final class MissingDiskIT {
         assertThat(rig.stacks.queries().missingDisks()).isEmpty();
         assertIsRestartedByItsController(dockerd, rig);
         assertIsRestartedWhenItsDiskDropsOff(dockerd, rig, disk);
+        assertCanWriteOnceItsDiskIsWritableAgain(dockerd, rig, disk);
       } finally {
         unmount(disk);
       }
@@ -49,15 +54,16 @@ final class MissingDiskIT {
       rig.stacks.restore();
       assertThat(dockerd.docker("ps", "-q")).as("runs on the bare folder").isEmpty();
       assertThat(rig.stacks.get("album").problem()).contains("Its disk " + disk + " is not there");
-      assertIsRefused(() -> rig.stacks.up("album", Progress.NONE));
-      assertIsRefused(() -> rig.stacks.data("album"));
-      assertIsRefused(() -> rig.stacks.apply("album", "ana", Progress.NONE));
       Container container =
           rig.engine.containers().inspect(dockerd.container("album", "main")).summary();
       assertIsRefused(
           () ->
               rig.stacks.execute(
                   container, new ContainerCommand(ContainerCommand.Verb.START, Duration.ZERO)));
+      rig.stacks.down("album", Progress.NONE);
+      assertIsRefused(() -> rig.stacks.up("album", Progress.NONE));
+      assertIsRefused(() -> rig.stacks.data("album"));
+      assertIsRefused(() -> rig.stacks.apply("album", "ana", Progress.NONE));
       assertThat(photos).doesNotExist();
 
       mount(disk);
@@ -75,6 +81,65 @@ final class MissingDiskIT {
       assertThat(rig.stacks.data("album").others()).as("moved there").hasSize(1);
       rig.removeAll();
     }
+  }
+
+  /** A power cut can come at any time, and Docker would then start it before its disk is there. */
+  @Test
+  void isNeverLeftToDockerAndYetGetsSeveralTriesAtItsStart() throws Exception {
+    Dockerd.needed();
+    Path disk = Files.createDirectories(temp.resolve("second"));
+    mount(disk);
+    try (Dockerd dockerd = Dockerd.shared();
+        StacksRig rig = new StacksRig(dockerd.socket(), temp.resolve("others"))) {
+      String text =
+          """
+          services:
+            db:
+              image: %1$s
+              network_mode: none
+              init: true
+              restart: always
+              volumes: ["%2$s:/data"]
+              command: [sh, -c, "echo >>/data/tries; test `wc -l </data/tries` -gt 2 && sleep 999"]
+              healthcheck: {test: [CMD, test, -e, /data/go], interval: 1s, retries: 200}
+            main:
+              image: %1$s
+              network_mode: none
+              init: true
+              command: [sleep, "999"]
+              depends_on: {db: {condition: service_healthy}}
+          """
+              .formatted(Dockerd.BUSYBOX, disk);
+      StackFiles files =
+          new StackFiles(new TreeMap<>(Map.of(StackFiles.COMPOSE, text.getBytes(UTF_8))));
+      rig.stacks.grant("shop", Grant.parse("bind:" + disk), "ana");
+      CompletableFuture<Void> created =
+          CompletableFuture.runAsync(() -> rig.stacks.create("shop", files, "ana", Progress.NONE));
+      await()
+          .atMost(Duration.ofMinutes(2))
+          .until(() -> disk.resolve("tries").toFile().length() > 2);
+      String id = dockerd.container("shop", "db");
+      String policy = dockerd.docker("inspect", "-f", "{{.HostConfig.RestartPolicy.Name}}", id);
+      List<String> onDisk = rig.stacks.queries().onDisks(Set.of(disk));
+      Files.createFile(disk.resolve("go"));
+      created.join();
+      rig.removeAll();
+      assertThat(policy).isEqualTo("no");
+      assertThat(onDisk).as("known before its first start has ended").containsExactly("shop");
+    } finally {
+      unmount(disk);
+    }
+  }
+
+  private static void assertCanWriteOnceItsDiskIsWritableAgain(
+      Dockerd dockerd, StacksRig rig, Path disk) throws Exception {
+    rig.stacks.down("album", Progress.NONE);
+    String unused = Exec.run("mount", "-o", "remount,ro", disk.toString());
+    rig.stacks.up("album", Progress.NONE);
+    unused = Exec.run("mount", "-o", "remount,rw", disk.toString());
+    rig.stacks.restore();
+    dockerd.docker("exec", dockerd.container("album", "main"), "touch", "/photos/later");
+    assertThat(disk.resolve("photos/later")).exists();
   }
 
   private static void assertIsRestartedByItsController(Dockerd dockerd, StacksRig rig)

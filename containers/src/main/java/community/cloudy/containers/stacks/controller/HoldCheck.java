@@ -51,9 +51,14 @@ public final class HoldCheck {
     applied
         .disks()
         .dropped(name, () -> applied.isRunning(name))
-        .ifPresent(
-            disk ->
-                holds.add(new Hold(Hold.Kind.MISSING_DISK, Message.of("app-disk-dropped", disk))));
+        .map(disk -> Message.of("app-disk-dropped", disk))
+        .or(
+            () ->
+                applied
+                    .disks()
+                    .writableAgain(name, () -> applied.isRunning(name))
+                    .map(disk -> Message.of("app-disk-writable", disk)))
+        .ifPresent(reason -> holds.add(new Hold(Hold.Kind.MISSING_DISK, reason)));
     missingFolder(name)
         .ifPresent(
             folder ->

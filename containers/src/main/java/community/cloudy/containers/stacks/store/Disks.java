@@ -52,6 +52,9 @@ public final class Disks {
   /** By stack, the devices that were mounted at each of its disks when its containers started. */
   private final Map<String, Map<Path, Set<String>>> devices = new ConcurrentHashMap<>();
 
+  /** By stack, the disks that were read-only when they were last seen. */
+  private final Map<String, Set<Path>> readOnly = new ConcurrentHashMap<>();
+
   private final Map<Path, Instant> drops = new ConcurrentHashMap<>();
 
   /**
@@ -163,6 +166,24 @@ public final class Disks {
     return Optional.empty();
   }
 
+  /**
+   * Returns a disk that was read-only and takes writes again while the stack runs. A container that
+   * started meanwhile has a mount of its own, which stays read-only.
+   */
+  public Optional<Path> writableAgain(String name, BooleanSupplier isRunning) {
+    Set<Path> before = readOnly.computeIfAbsent(name, any -> ConcurrentHashMap.newKeySet());
+    for (Path disk : Set.copyOf(noted(name).values())) {
+      if (Mounted.isReadOnly(disk, mounted.get())) {
+        before.add(disk);
+      } else if (before.contains(disk) && isRunning.getAsBoolean()) {
+        return Optional.of(disk);
+      } else {
+        before.remove(disk);
+      }
+    }
+    return Optional.empty();
+  }
+
   private Map<Path, Set<String>> known(String name) {
     return devices.computeIfAbsent(name, any -> new ConcurrentHashMap<>());
   }
@@ -192,6 +213,7 @@ public final class Disks {
   public void forget(String name) {
     try {
       devices.remove(name);
+      readOnly.remove(name);
       Files.deleteIfExists(store.disks(name));
     } catch (IOException e) {
       throw new StackException(
