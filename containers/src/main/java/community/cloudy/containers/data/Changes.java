@@ -4,8 +4,6 @@ import community.cloudy.base.Printable;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.engine.ExecResult;
 import community.cloudy.gossip.discovery.store.Sha256;
-import java.io.BufferedInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -89,7 +87,7 @@ public record Changes(String fingerprint, long last, List<String> files) {
         argv.addAll(targets);
         try (InputStream in = carrier.get().output(argv, Reader::unlessFailed)) {
           list(
-              new BufferedInputStream(in),
+              in,
               (file, line) -> {
                 if (!ignored.test(file.name())) {
                   boolean isDatabase = database.filter(file.name()::startsWith).isPresent();
@@ -119,19 +117,14 @@ public record Changes(String fingerprint, long last, List<String> files) {
     }
 
     private static void list(InputStream in, BiConsumer<Written, byte[]> each) throws IOException {
-      ByteArrayOutputStream line = new ByteArrayOutputStream();
-      for (int read = in.read(); read >= 0; read = in.read()) {
-        if (read != 0) {
-          line.write(read);
-          continue;
-        }
-        String[] parts = line.toString(StandardCharsets.UTF_8).split(" ", 3);
-        line.write(0);
-        each.accept(
-            new Written((long) Double.parseDouble(parts[0]), parts[2].substring(ROOT.length())),
-            line.toByteArray());
-        line.reset();
-      }
+      NulLines.read(
+          in,
+          line -> {
+            String text = new String(line, 0, line.length - 1, StandardCharsets.UTF_8);
+            long second = Long.parseLong(text, 0, text.indexOf('.'), 10);
+            int path = text.indexOf(' ', text.indexOf(' ') + 1) + 1;
+            each.accept(new Written(second, text.substring(path + ROOT.length())), line);
+          });
     }
 
     @Override

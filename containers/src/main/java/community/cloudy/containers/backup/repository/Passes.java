@@ -2,15 +2,18 @@ package community.cloudy.containers.backup.repository;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.base.Mappers;
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
+import community.cloudy.base.SafeFile;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.backup.BackupException;
 import community.cloudy.containers.backup.Content;
 import community.cloudy.containers.backup.Manifest;
 import community.cloudy.containers.backup.SavedStack;
 import community.cloudy.containers.data.Carrier;
+import community.cloudy.containers.data.Census;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.data.Script;
 import community.cloudy.containers.engine.Engine;
@@ -21,11 +24,13 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 
 /**
@@ -37,6 +42,10 @@ final class Passes implements AutoCloseable {
   private static final ObjectMapper JSON = Mappers.STRICT;
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss").withZone(ZoneOffset.UTC);
+
+  /** Restic walks so many files in the time that it takes to skip some. */
+  private static final int FEWEST_SKIPPED = 5000;
+
   private static final int SOME_UNREAD = 3;
   private static final String ERROR = "{\"message_type\":\"error\"";
 
@@ -46,6 +55,11 @@ final class Passes implements AutoCloseable {
   private final Carrier carrier;
   private final List<String> targets;
   private final String mark;
+
+  /** How the folders were before a first pass that has read all of them. */
+  private Folders before = Folders.NONE;
+
+  private List<Folders.Folder> skipped = List.of();
 
   /** What came of a pass. */
   record Pass(String snapshot, long added) {}
@@ -89,6 +103,9 @@ final class Passes implements AutoCloseable {
 
   /** Saves all while the app runs; what it returns is no backup. */
   Snapshot first() throws IOException {
+    long files = what.counting().counted().values().stream().mapToLong(Census::files).sum();
+    Folders listed = files < FEWEST_SKIPPED ? Folders.NONE : Folders.in(carrier, targets);
+    AtomicBoolean hasReadAll = new AtomicBoolean();
     Pass made =
         pass(
             repository,
@@ -97,9 +114,13 @@ final class Passes implements AutoCloseable {
             progress,
             Message.of("step-save-existing"),
             true,
-            Passes::unlessAllFailed,
+            result -> {
+              hasReadAll.set(result.exitCode() == 0);
+              return unlessAllFailed(result);
+            },
             "--tag",
             Notes.FIRST_PASS);
+    before = hasReadAll.get() ? listed : Folders.NONE;
     Snapshot running = new Snapshot(made.snapshot(), what.stack(), made.added(), Optional.empty());
     repository.notes().add(running);
     return running;
@@ -116,29 +137,67 @@ final class Passes implements AutoCloseable {
         .toList();
   }
 
-  /** Saves what changed since the first pass, with the manifest that lies beside it by now. */
-  Snapshot second(Optional<Snapshot> first, Manifest manifest) throws IOException {
+  /**
+   * Saves what changed since the first pass, with the manifest that lies beside it by now. Restic
+   * would look at every file again, so it skips large folders in which nothing has changed.
+   */
+  Pass second(Optional<Snapshot> first, Manifest manifest) throws IOException {
     String id = SavedStack.idOf(what.stack(), manifest.made());
     repository.notes().begin(id);
-    Pass made =
-        pass(
-            repository,
-            carrier,
-            what.stack(),
-            progress,
-            Message.of("step-save-changes"),
-            false,
-            Passes::unlessUnread,
-            "--parent=" + first.map(Snapshot::name).orElse(""),
-            "--tag",
-            id,
-            "--time",
-            TIME.format(manifest.made()));
-    long added = first.map(Snapshot::added).orElse(0L) + made.added();
-    Snapshot whole = new Snapshot(made.snapshot(), what.stack(), added, Optional.of(manifest));
+    if (!before.all().isEmpty()) {
+      skipped = Folders.in(carrier, targets).unchangedSince(before);
+    }
+    List<String> options = new ArrayList<>();
+    options.add("--parent=" + first.map(Snapshot::name).orElse(""));
+    skipped.forEach(it -> options.add("--exclude=" + it.text()));
+    // What lacks folders must pass neither for a backup nor for the next one's parent.
+    options.add("--tag=" + (skipped.isEmpty() ? id : Notes.FIRST_PASS));
+    options.add("--time=" + TIME.format(skipped.isEmpty() ? manifest.made() : Instant.EPOCH));
+    return pass(
+        repository,
+        carrier,
+        what.stack(),
+        progress,
+        Message.of("step-save-changes"),
+        false,
+        Passes::unlessUnread,
+        options.toArray(String[]::new));
+  }
+
+  /** Makes a backup of the passes; the app need not stand still for that. */
+  Snapshot finish(Optional<Snapshot> first, Pass second, Manifest manifest) throws IOException {
+    String id = SavedStack.idOf(what.stack(), manifest.made());
+    String name = second.snapshot();
+    if (!skipped.isEmpty()) {
+      repository.notes().add(new Snapshot(name, what.stack(), 0, Optional.empty()));
+      name = withSkipped(first.orElseThrow().name(), name, id, manifest.made());
+    }
+    long added = first.map(Snapshot::added).orElse(0L) + second.added();
+    Snapshot whole = new Snapshot(name, what.stack(), added, Optional.of(manifest));
     repository.notes().add(whole);
     repository.notes().ended(id);
     return whole;
+  }
+
+  private String withSkipped(String first, String second, String id, Instant made)
+      throws IOException {
+    Path work = repository.room("skipped");
+    try {
+      return TreeWriter.with(
+          repository.restic(),
+          work,
+          (reader, writer) -> {
+            ObjectNode whole = reader.snapshot(second);
+            String earlier = reader.snapshot(first).path("tree").asText();
+            String tree = whole.path("tree").asText();
+            whole.put("tree", new SkippedFolders(reader, writer).addTo(tree, earlier, "", skipped));
+            whole.put("time", made.toString()).putArray("tags").add(id);
+            whole.remove(List.of("excludes", "summary"));
+            return writer.snapshot(whole);
+          });
+    } finally {
+      SafeFile.deleteTree(work);
+    }
   }
 
   private String script(Script script, String... arguments) throws IOException {

@@ -23,11 +23,6 @@ public final class ScratchSnapshots implements AutoCloseable {
   private final Path folder;
   private final List<String> made = new ArrayList<>();
 
-  /** Reads and writes trees. */
-  interface TreeWork<T> {
-    T with(TreeReader reader, TreeWriter writer) throws IOException;
-  }
-
   public ScratchSnapshots(Repository repository) throws IOException {
     this.repository = repository;
     repository.mark();
@@ -75,13 +70,8 @@ public final class ScratchSnapshots implements AutoCloseable {
     return name;
   }
 
-  <T> T trees(TreeWork<T> work) throws IOException {
-    Restic restic = repository.restic();
-    ResticCipher cipher = ResticCipher.of(restic);
-    try (TreeReader reader = new TreeReader(restic.repository(), cipher, folder);
-        TreeWriter writer = new TreeWriter(restic, cipher, folder, reader)) {
-      return work.with(reader, writer);
-    }
+  <T> T trees(TreeWriter.Work<T> work) throws IOException {
+    return TreeWriter.with(repository.restic(), folder, work);
   }
 
   /** Writes one as {@link TreeWriter#snapshot} does. */

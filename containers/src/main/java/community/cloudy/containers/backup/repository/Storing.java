@@ -25,6 +25,9 @@ import java.util.function.Predicate;
 /** Saves a stack into the repository, which stands still for what changed since it began alone. */
 public record Storing(
     Repository repository, Engine engine, Stacks stacks, DiskFloor floor, InstantSource clock) {
+  /** What was saved while the stack stood still. */
+  private record Still(Passes.Pass pass, Manifest manifest) {}
+
   /**
    * Does it.
    *
@@ -66,7 +69,7 @@ public record Storing(
                   && repository.scrub().damage().incomplete().isEmpty()
               ? Optional.empty()
               : Optional.of(passes.first());
-      Snapshot made =
+      Still still =
           silence.during(
               () -> {
                 Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
@@ -78,8 +81,9 @@ public record Storing(
                 Manifest manifest =
                     what.manifest(now, files, data, leftOut, images, engine).withAccess(stacks);
                 stage.add(manifest);
-                return passes.second(first, manifest);
+                return new Still(passes.second(first, manifest), manifest);
               });
+      Snapshot made = passes.finish(first, still.pass(), still.manifest());
       for (Snapshot one : repository.all()) {
         if (one.manifest().isEmpty() && one.stack().equals(what.stack())) {
           repository.notes().remove(one.name());

@@ -2,8 +2,8 @@ package community.cloudy.containers.backup.repository;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.base.Mappers;
 import community.cloudy.gossip.discovery.store.Sha256;
 import io.airlift.compress.zstd.ZstdInputStream;
@@ -95,12 +95,15 @@ final class TreeReader implements AutoCloseable {
     return index.find(tree).isPresent();
   }
 
+  ObjectNode snapshot(String name) throws IOException {
+    try (JsonParser parser = unpacked(repository.resolve("snapshots").resolve(name))) {
+      return JSON.readTree(parser);
+    }
+  }
+
   /** Returns the folders of a snapshot that lead to {@code path}, and last the one at it. */
   List<TreeNode> walk(String snapshot, String path) throws IOException {
-    String tree;
-    try (JsonParser parser = unpacked(repository.resolve("snapshots").resolve(snapshot))) {
-      tree = JSON.<JsonNode>readTree(parser).path("tree").asText();
-    }
+    String tree = snapshot(snapshot).path("tree").asText();
     List<TreeNode> way = new ArrayList<>();
     for (Path name : Path.of(path)) {
       way.add(child(tree, name.toString()));

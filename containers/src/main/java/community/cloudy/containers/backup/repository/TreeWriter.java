@@ -37,6 +37,11 @@ final class TreeWriter implements AutoCloseable {
     void addTo(Tree tree) throws IOException;
   }
 
+  /** Reads and writes trees. */
+  interface Work<T> {
+    T with(TreeReader reader, TreeWriter writer) throws IOException;
+  }
+
   /** A tree that is being written. */
   static final class Tree {
     private final Writer out;
@@ -58,6 +63,15 @@ final class TreeWriter implements AutoCloseable {
     this.work = work;
     this.reader = reader;
     pack = new PackWriter(restic, cipher, work.resolve("pack"));
+  }
+
+  /** Does {@code work}, with temporary files in {@code folder}. */
+  static <T> T with(Restic restic, Path folder, Work<T> work) throws IOException {
+    ResticCipher cipher = ResticCipher.of(restic);
+    try (TreeReader reader = new TreeReader(restic.repository(), cipher, folder);
+        TreeWriter writer = new TreeWriter(restic, cipher, folder, reader)) {
+      return work.with(reader, writer);
+    }
   }
 
   /** Writes a tree, and returns its ID. */
@@ -107,12 +121,17 @@ final class TreeWriter implements AutoCloseable {
       TreeNode folder = way.get(i).withSubtree(root);
       root = tree(tree -> tree.add(folder));
     }
-    flush();
     ObjectNode snapshot = JsonNodeFactory.instance.objectNode();
     // Neither "latest" nor the search for a backup's parent may find it.
     snapshot.put("time", Instant.EPOCH.toString()).put("tree", root).putArray("paths").add("/");
     snapshot.putArray("tags").add(tag);
-    return store("snapshots", snapshot);
+    return snapshot(snapshot);
+  }
+
+  /** Writes the trees so far, and then a snapshot's file; returns its ID. */
+  String snapshot(ObjectNode content) throws IOException {
+    flush();
+    return store("snapshots", content);
   }
 
   private String store(String kind, JsonNode content) throws IOException {
