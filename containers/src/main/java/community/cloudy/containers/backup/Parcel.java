@@ -131,6 +131,13 @@ public interface Parcel {
   /** Puts a copy among the node's backups, where it stays until somebody deletes it: its ID. */
   String keep(Copy copy);
 
+  /**
+   * Unpacks a large copy ahead of {@link #show} or {@link #start}, which use it up, if the disk has
+   * room; later copies then update it. Cheap once that is done, and to be repeated: it gives the
+   * room back when the disk fills.
+   */
+  default void keepUnpacked(Copy copy) {}
+
   /** Tells whether a stack has other files or images by now than a copy of it. */
   default boolean isOutdated(Copy copy, String stack) {
     return false;

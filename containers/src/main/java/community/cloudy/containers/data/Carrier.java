@@ -7,6 +7,7 @@ import community.cloudy.containers.engine.ExecResult;
 import community.cloudy.containers.engine.Mount;
 import community.cloudy.containers.engine.Privileges;
 import community.cloudy.containers.engine.Program;
+import community.cloudy.containers.engine.Volume;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -275,6 +276,53 @@ public final class Carrier implements AutoCloseable {
     exchange.change(root);
     runOn(List.of(within(index, Exchange.FOLDER)), "rm", "--recursive", "--force");
     runOn(List.of(path(index)), "touch", "--date=" + time.strip());
+  }
+
+  /**
+   * Renames a folder of the node to a path in a place that nobody else writes to.
+   *
+   * @param target as this carrier sees it
+   * @return false if it is missing or on another file system; nothing is copied then
+   */
+  public boolean moveIn(Path folder, String target) throws IOException {
+    Optional<Path> to = onNode(Path.of(target));
+    // The kernel renames only within one mount.
+    Path common = folder;
+    while (to.isPresent() && !to.get().startsWith(common)) {
+      common = common.resolve("..").normalize();
+    }
+    if (to.isEmpty() || common.getNameCount() == 0) {
+      return false;
+    }
+    run("mkdir", "--parents", target.substring(0, target.lastIndexOf('/')));
+    try (Carrier both = at(engine, List.of(Place.folder("", common.toString())))) {
+      String from = both.within(0, common.relativize(folder).toString());
+      String into = both.within(0, common.relativize(to.get()).toString());
+      return both.run("perl", "-e", "print rename $ARGV[0], $ARGV[1]", from, into).equals("1");
+    } catch (EngineException e) {
+      LOG.warn("folder not moved path={} reason={}", folder, e.getMessage());
+      return false;
+    }
+  }
+
+  /** A volume with options has its data elsewhere than its path says. */
+  private Optional<Path> onNode(Path seen) {
+    for (int i = 0; i < places().size(); i++) {
+      Place place = places().get(i);
+      if (seen.startsWith(path(i))) {
+        Path below = Path.of(path(i)).relativize(seen);
+        Optional<String> folder =
+            place.kind() == Place.Kind.FOLDER
+                ? Optional.of(place.source())
+                : engine
+                    .volumes()
+                    .find(place.source())
+                    .filter(it -> it.options().isEmpty())
+                    .map(Volume::path);
+        return folder.map(it -> Path.of(it).resolve(below));
+      }
+    }
+    return Optional.empty();
   }
 
   /** Returns how many bytes a place takes on the disk, if they are counted within some seconds. */

@@ -22,6 +22,7 @@ public enum Script {
   LIST_FILES,
   REDIRECT,
   SHARE_REPOSITORY,
+  UNPACKED_REPLICA,
   WITH_STATUS;
 
   /**

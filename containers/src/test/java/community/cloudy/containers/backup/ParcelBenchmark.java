@@ -8,18 +8,19 @@ import community.cloudy.containers.Exec;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.policy.Grant;
 import community.cloudy.containers.stacks.StackFiles;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * What copies for a neighbour take, and copies of databases that are written without a pause: each
@@ -148,60 +149,95 @@ final class ParcelBenchmark {
     return (System.nanoTime() - begun) / 1e9;
   }
 
-  @ParameterizedTest
-  @ValueSource(ints = {10, 100})
-  void filesBesidePlainRestic(int thousands, @TempDir Path folder) throws Exception {
+  @Test
+  void filesBesidePlainRestic(@TempDir Path folder) throws Exception {
+    Map<String, String> few = files(10, Files.createDirectory(folder.resolve("few")));
+    Map<String, String> many = files(100, Files.createDirectory(folder.resolve("many")));
+    System.out.println(
+        "| s; in brackets plain restic | 10,000 files, 200 MB | 100,000 files, 2 GB |");
+    few.forEach((row, it) -> System.out.printf("| %s | %s | %s |%n", row, it, many.get(row)));
+  }
+
+  private static Map<String, String> files(int thousands, Path folder) throws Exception {
+    Map<String, String> rows = new LinkedHashMap<>();
     try (SavingNode node = SavingNode.start(folder, List.of(), SavingNode.laid(folder))) {
-      String compose =
-          "services: {app: {image: 'stand-in:1', volumes: ['data:/data']}}\nvolumes: {data: {}}";
-      node.stacks().create("files", StackFiles.of(compose), "ana", Progress.NONE);
-      String data =
-          node.dockerd().docker("volume", "inspect", "-f", "{{.Mountpoint}}", "files_data");
-      String fill =
-          "cd %s; for d in $(seq %d); do mkdir $d; head -c 20000000 /dev/urandom | split -b 20000 -a 3 - $d/; done; sync";
-      Exec.run("sh", "-c", fill.formatted(data, thousands));
+      String data = createWriter(node, thousands);
       String restic = "RESTIC_PASSWORD=x restic --no-cache -q -r " + folder + "/plain ";
       Exec.run("sh", "-c", restic + "init");
       Parcel here = node.backups().parcel("here", "p".repeat(43));
       Parcel there = node.backups().parcel("there", "p".repeat(43));
       Deque<Parcel.Copy> copies = new ArrayDeque<>();
-      for (String step : List.of("first", "next")) {
+      for (String step : List.of("the first replica", "an update, with 1 MB more")) {
+        Exec.run("sh", "-c", "head -c 1000000 /dev/urandom >$0/new; sync; sleep 3", data);
         double ours = seconds(() -> copies.offerFirst(here.pack("files", Progress.NONE)));
-        long frozen = frozen(node);
-        double sent =
-            seconds(
-                () -> {
-                  there.fetch(
-                      copies.getFirst(), here.pieces(copies.getFirst().id()), here::open, () -> {});
-                  return 0;
-                });
-        double plain = seconds(() -> Exec.run("sh", "-c", restic + "backup " + data));
-        System.out.printf(
-            "%d,000 files, %s copy: %.1f s, frozen for %d ms, taken in %.1f s; restic %.1f s%n",
-            thousands, step, ours, frozen, sent, plain);
-        Exec.run("sh", "-c", "head -c 1000000 /dev/urandom > " + data + "/" + step);
+        rows.put(step, beside(ours, restic + "backup " + data));
+        rows.put(step + ": the app is paused", "%.1f".formatted(frozen(node) / 1e3));
+        rows.put(
+            step + ": the standby imports and unpacks it",
+            "%.1f".formatted(seconds(() -> take(here, there, copies.getFirst()))));
       }
-      double shown =
-          seconds(
-              () -> {
-                there.show(copies.getFirst(), "shown", Progress.NONE);
-                return 0;
-              });
-      double plain =
-          seconds(
-              () -> Exec.run("sh", "-c", restic + "restore latest --target " + folder + "/back"));
-      assertThat(
-              node.dockerd()
-                  .docker(
-                      "exec",
-                      "shown_app_1",
-                      "sh",
-                      "-c",
-                      "ls /data/%d | wc -l".formatted(thousands)))
-          .isEqualTo("1000");
-      System.out.printf(
-          "%d,000 files, up in %.1f s; restic restore %.1f s%n", thousands, shown, plain);
+      double up = failOver(node, there, copies.getFirst(), "standby", thousands);
+      rows.put("failover to a healthy app", "%.1f".formatted(up));
+      up = failOver(node, there, copies.getFirst(), "crowded", thousands);
+      rows.put(
+          "the same without an unpacked replica",
+          beside(up, restic + "restore latest --target " + folder + "/back"));
     }
+    return rows;
+  }
+
+  /** Returns the folder of an app that writes to two of its folders all the time. */
+  private static String createWriter(SavingNode node, int thousands) throws Exception {
+    String compose =
+        """
+        services:
+          app:
+            image: %s
+            init: true
+            volumes: [data:/data]
+            command: [sh, -c, "while sleep 0.5; do date >/data/log; date >/data/1/aaa; done"]
+        volumes: {data: {}}
+        """
+            .formatted(Dockerd.BUSYBOX);
+    String data =
+        node.dockerd()
+            .docker(
+                "volume",
+                "create",
+                "--label=com.docker.compose.project=files",
+                "--label=com.docker.compose.volume=data",
+                "files_data");
+    data = node.engine().volumes().inspect(data).path();
+    String fill =
+        "cd %s; for d in $(seq %d); do mkdir $d; head -c 20000000 /dev/urandom | split -b 20000 -a 3 - $d/; done";
+    Exec.run("sh", "-c", fill.formatted(data, thousands));
+    node.stacks().create("files", StackFiles.of(compose), "ana", Progress.NONE);
+    return data;
+  }
+
+  private static String beside(double ours, String plain) throws Exception {
+    return "%.1f (%.1f)".formatted(ours, seconds(() -> Exec.run("sh", "-c", plain)));
+  }
+
+  private static Parcel.Copy take(Parcel here, Parcel there, Parcel.Copy copy) throws Exception {
+    there.fetch(copy, here.pieces(copy.id()), here::open, () -> {});
+    there.keepUnpacked(copy);
+    return copy;
+  }
+
+  private static double failOver(
+      SavingNode node, Parcel there, Parcel.Copy copy, String stack, int thousands)
+      throws Exception {
+    Exec.run("sync");
+    double up =
+        seconds(
+            () -> {
+              there.start(copy, stack, Progress.NONE);
+              return 0;
+            });
+    assertThat(node.inVolume(stack + "_data", "ls %d | wc -l".formatted(thousands)))
+        .isEqualTo("1000");
+    return up;
   }
 
   private static long count(SavingNode node, Database one, String stack) throws Exception {

@@ -1,8 +1,10 @@
 package community.cloudy.containers.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import community.cloudy.containers.Exec;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.backup.Parcel.Copy;
 import community.cloudy.containers.backup.Parcel.Piece;
@@ -23,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -125,6 +128,91 @@ final class ParcelIT {
         new Changes.Reader(node.engine(), node.stacks().data("wiki").own(), node.stacks().work())) {
       return data.read(node.stacks().appliedFiles("wiki").hash());
     }
+  }
+
+  private static final String MANY =
+      """
+      for d in a b c/d c/e 'ä ö' 'odd[1]' gone moved swapped; do
+        mkdir -p "$d"; (cd "$d"; seq 600 | split -l 1 -a 3 - "")
+      done
+      head -c 70000000 /dev/urandom >big; ln a/aab c/linked; ln -s /nowhere b/link
+      find . -exec touch -h -d yesterday {} +
+      """;
+
+  /** What an app does between the two passes; "b" keeps its times and its size. */
+  private static final String BETWEEN =
+      """
+      echo more >>a/aab; rm -r gone; mv moved c/here; chmod 700 c; echo new >c/d/new
+      touch -r b/aaa time; echo 7 >b/aaa; touch -r time b/aaa
+      mv swapped was; cp -a was swapped; echo 8 >swapped/aaa
+      """;
+
+  private static Progress between(String script) {
+    AtomicBoolean isDone = new AtomicBoolean();
+    Path snapshots = node.saved().resolve("parcels/here/repository/restic/snapshots");
+    int before = snapshots.toFile().list().length;
+    return (step, done, total) -> {
+      if (snapshots.toFile().list().length > before && !isDone.getAndSet(true)) {
+        assertThatCode(() -> node.inVolume("wiki_data", script)).doesNotThrowAnyException();
+      }
+    };
+  }
+
+  private static List<String> unpacked() {
+    return node.engine().volumes().list().stream()
+        .filter(it -> it.name().startsWith("cloudy_replica-"))
+        .map(it -> it.name())
+        .toList();
+  }
+
+  private static String content(String volume) throws Exception {
+    return node.inVolume(
+        volume,
+        "find . -mindepth 1 -printf '%p %m %U %n %T@ %l\\n' | sort; find . -type f -exec md5sum {} + | sort");
+  }
+
+  @Test
+  void manyFilesArriveAsTheyWereInThePauseAndAFailoverTakesThemUnpacked() throws Exception {
+    node.createIdle("wiki", "data:/data", "data: {}");
+    node.inVolume("wiki_data", MANY);
+    Copy first = here.pack("wiki", between(BETWEEN));
+    assertThat(node.inVolume("wiki_data", "cat swapped/aaa")).isEqualTo("8");
+    fetch(first, here::open);
+    there.keepUnpacked(first);
+    String volume = unpacked().get(0);
+    String inode = node.inVolume(volume, "stat -c %i */0/big");
+
+    node.inVolume("wiki_data", "rm -r c/e a/aac; echo later >c/d/aaa; mkdir -m 750 f; mv b f");
+    Copy next = here.pack("wiki", between("echo late >>f/b/aab"));
+    here.keepOnly(next);
+    fetch(next, here::open);
+    // The agent has restarted meanwhile.
+    there = node.backups().parcel("there", PASSWORD);
+    there.keepUnpacked(next);
+    there.start(next, "wiki-attic", Progress.NONE);
+
+    assertThat(content("wiki-attic_data")).isEqualTo(content("wiki_data"));
+    assertThat(node.inVolume("wiki-attic_data", "stat -c %i big"))
+        .as("not unpacked again")
+        .isEqualTo(inode);
+    assertThat(unpacked()).isEmpty();
+    for (String parcel : List.of("here", "there")) {
+      Path folder = node.saved().resolve("parcels").resolve(parcel);
+      String restic = "restic --no-cache -r $0/repository/restic -p $0/key ";
+      assertThat(Exec.run("sh", "-c", restic + "check --read-data", folder.toString()))
+          .contains("no errors");
+      assertThat(Exec.run("sh", "-c", restic + "snapshots", folder.toString()))
+          .contains(next.id(), "1 snapshots");
+    }
+
+    // What a power cut or a clean-up has left is never taken for the replica.
+    node.stacks().remove("wiki-attic", false, Progress.NONE);
+    there.keepUnpacked(next);
+    node.inVolume(volume, "mv * partial; rm partial/0/big");
+    there.show(next, "wiki-attic", Progress.NONE);
+    assertThat(content("wiki-attic_data")).isEqualTo(content("wiki_data"));
+    there.delete();
+    assertThat(unpacked()).isEmpty();
   }
 
   @Test

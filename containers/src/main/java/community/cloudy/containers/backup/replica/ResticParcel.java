@@ -20,7 +20,6 @@ import community.cloudy.containers.backup.Quiescing;
 import community.cloudy.containers.backup.SavedStack;
 import community.cloudy.containers.backup.Shelf;
 import community.cloudy.containers.backup.archive.ImageTar;
-import community.cloudy.containers.backup.archive.Opened;
 import community.cloudy.containers.backup.repository.Laid;
 import community.cloudy.containers.backup.repository.Night;
 import community.cloudy.containers.backup.repository.Repository;
@@ -30,10 +29,12 @@ import community.cloudy.containers.backup.restore.Restoring;
 import community.cloudy.containers.data.Changes;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.engine.Engine;
+import community.cloudy.containers.engine.EngineException;
 import community.cloudy.containers.policy.Source;
 import community.cloudy.containers.stacks.Quiesce;
 import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.Stacks;
+import community.cloudy.gossip.discovery.store.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -61,6 +62,7 @@ public final class ResticParcel implements Parcel {
   private final Repository repository;
   private final Mirror mirror;
   private final Keeping keeping;
+  private final UnpackedReplica unpacked;
 
   public ResticParcel(
       Path folder,
@@ -80,6 +82,9 @@ public final class ResticParcel implements Parcel {
     keeping = new Keeping(Optional.of(Form.REPOSITORY), key(), backups.program());
     repository = new Repository(folder.resolve("repository"), keeping, clock);
     mirror = new Mirror(repository.restic().repository(), repository.restic().work(), floor);
+    String hash = Sha256.of(folder.toString().getBytes(StandardCharsets.UTF_8));
+    String volume = "cloudy_replica-" + hash.substring(0, 16);
+    unpacked = new UnpackedReplica(engine, stacks.work(), floor, volume);
   }
 
   private Path key() {
@@ -209,10 +214,25 @@ public final class ResticParcel implements Parcel {
       throws IOException {
     make();
     mirror.fetch(pieces, source);
-    Snapshot unused = find(copy.id());
+    Snapshot newest = find(copy.id());
     arrived.run();
+    for (Snapshot earlier : repository.all()) {
+      if (earlier.manifest().isPresent() && !earlier.equals(newest)) {
+        unpacked.follow(earlier, newest, () -> new Night(repository, newest));
+      }
+    }
     forgetOthers(copy);
     mirror.keepOnly(pieces);
+  }
+
+  @Override
+  public void keepUnpacked(Copy copy) {
+    try {
+      Snapshot snapshot = find(copy.id());
+      unpacked.keep(snapshot, () -> new Night(repository, snapshot));
+    } catch (IOException e) {
+      throw Shelf.failed(Message.of("action-keep-named-copy", copy.id()), e);
+    }
   }
 
   @Override
@@ -239,6 +259,11 @@ public final class ResticParcel implements Parcel {
           restoring.overwriteShared();
           backups.restore(restoring, stack, true, BY, progress);
         });
+    try {
+      unpacked.drop();
+    } catch (EngineException e) {
+      // The app runs, and this goes with the parcel at the latest.
+    }
   }
 
   private void restore(Copy copy, String stack, Progress progress, Consumer<Restoring> how) {
@@ -275,12 +300,13 @@ public final class ResticParcel implements Parcel {
   }
 
   private String unpack(Copy copy, String stack, Progress progress, Consumer<Restoring> how) {
-    try (Opened opened = night(copy)) {
+    try (Night opened = night(copy)) {
       stacks.relief().judge(stack, opened.manifest().composeFile(), opened.files());
       if (stacks.queries().isTrial(stack)) {
         backups.discard(stack);
       }
       opened.verify(progress);
+      repository.find(copy.id()).ifPresent(it -> unpacked.offer(it, opened));
       for (Manifest.Image image : opened.manifest().savedImages()) {
         // It comes from another node, like an archive.
         try (InputStream tar = opened.image(image)) {
@@ -316,6 +342,7 @@ public final class ResticParcel implements Parcel {
   public void delete() {
     try {
       repository.sweep(engine);
+      unpacked.drop();
       SafeFile.deleteTree(folder);
     } catch (IOException e) {
       throw Shelf.failed(Message.of("action-remove-copies"), e);

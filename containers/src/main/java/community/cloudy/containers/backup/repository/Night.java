@@ -12,6 +12,7 @@ import community.cloudy.containers.backup.Shelf;
 import community.cloudy.containers.backup.archive.Opened;
 import community.cloudy.containers.backup.archive.RawName;
 import community.cloudy.containers.backup.archive.Spot;
+import community.cloudy.containers.data.Carrier;
 import community.cloudy.containers.data.Script;
 import community.cloudy.containers.data.Tools;
 import community.cloudy.containers.stacks.StackFiles;
@@ -51,6 +52,13 @@ public final class Night implements Opened {
 
   private Optional<StackFiles> files = Optional.empty();
   private boolean listed;
+  private Unpacked unpacked = (place, carrier, target) -> false;
+
+  /** Data of this backup that are on the disk already. */
+  public interface Unpacked {
+    /** Makes those of a place the folder {@code target}; tells whether it could. */
+    boolean moveTo(Manifest.Data place, Carrier carrier, String target) throws IOException;
+  }
 
   /** Opens one: the thread that does must close it. */
   public Night(Repository repository, Snapshot snapshot) throws IOException {
@@ -188,7 +196,19 @@ public final class Night implements Opened {
 
   @Override
   public Data data(Manifest.Data place, Optional<List<String>> damaged) {
-    return data(source, place, damaged);
+    Data whole = data(source, place, damaged);
+    return new Data(
+        (carrier, folder) -> {
+          if (!unpacked.moveTo(place, carrier, folder + "/" + whole.root())) {
+            whole.filling().into(carrier, folder);
+          }
+        },
+        whole.root());
+  }
+
+  /** Has whole places come from there, where they can. */
+  public void tryFirst(Unpacked other) {
+    unpacked = other;
   }
 
   /** Opens it again with the data of {@code excerpt}, whose sizes {@code parts} has. */

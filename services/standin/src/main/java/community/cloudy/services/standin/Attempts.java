@@ -35,6 +35,7 @@ final class Attempts {
     PROVE,
     RUN,
     TALK,
+    UNPACK,
     TIDY
   }
 

@@ -130,6 +130,8 @@ final class Rehearsal {
       isVisiting = false;
       apps.hide(stack);
     }
+    // The start may have used what was unpacked a day ago: this reads all of the replica again.
+    copies.parcel().keepUnpacked(pact.held().copy());
     copies.parcel().retain(pact.held().copy());
     ledger.change(it -> it.with(proof));
   }

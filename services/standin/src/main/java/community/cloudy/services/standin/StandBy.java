@@ -57,6 +57,12 @@ final class StandBy {
       attempts.forget(Kind.SHOW);
       rehearsal.step();
     }
+    // A takeover that may come any moment must not wait for this.
+    Pact pact = ledger.get();
+    if (pact.held().isThere() && (silent.get() == 0 || pact.turn().phase() == Phase.SHOWS)) {
+      boolean unused =
+          attempts.inTime(Kind.UNPACK, () -> copies.parcel().keepUnpacked(pact.held().copy()));
+    }
   }
 
   private void show() {
