@@ -9,6 +9,7 @@ import static community.cloudy.base.state.StateEntry.decision;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import community.cloudy.base.http.NativeCipher;
 import community.cloudy.base.state.StateEntry;
 import community.cloudy.services.copies.cli.CopiesCommand;
 import community.cloudy.services.copies.cli.SheetRecovery;
@@ -63,6 +64,7 @@ public final class CopiesModule implements ServiceModule<CopiesSettings, Copies>
 
   @Override
   public Copies start(CopiesSettings settings, ModuleContext context) {
+    boolean unused = NativeCipher.use();
     return new Copies(settings, context);
   }
 

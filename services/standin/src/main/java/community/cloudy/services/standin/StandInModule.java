@@ -6,6 +6,7 @@ import static community.cloudy.base.state.StateEntry.decision;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.base.Message;
+import community.cloudy.base.http.NativeCipher;
 import community.cloudy.base.state.StateEntry;
 import community.cloudy.containers.stacks.Obstacle;
 import community.cloudy.gossip.discovery.Service;
@@ -90,6 +91,7 @@ public final class StandInModule implements ServiceModule<StandInSettings, Stand
     if (!Files.isExecutable(Path.of("/usr/bin/restic"))) {
       throw new ServiceException(ServiceException.Code.MISSING, Message.of("standin-no-restic"));
     }
+    boolean unusedCipher = NativeCipher.use();
     return new StandIn(settings, context).begin();
   }
 

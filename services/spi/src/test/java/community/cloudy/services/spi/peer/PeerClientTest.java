@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import community.cloudy.base.http.AnyIssuer;
+import community.cloudy.base.http.NativeCipher;
 import community.cloudy.gossip.discovery.NodeKey;
 import community.cloudy.services.spi.web.Exchange;
 import community.cloudy.services.spi.web.Listener;
@@ -20,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.KeyStore;
+import java.security.SecureRandom;
 import java.security.cert.Certificate;
 import java.time.Duration;
 import java.util.List;
@@ -56,6 +58,8 @@ final class PeerClientTest {
     KeyPair other = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
     own = KeyPairGenerator.getInstance("Ed25519").generateKeyPair();
     expected = NodeKey.of(other.getPublic());
+    assertThat(NativeCipher.use()).as("Debian's Java has NSS").isTrue();
+    assertThat(new SecureRandom().getProvider().getName()).doesNotContain("PKCS11");
     secure = PeerTls.of("cellar", other).listener(PeerClientTest::answer, 4);
     secure.open(List.of(FREE));
     plain = Listener.at(FREE, 1, exchange -> exchange.answer(200, "plain"));
