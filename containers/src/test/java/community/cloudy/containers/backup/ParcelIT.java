@@ -133,7 +133,7 @@ final class ParcelIT {
   private static final String MANY =
       """
       for d in a b c/d c/e 'ä ö' 'odd[1]' gone moved swapped; do
-        mkdir -p "$d"; (cd "$d"; seq 600 | split -l 1 -a 3 - "")
+        mkdir -p "$d"; (cd "$d"; seq 700 | split -l 1 -a 3 - "")
       done
       head -c 70000000 /dev/urandom >big; ln a/aab c/linked; ln -s /nowhere b/link
       find . -exec touch -h -d yesterday {} +
@@ -203,6 +203,9 @@ final class ParcelIT {
           .contains("no errors");
       assertThat(Exec.run("sh", "-c", restic + "snapshots", folder.toString()))
           .contains(next.id(), "1 snapshots");
+      assertThat(Exec.run("sh", "-c", restic + "snapshots --json", folder.toString()))
+          .as("the agent has added the folders that restic skipped")
+          .contains("\"username\":\"cloudy\"");
     }
 
     // What a power cut or a clean-up has left is never taken for the replica.

@@ -119,6 +119,11 @@ record Folders(Map<String, Folder> all) {
     }
   }
 
+  /** Returns how many files and folders are below one; none for a small one. */
+  long entries(String path) {
+    return all.containsKey(path) ? all.get(path).entries() : 0;
+  }
+
   /** Returns the largest folders in which nothing has changed since, none inside another. */
   List<Folder> unchangedSince(Folders before) {
     List<Folder> same = new ArrayList<>();

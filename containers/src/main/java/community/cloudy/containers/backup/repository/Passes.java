@@ -13,7 +13,6 @@ import community.cloudy.containers.backup.Content;
 import community.cloudy.containers.backup.Manifest;
 import community.cloudy.containers.backup.SavedStack;
 import community.cloudy.containers.data.Carrier;
-import community.cloudy.containers.data.Census;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.data.Script;
 import community.cloudy.containers.engine.Engine;
@@ -103,8 +102,7 @@ final class Passes implements AutoCloseable {
 
   /** Saves all while the app runs; what it returns is no backup. */
   Snapshot first() throws IOException {
-    long files = what.counting().counted().values().stream().mapToLong(Census::files).sum();
-    Folders listed = files < FEWEST_SKIPPED ? Folders.NONE : Folders.in(carrier, targets);
+    Folders listed = targets.isEmpty() ? Folders.NONE : Folders.in(carrier, targets);
     AtomicBoolean hasReadAll = new AtomicBoolean();
     Pass made =
         pass(
@@ -131,6 +129,7 @@ final class Passes implements AutoCloseable {
     if (targets.isEmpty()) {
       return List.of();
     }
+    progress.report(Message.of("step-save-changes"), 0, Progress.UNKNOWN);
     return script(Script.BETWEEN_PASSES, mark)
         .lines()
         .map(line -> Long.parseLong(line.split("\\s", 2)[0]))
@@ -144,7 +143,7 @@ final class Passes implements AutoCloseable {
   Pass second(Optional<Snapshot> first, Manifest manifest) throws IOException {
     String id = SavedStack.idOf(what.stack(), manifest.made());
     repository.notes().begin(id);
-    if (!before.all().isEmpty()) {
+    if (targets.stream().mapToLong(before::entries).sum() >= FEWEST_SKIPPED) {
       skipped = Folders.in(carrier, targets).unchangedSince(before);
     }
     List<String> options = new ArrayList<>();
@@ -191,7 +190,7 @@ final class Passes implements AutoCloseable {
             String earlier = reader.snapshot(first).path("tree").asText();
             String tree = whole.path("tree").asText();
             whole.put("tree", new SkippedFolders(reader, writer).addTo(tree, earlier, "", skipped));
-            whole.put("time", made.toString()).putArray("tags").add(id);
+            whole.put("time", made.toString()).put("username", "cloudy").putArray("tags").add(id);
             whole.remove(List.of("excludes", "summary"));
             return writer.snapshot(whole);
           });

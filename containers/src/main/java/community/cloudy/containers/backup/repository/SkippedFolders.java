@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Completes a second pass with the folders that it skipped, as the first pass has saved them. */
 record SkippedFolders(TreeReader reader, TreeWriter writer) {
@@ -28,18 +29,15 @@ record SkippedFolders(TreeReader reader, TreeWriter writer) {
                 out.add(nodes.next());
               }
               TreeNode saved = earlier.get(name);
-              TreeNode now = nodes.hasNext() && nodes.peek().equals(name) ? nodes.next() : null;
               String child = path + "/" + name;
               Folder one = below.getValue().get(0);
-              boolean isSkipped = one.path().equals(child);
-              if (saved == null || (isSkipped ? !is(saved, one) : now == null || !now.isFolder())) {
-                throw new IOException(one.text() + " was moved during the backup. Try again");
+              if (one.path().equals(child)) {
+                out.add(same(saved, one.inode(), one));
+              } else if (nodes.hasNext() && nodes.peek().equals(name)) {
+                TreeNode now = nodes.next();
+                String before = same(saved, inode(now), one).subtree();
+                out.add(now.withSubtree(addTo(now.subtree(), before, child, below.getValue())));
               }
-              out.add(
-                  isSkipped || now == null
-                      ? saved
-                      : now.withSubtree(
-                          addTo(now.subtree(), saved.subtree(), child, below.getValue())));
             }
             while (nodes.hasNext()) {
               out.add(nodes.next());
@@ -48,8 +46,17 @@ record SkippedFolders(TreeReader reader, TreeWriter writer) {
         });
   }
 
-  private static boolean is(TreeNode saved, Folder listed) {
-    return saved.json().path("inode").asText().equals(listed.inode());
+  /** An app that keeps still by its own command may yet move folders. */
+  private static TreeNode same(@Nullable TreeNode saved, String inode, Folder skipped)
+      throws IOException {
+    if (saved == null || !inode(saved).equals(inode)) {
+      throw new IOException(skipped.text() + " was moved during the backup. Try again");
+    }
+    return saved;
+  }
+
+  private static String inode(TreeNode node) {
+    return node.json().path("inode").asText();
   }
 
   private Map<String, TreeNode> folders(String tree, Map<String, ?> names) throws IOException {
