@@ -1,7 +1,6 @@
 package community.cloudy.agent;
 
-import community.cloudy.gossip.serf.DaemonThreads;
-import java.util.concurrent.Executors;
+import community.cloudy.base.TaskQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -16,8 +15,7 @@ final class HeapTrim implements AutoCloseable {
 
   private final LongSupplier size;
   private final Runnable collect;
-  private final ScheduledExecutorService timer =
-      Executors.newSingleThreadScheduledExecutor(new DaemonThreads("heap-trim"));
+  private final ScheduledExecutorService timer = TaskQueue.serial("heap-trim");
   private long lastSize;
 
   HeapTrim(LongSupplier size, Runnable collect) {

@@ -1,12 +1,11 @@
 package community.cloudy.agent;
 
-import community.cloudy.gossip.serf.DaemonThreads;
+import community.cloudy.base.TaskQueue;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -23,8 +22,7 @@ final class Systemd implements AutoCloseable {
 
   private final Words words;
   private final long watchdogMicros;
-  private final ScheduledExecutorService beats =
-      Executors.newSingleThreadScheduledExecutor(new DaemonThreads("watchdog"));
+  private final ScheduledExecutorService beats = TaskQueue.serial("watchdog");
 
   /** Takes what systemd is told, such as {@code READY=1}. */
   @FunctionalInterface

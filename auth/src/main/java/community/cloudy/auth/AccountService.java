@@ -3,6 +3,7 @@ package community.cloudy.auth;
 import community.cloudy.auth.AccountMarks.Mark;
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException.Code;
+import community.cloudy.base.TaskQueue;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
@@ -10,7 +11,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -34,13 +34,7 @@ public final class AccountService implements AutoCloseable {
   private final Profiles profiles;
   private final AppVisitors visitors;
   private final PasswordRecovery recovery;
-  private final ScheduledExecutorService timer =
-      Executors.newSingleThreadScheduledExecutor(
-          work -> {
-            Thread thread = new Thread(work, "ldap-recheck");
-            thread.setDaemon(true);
-            return thread;
-          });
+  private final ScheduledExecutorService timer = TaskQueue.serial("ldap-recheck");
 
   private AccountService(Path path, Optional<Directory> directory, AccountCredentials credentials) {
     this.credentials = credentials;

@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.agent.timing.Recurring;
 import community.cloudy.base.Message;
+import community.cloudy.base.TaskQueue;
 import community.cloudy.base.state.StateFile;
 import community.cloudy.base.state.StateFormat;
-import community.cloudy.gossip.serf.DaemonThreads;
 import community.cloudy.gossip.serf.HostAddress;
 import community.cloudy.services.spi.json.Json;
 import java.io.IOException;
@@ -25,7 +25,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -62,8 +61,7 @@ public final class Alerts implements AutoCloseable {
   private final Map<String, Set<String>> told = new HashMap<>();
   private final Map<URI, Map<String, Set<String>>> causes = new HashMap<>();
   private final Set<URI> silent = new HashSet<>();
-  private final ScheduledThreadPoolExecutor timer =
-      new ScheduledThreadPoolExecutor(1, new DaemonThreads("alerts"));
+  private final TaskQueue timer = TaskQueue.serial("alerts");
   private final Map<String, String> checkBySubject = new HashMap<>();
   private Map<String, Message> before = Map.of();
   private Map<String, Outcome> outcomesBefore = Map.of();

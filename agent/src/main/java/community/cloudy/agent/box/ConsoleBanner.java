@@ -6,7 +6,7 @@ import community.cloudy.agent.people.People;
 import community.cloudy.agent.setup.Surroundings;
 import community.cloudy.agent.timing.Recurring;
 import community.cloudy.base.SafeFile;
-import community.cloudy.gossip.serf.DaemonThreads;
+import community.cloudy.base.TaskQueue;
 import community.cloudy.settings.HostPort;
 import io.nayuki.qrcodegen.QrCode;
 import java.io.IOException;
@@ -17,7 +17,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -33,8 +32,7 @@ public final class ConsoleBanner implements AutoCloseable {
   private static final int MARGIN = 2;
   private static final Duration PAUSE = Duration.ofSeconds(15);
 
-  private final ScheduledExecutorService timer =
-      Executors.newSingleThreadScheduledExecutor(new DaemonThreads("banner"));
+  private final ScheduledExecutorService timer = TaskQueue.serial("banner");
   private String written = "";
 
   private ConsoleBanner() {}

@@ -3,8 +3,8 @@ package community.cloudy.agent.community;
 import community.cloudy.agent.identity.Identity;
 import community.cloudy.agent.identity.NodeClock;
 import community.cloudy.agent.timing.Recurring;
+import community.cloudy.base.TaskQueue;
 import community.cloudy.gossip.discovery.NodeKey;
-import community.cloudy.gossip.serf.DaemonThreads;
 import community.cloudy.gossip.serf.Member;
 import community.cloudy.gossip.serf.MemberStatus;
 import community.cloudy.gossip.serf.QueryListener;
@@ -27,8 +27,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -59,9 +57,7 @@ public final class NeighbourTime implements AutoCloseable {
   private final NodeClock clock;
   private final Identity identity;
   private final SecureRandom random = new SecureRandom();
-  private final ScheduledThreadPoolExecutor timer =
-      new ScheduledThreadPoolExecutor(
-          1, new DaemonThreads("time"), new ThreadPoolExecutor.DiscardPolicy());
+  private final TaskQueue timer = TaskQueue.serial("time").discarding();
   private final AtomicBoolean asking = new AtomicBoolean();
   private long looks;
   private long due = FIRST;
@@ -89,7 +85,7 @@ public final class NeighbourTime implements AutoCloseable {
     community.onTimeQuery(
         query -> {
           // Whoever asks too often is not answered.
-          if (time.timer.getQueue().size() < NONCE) {
+          if (time.timer.backlog() < NONCE) {
             time.timer.execute(() -> time.answer(query));
           }
         });

@@ -2,12 +2,12 @@ package community.cloudy.agent.community;
 
 import community.cloudy.agent.config.DiscoveryConfig;
 import community.cloudy.agent.timing.Recurring;
+import community.cloudy.base.TaskQueue;
 import community.cloudy.gossip.discovery.Announcement;
 import community.cloudy.gossip.discovery.Health;
 import community.cloudy.gossip.discovery.Service;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.gossip.discovery.ServiceSpec;
-import community.cloudy.gossip.serf.DaemonThreads;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -135,8 +134,7 @@ public record Notices(Services services, boolean listedOnly, InstantSource clock
 
   /** Withdraws this node's when it is over, until what is returned is closed. */
   public AutoCloseable tidy() {
-    ScheduledExecutorService timer =
-        Executors.newSingleThreadScheduledExecutor(new DaemonThreads("notices"));
+    ScheduledExecutorService timer = TaskQueue.serial("notices");
     Duration pause = Duration.ofMinutes(10);
     var unused = Recurring.begin(timer, pause, pause, this::removeIfOver, log, "end a notice");
     return timer::shutdownNow;

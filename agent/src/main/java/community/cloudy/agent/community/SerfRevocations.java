@@ -3,11 +3,11 @@ package community.cloudy.agent.community;
 import community.cloudy.agent.revocation.GossipAccess;
 import community.cloudy.agent.revocation.Revocations;
 import community.cloudy.agent.timing.Recurring;
+import community.cloudy.base.TaskQueue;
 import community.cloudy.gossip.discovery.Announcement;
 import community.cloudy.gossip.discovery.Discovery;
 import community.cloudy.gossip.discovery.DiscoveryException;
 import community.cloudy.gossip.discovery.NodeKey;
-import community.cloudy.gossip.serf.DaemonThreads;
 import community.cloudy.gossip.serf.Member;
 import community.cloudy.gossip.serf.Serf;
 import community.cloudy.gossip.serf.SerfException;
@@ -20,9 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,9 +39,7 @@ final class SerfRevocations implements GossipAccess, AutoCloseable {
   private final Discovery discovery;
   private final Revocations revocations;
   private final Semaphore room = new Semaphore(WAITING_BYTES);
-  private final ScheduledThreadPoolExecutor thread =
-      new ScheduledThreadPoolExecutor(
-          1, new DaemonThreads("revocations"), new ThreadPoolExecutor.DiscardPolicy());
+  private final TaskQueue thread = TaskQueue.serial("revocations").discarding();
 
   SerfRevocations(
       Serf serf, Discovery discovery, Revocations.Settings settings, InstantSource clock) {
@@ -150,8 +146,7 @@ final class SerfRevocations implements GossipAccess, AutoCloseable {
 
   @Override
   public void close() {
-    thread.shutdown();
-    thread.getQueue().clear();
+    thread.abandon();
     try {
       revocations.refresh();
     } catch (SerfException | DiscoveryException e) {

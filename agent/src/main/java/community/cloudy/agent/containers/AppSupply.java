@@ -7,6 +7,7 @@ import community.cloudy.agent.timing.Recurring;
 import community.cloudy.auth.AccountService;
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
+import community.cloudy.base.TaskQueue;
 import community.cloudy.containers.apps.AppClaim;
 import community.cloudy.containers.apps.AppWatch;
 import community.cloudy.containers.apps.FrontDoor;
@@ -14,7 +15,6 @@ import community.cloudy.containers.apps.NodeValues;
 import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.containers.engine.EngineException;
 import community.cloudy.gossip.discovery.ServiceSpec;
-import community.cloudy.gossip.serf.DaemonThreads;
 import community.cloudy.services.spi.Issue;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,7 +27,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -48,8 +47,7 @@ public final class AppSupply implements AutoCloseable {
   private final MailRelay mail;
   private final AppWatch watch;
   // A resumed update may take one thread for hours.
-  private final ScheduledThreadPoolExecutor timer =
-      new ScheduledThreadPoolExecutor(2, new DaemonThreads("apps"));
+  private final TaskQueue timer = TaskQueue.parallel("apps", 2);
 
   private AppSupply(
       ContainerHost host,

@@ -5,6 +5,7 @@ import community.cloudy.agent.config.ContainersConfig;
 import community.cloudy.agent.timing.Recurring;
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
+import community.cloudy.base.TaskQueue;
 import community.cloudy.containers.Mounted;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.apps.App;
@@ -33,7 +34,6 @@ import community.cloudy.containers.stores.KeptStore;
 import community.cloudy.containers.stores.KeptStores;
 import community.cloudy.containers.stores.StoreNode;
 import community.cloudy.containers.stores.StoreOrigin;
-import community.cloudy.gossip.serf.DaemonThreads;
 import community.cloudy.services.spi.Issue;
 import community.cloudy.settings.Identifiers;
 import java.io.IOException;
@@ -51,7 +51,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -77,11 +76,10 @@ public final class AppsHost implements AutoCloseable {
   private final Schedules schedules;
   private final DiskFloor floor;
   private final InstantSource clock;
-  private final ScheduledThreadPoolExecutor timer;
+  private final TaskQueue timer;
 
   /** Backups must not wait for a slow registry. */
-  private final ScheduledThreadPoolExecutor patchTimer =
-      new ScheduledThreadPoolExecutor(1, new DaemonThreads("patches"));
+  private final TaskQueue patchTimer = TaskQueue.serial("patches");
 
   private volatile Supplier<FrontDoor> doors = () -> FrontDoor.NONE;
   private volatile Supplier<List<Issue>> issues = List::of;
@@ -132,7 +130,7 @@ public final class AppsHost implements AutoCloseable {
             clock,
             ZoneId::systemDefault,
             random);
-    timer = new ScheduledThreadPoolExecutor(1, new DaemonThreads("upkeep"));
+    timer = TaskQueue.serial("upkeep");
   }
 
   /** Earlier versions kept them among the backups, where no backup of the node had them. */

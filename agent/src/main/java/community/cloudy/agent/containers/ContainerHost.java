@@ -5,6 +5,7 @@ import community.cloudy.agent.community.Community;
 import community.cloudy.agent.config.ContainersConfig;
 import community.cloudy.agent.timing.Recurring;
 import community.cloudy.base.Message;
+import community.cloudy.base.TaskQueue;
 import community.cloudy.containers.Adopted;
 import community.cloudy.containers.Containers;
 import community.cloudy.containers.activation.Activation;
@@ -27,7 +28,6 @@ import community.cloudy.containers.stacks.Stacks;
 import community.cloudy.containers.stacks.Times;
 import community.cloudy.containers.tenants.Tenancy;
 import community.cloudy.gossip.discovery.health.Probe;
-import community.cloudy.gossip.serf.DaemonThreads;
 import community.cloudy.settings.HostPort;
 import community.cloudy.settings.Hosts;
 import java.net.InetAddress;
@@ -37,7 +37,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
@@ -65,8 +64,7 @@ public final class ContainerHost implements AutoCloseable {
   private final Maintenance maintenance;
   private final HouseholdPorts household;
   private final AtomicReference<InetAddress> address;
-  private final ScheduledThreadPoolExecutor timer =
-      new ScheduledThreadPoolExecutor(1, new DaemonThreads("disks"));
+  private final TaskQueue timer = TaskQueue.serial("disks");
 
   private ContainerHost(
       Engine engine,

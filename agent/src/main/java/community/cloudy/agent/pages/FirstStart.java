@@ -2,7 +2,7 @@ package community.cloudy.agent.pages;
 
 import community.cloudy.agent.box.RootService;
 import community.cloudy.agent.setup.Surroundings;
-import community.cloudy.gossip.serf.DaemonThreads;
+import community.cloudy.base.TaskQueue;
 import community.cloudy.services.spi.web.Exchange;
 import community.cloudy.services.spi.web.Listener;
 import java.io.IOException;
@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -36,8 +35,7 @@ public final class FirstStart implements AutoCloseable {
   private final Runnable again;
   private final Listener plain = new Listener(this::lead);
   private final Listener door;
-  private final ScheduledExecutorService looking =
-      Executors.newSingleThreadScheduledExecutor(new DaemonThreads("first-start"));
+  private final ScheduledExecutorService looking = TaskQueue.serial("first-start");
   private List<InetAddress> told = List.of();
 
   /**

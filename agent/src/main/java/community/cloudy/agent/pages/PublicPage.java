@@ -4,8 +4,8 @@ import community.cloudy.agent.community.Community;
 import community.cloudy.agent.community.HostingOffers;
 import community.cloudy.agent.community.Notices;
 import community.cloudy.agent.config.PublicPageConfig;
+import community.cloudy.base.TaskQueue;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
-import community.cloudy.gossip.serf.DaemonThreads;
 import community.cloudy.services.spi.web.Exchange;
 import community.cloudy.services.spi.web.Html;
 import community.cloudy.services.spi.web.Listener;
@@ -18,7 +18,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntPredicate;
@@ -45,8 +44,7 @@ public final class PublicPage implements AutoCloseable {
   private final Notices notices;
   private final InstantSource clock;
   private final Listener door = new Listener(this::answer);
-  private final ScheduledExecutorService looking =
-      Executors.newSingleThreadScheduledExecutor(new DaemonThreads("public-page"));
+  private final ScheduledExecutorService looking = TaskQueue.serial("public-page");
   private List<Offered> known = List.of();
   private volatile List<HostingOffers.OfferedHost> hosts = List.of();
   private volatile List<Notices.Notice> standing = List.of();

@@ -9,6 +9,7 @@ import community.cloudy.agent.invite.Invitations;
 import community.cloudy.agent.modules.ModuleHost;
 import community.cloudy.agent.timing.Activity;
 import community.cloudy.base.Message;
+import community.cloudy.base.TaskQueue;
 import community.cloudy.gossip.serf.DaemonThreads;
 import community.cloudy.services.spi.Issue;
 import community.cloudy.services.spi.json.RecordJson;
@@ -24,8 +25,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,9 +40,7 @@ public final class PeerService implements AutoCloseable {
   private final Parts node;
   private final AgreementDecisions decisions;
   private final RouterMapping router;
-  private final ScheduledThreadPoolExecutor timer =
-      new ScheduledThreadPoolExecutor(
-          1, new DaemonThreads("peers"), new ThreadPoolExecutor.DiscardPolicy());
+  private final TaskQueue timer = TaskQueue.serial("peers").discarding();
   private final ExecutorService workers =
       Executors.newCachedThreadPool(new DaemonThreads("peers-work"));
   private final Set<String> working = ConcurrentHashMap.newKeySet();

@@ -2,10 +2,10 @@ package community.cloudy.agent.state;
 
 import community.cloudy.agent.identity.StateException;
 import community.cloudy.agent.timing.Recurring;
+import community.cloudy.base.TaskQueue;
 import community.cloudy.base.state.ClosedFiles;
 import community.cloudy.base.state.StateEntry;
 import community.cloudy.base.state.WatchedFolder;
-import community.cloudy.gossip.serf.DaemonThreads;
 import community.cloudy.services.spi.Issue;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,7 +15,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,8 +25,7 @@ public final class StateMonitor implements AutoCloseable {
   private static final Duration EVERY = Duration.ofMinutes(1);
 
   private final Inventory inventory;
-  private final ScheduledThreadPoolExecutor timer =
-      new ScheduledThreadPoolExecutor(1, new DaemonThreads("state"));
+  private final TaskQueue timer = TaskQueue.serial("state");
   private final StateCheck check;
   private final GoodCopies copies;
   private final WatchedFolder folder;

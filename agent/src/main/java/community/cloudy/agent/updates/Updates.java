@@ -5,6 +5,7 @@ import community.cloudy.agent.containers.AppsHost;
 import community.cloudy.agent.containers.ContainerHost;
 import community.cloudy.agent.containers.StackState;
 import community.cloudy.agent.timing.Recurring;
+import community.cloudy.base.TaskQueue;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.apps.App;
 import community.cloudy.containers.apps.AppCard;
@@ -13,7 +14,6 @@ import community.cloudy.containers.apps.AppShelf;
 import community.cloudy.containers.apps.ShippedApps;
 import community.cloudy.containers.apps.StickApps;
 import community.cloudy.containers.stacks.Stack;
-import community.cloudy.gossip.serf.DaemonThreads;
 import community.cloudy.services.spi.json.Doc;
 import community.cloudy.services.spi.json.StateFile;
 import java.nio.file.Files;
@@ -29,7 +29,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,8 +48,7 @@ public final class Updates implements AutoCloseable {
   private final boolean tells;
   private final Optional<ContainerHost> host;
   private final InstantSource clock;
-  private final ScheduledThreadPoolExecutor timer =
-      new ScheduledThreadPoolExecutor(1, new DaemonThreads("updates"));
+  private final TaskQueue timer = TaskQueue.serial("updates");
   private Optional<StateFile<Kept>> kept = Optional.empty();
   private int looks;
 

@@ -1,6 +1,7 @@
 package community.cloudy.containers.activation;
 
 import community.cloudy.base.Message;
+import community.cloudy.base.TaskQueue;
 import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.containers.engine.Container;
 import community.cloudy.containers.engine.ContainerHealth;
@@ -18,7 +19,6 @@ import community.cloudy.gossip.discovery.ServiceSpec;
 import community.cloudy.gossip.discovery.health.Check;
 import community.cloudy.gossip.discovery.health.HealthMonitor.Prober;
 import community.cloudy.gossip.discovery.health.Target;
-import community.cloudy.gossip.serf.DaemonThreads;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -26,7 +26,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -60,7 +59,7 @@ public final class Activation implements EngineListener, AutoCloseable {
   private final Prober prober;
   private final Supplier<List<Container>> shared;
   private final Predicate<String> isSaved;
-  private final ScheduledThreadPoolExecutor worker;
+  private final TaskQueue worker;
   private final AtomicBoolean due = new AtomicBoolean();
   private volatile SortedMap<String, String> problems = new TreeMap<>();
   private volatile SortedMap<String, ContainerService> services = new TreeMap<>();
@@ -82,8 +81,7 @@ public final class Activation implements EngineListener, AutoCloseable {
     this.board = board;
     this.prober = prober;
     this.shared = shared;
-    worker = new ScheduledThreadPoolExecutor(1, new DaemonThreads("activation"));
-    worker.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+    worker = TaskQueue.serial("activation");
   }
 
   /**

@@ -8,14 +8,13 @@ import com.github.dockerjava.core.RemoteApiVersion;
 import com.github.dockerjava.transport.DockerHttpClient;
 import com.github.dockerjava.zerodep.ZerodepDockerHttpClient;
 import community.cloudy.base.Message;
+import community.cloudy.base.TaskQueue;
 import community.cloudy.containers.engine.EngineException.Code;
-import community.cloudy.gossip.serf.DaemonThreads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -42,7 +41,7 @@ final class Connection implements AutoCloseable {
 
   private final EngineConfig config;
   private final Semaphore permits;
-  private final ScheduledThreadPoolExecutor watchdog;
+  private final TaskQueue watchdog;
   private final CopyOnWriteArrayList<Runnable> whenLost = new CopyOnWriteArrayList<>();
   private @Nullable Opened opened;
   private boolean closed;
@@ -50,10 +49,7 @@ final class Connection implements AutoCloseable {
   Connection(EngineConfig config) {
     this.config = config;
     permits = new Semaphore(config.streams());
-    watchdog = new ScheduledThreadPoolExecutor(1, new DaemonThreads("engine-watchdog"));
-    watchdog.setRemoveOnCancelPolicy(true);
-    watchdog.setKeepAliveTime(10, TimeUnit.SECONDS);
-    watchdog.allowCoreThreadTimeOut(true);
+    watchdog = TaskQueue.serial("engine-watchdog");
   }
 
   /**

@@ -1,5 +1,6 @@
 package community.cloudy.containers.images;
 
+import community.cloudy.base.TaskQueue;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.engine.EngineEvent;
 import community.cloudy.containers.engine.EngineException;
@@ -10,7 +11,6 @@ import community.cloudy.containers.engine.KeptName;
 import community.cloudy.containers.engine.Pruned;
 import community.cloudy.containers.stacks.StackException;
 import community.cloudy.containers.stacks.Stacks;
-import community.cloudy.gossip.serf.DaemonThreads;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
@@ -39,7 +38,7 @@ public final class UnusedImages implements EngineListener, AutoCloseable {
   private final Stacks stacks;
   private final FetchedImages fetched;
   private final LongSupplier nanos;
-  private final ScheduledThreadPoolExecutor thread;
+  private final TaskQueue thread;
   private final Runnable leave;
   private long looked;
 
@@ -57,7 +56,7 @@ public final class UnusedImages implements EngineListener, AutoCloseable {
     this.nanos = nanos;
     fetched = FetchedImages.read(file);
     looked = nanos.getAsLong();
-    thread = new ScheduledThreadPoolExecutor(1, new DaemonThreads("images"));
+    thread = TaskQueue.serial("images");
     // Each hour, so that a node that runs only by day gets to it, too.
     Runnable work = () -> quietly(() -> age.ifPresentOrElse(this::prune, this::look));
     var unused = thread.scheduleWithFixedDelay(work, 10, 60, TimeUnit.MINUTES);

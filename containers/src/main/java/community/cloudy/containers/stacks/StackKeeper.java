@@ -1,5 +1,6 @@
 package community.cloudy.containers.stacks;
 
+import community.cloudy.base.TaskQueue;
 import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.engine.EngineEvent;
@@ -10,7 +11,6 @@ import community.cloudy.gossip.serf.DaemonThreads;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -44,8 +44,7 @@ public final class StackKeeper implements EngineListener, AutoCloseable {
           // What waits for a stack that is stuck must not keep the others from the next run.
           new ThreadPoolExecutor.DiscardPolicy());
 
-  private final ScheduledThreadPoolExecutor timer =
-      new ScheduledThreadPoolExecutor(1, new DaemonThreads("stack-timer"));
+  private final TaskQueue timer = TaskQueue.serial("stack-timer");
   private final Runnable leave;
   private volatile boolean reachable;
 

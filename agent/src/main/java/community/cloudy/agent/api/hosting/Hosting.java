@@ -10,6 +10,7 @@ import community.cloudy.agent.containers.ContainerHost;
 import community.cloudy.agent.timing.Recurring;
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
+import community.cloudy.base.TaskQueue;
 import community.cloudy.containers.apps.AppInstaller;
 import community.cloudy.containers.tenants.HostingOffer;
 import community.cloudy.containers.tenants.Isolation;
@@ -17,7 +18,6 @@ import community.cloudy.containers.tenants.Quota;
 import community.cloudy.containers.tenants.Tenancy;
 import community.cloudy.containers.tenants.Tenant;
 import community.cloudy.containers.tenants.TenantSandbox;
-import community.cloudy.gossip.serf.DaemonThreads;
 import community.cloudy.services.spi.Issue;
 import community.cloudy.services.spi.Tally;
 import java.io.File;
@@ -28,7 +28,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,8 +41,7 @@ public record Hosting(Node node, ContainerHost host) {
 
   /** Checks the isolation every minute, until what is returned is closed. */
   public AutoCloseable start() {
-    ScheduledExecutorService timer =
-        Executors.newSingleThreadScheduledExecutor(new DaemonThreads("hosting"));
+    ScheduledExecutorService timer = TaskQueue.serial("hosting");
     var unused =
         Recurring.begin(
             timer, Duration.ZERO, Duration.ofMinutes(1), this::check, log, "check the hosting");

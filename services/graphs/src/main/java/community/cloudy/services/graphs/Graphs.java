@@ -1,10 +1,10 @@
 package community.cloudy.services.graphs;
 
 import community.cloudy.base.Message;
+import community.cloudy.base.TaskQueue;
 import community.cloudy.gossip.discovery.Health;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.gossip.discovery.ServiceSpec;
-import community.cloudy.gossip.serf.DaemonThreads;
 import community.cloudy.services.graphs.link.Habits;
 import community.cloudy.services.graphs.link.Links;
 import community.cloudy.services.graphs.link.Spells;
@@ -35,7 +35,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -59,8 +58,7 @@ final class Graphs implements ServiceInstance<GraphsSettings> {
   private final Watch watch;
   private final Poller poller;
   private final Pinger pinger;
-  private final ScheduledExecutorService reading =
-      Executors.newSingleThreadScheduledExecutor(new DaemonThreads("graphs-watch"));
+  private final ScheduledExecutorService reading = TaskQueue.serial("graphs-watch");
   private volatile GraphsSettings settings;
   private volatile Store store;
   private volatile Keeping keeping;

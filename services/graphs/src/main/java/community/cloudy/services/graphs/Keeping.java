@@ -1,13 +1,12 @@
 package community.cloudy.services.graphs;
 
-import community.cloudy.gossip.serf.DaemonThreads;
+import community.cloudy.base.TaskQueue;
 import community.cloudy.services.graphs.model.Sample;
 import community.cloudy.services.graphs.store.Store;
 import community.cloudy.services.graphs.store.Written;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -23,8 +22,7 @@ final class Keeping implements AutoCloseable {
 
   private final Store store;
   private final Runnable kept;
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(new DaemonThreads("graphs-store"));
+  private final ScheduledExecutorService thread = TaskQueue.serial("graphs-store");
   private List<Sample> waiting = new ArrayList<>();
   private volatile Optional<String> problem = Optional.empty();
   private volatile long updates;

@@ -1,6 +1,6 @@
 package community.cloudy.services.graphs.ping;
 
-import community.cloudy.gossip.serf.DaemonThreads;
+import community.cloudy.base.TaskQueue;
 import community.cloudy.services.graphs.model.Device;
 import community.cloudy.services.graphs.model.Sample;
 import community.cloudy.services.graphs.settings.PingSettings;
@@ -19,7 +19,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -42,8 +41,7 @@ public final class Pinger implements AutoCloseable {
   private final InstantSource clock;
   private final Programs programs;
   private final Map<String, Reachability> states = new ConcurrentHashMap<>();
-  private final ScheduledExecutorService thread =
-      Executors.newSingleThreadScheduledExecutor(new DaemonThreads("graphs-ping"));
+  private final ScheduledExecutorService thread = TaskQueue.serial("graphs-ping");
   private Future<?> rounds = CompletableFuture.completedFuture(null);
   private volatile PingSettings settings;
   private volatile Optional<String> problem = Optional.empty();

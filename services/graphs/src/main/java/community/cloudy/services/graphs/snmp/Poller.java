@@ -1,6 +1,6 @@
 package community.cloudy.services.graphs.snmp;
 
-import community.cloudy.gossip.serf.DaemonThreads;
+import community.cloudy.base.TaskQueue;
 import community.cloudy.services.graphs.model.Device;
 import community.cloudy.services.graphs.model.Inventory;
 import community.cloudy.services.graphs.model.Sample;
@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -36,8 +35,7 @@ public final class Poller implements AutoCloseable {
 
   private static final long STOP_SECONDS = 5;
 
-  private final ScheduledExecutorService loop =
-      Executors.newSingleThreadScheduledExecutor(new DaemonThreads("graphs-snmp"));
+  private final ScheduledExecutorService loop = TaskQueue.serial("graphs-snmp");
   private final Supplier<Inventory> listed;
   private final Numbering numbering;
   private final Polling polling;

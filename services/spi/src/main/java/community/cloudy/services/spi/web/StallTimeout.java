@@ -1,13 +1,12 @@
 package community.cloudy.services.spi.web;
 
-import community.cloudy.gossip.serf.DaemonThreads;
+import community.cloudy.base.TaskQueue;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -17,14 +16,7 @@ import java.util.function.Supplier;
  */
 public final class StallTimeout {
   private static final int PIECE = 16 * 1024;
-  private static final ScheduledThreadPoolExecutor TIMER =
-      new ScheduledThreadPoolExecutor(1, new DaemonThreads("stall-timeout"));
-
-  static {
-    TIMER.setRemoveOnCancelPolicy(true);
-    TIMER.setKeepAliveTime(30, TimeUnit.SECONDS);
-    TIMER.allowCoreThreadTimeOut(true);
-  }
+  private static final TaskQueue TIMER = TaskQueue.serial("stall-timeout");
 
   private final Supplier<Duration> limit;
   private final Abort abort;
