@@ -65,7 +65,9 @@ public record ResticRunner(Path program) {
    * time.
    */
   public List<String> urgentlyInContainer(String... arguments) {
-    Stream<String> faster = memoryKib() < SMALL_KIB ? Stream.of() : Stream.of("env", "GOGC=100");
+    Stream<String> faster =
+        quick().entrySet().stream()
+            .flatMap(it -> Stream.of("env", it.getKey() + "=" + it.getValue()));
     return Stream.concat(faster, inContainer(arguments).stream()).toList();
   }
 
@@ -92,6 +94,11 @@ public record ResticRunner(Path program) {
             work));
     all.putAll(variables);
     return all;
+  }
+
+  /** Returns the variables that trade memory for time; none on a small box. */
+  public static Map<String, String> quick() {
+    return memoryKib() < SMALL_KIB ? Map.of() : Map.of("GOGC", "100");
   }
 
   /** Returns the variables that save memory: on a small box one thread halves it. */

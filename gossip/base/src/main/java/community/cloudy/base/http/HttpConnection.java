@@ -27,13 +27,11 @@ import org.apache.hc.core5.http.config.Http1Config;
 import org.apache.hc.core5.http.impl.DefaultContentLengthStrategy;
 import org.apache.hc.core5.http.impl.io.ChunkedInputStream;
 import org.apache.hc.core5.http.impl.io.ContentLengthInputStream;
-import org.apache.hc.core5.http.impl.io.ContentLengthOutputStream;
 import org.apache.hc.core5.http.impl.io.DefaultHttpRequestWriter;
 import org.apache.hc.core5.http.impl.io.DefaultHttpResponseParser;
 import org.apache.hc.core5.http.impl.io.IdentityInputStream;
 import org.apache.hc.core5.http.impl.io.SessionInputBufferImpl;
 import org.apache.hc.core5.http.impl.io.SessionOutputBufferImpl;
-import org.apache.hc.core5.http.io.entity.InputStreamEntity;
 import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
 import org.apache.hc.core5.http.message.BasicLineParser;
 import org.apache.hc.core5.http.message.MessageSupport;
@@ -46,7 +44,10 @@ import org.apache.hc.core5.util.CharArrayBuffer;
  */
 public final class HttpConnection {
   private static final int USUAL_HEAD = 16 << 10;
-  private static final int BUFFER = 16 << 10;
+
+  /** Fits one TLS record; 16 KiB would take a second, and each costs as much as its bytes do. */
+  private static final int BUFFER = 16_000;
+
   private static final Http1Config HEAD =
       Http1Config.custom()
           .setMaxLineLength(-1)
@@ -137,11 +138,19 @@ public final class HttpConnection {
       }
     }
     if (length > 0) {
-      new InputStreamEntity(content, length, null)
-          .writeTo(new ContentLengthOutputStream(unsent, out, length));
+      send(content, length);
     }
     unsent.flush(out);
     return receive(method, false);
+  }
+
+  private void send(InputStream content, long length) throws IOException {
+    byte[] piece = new byte[(int) Math.min(BUFFER, length)];
+    long left = length;
+    for (int read = 1; left > 0 && read > 0; left -= read) {
+      read = content.readNBytes(piece, 0, (int) Math.min(piece.length, left));
+      unsent.write(piece, 0, read, out);
+    }
   }
 
   private void writeHead(String method, String target, Map<String, String> fields, long length)

@@ -32,6 +32,8 @@ public final class NativeCipher {
   }
 
   private static boolean install() {
+    // Otherwise the key is made anew in NSS for each record.
+    System.setProperty("sun.security.pkcs11.disableKeyExtraction", "true");
     try {
       Optional<Provider> nss =
           Optional.ofNullable(Security.getProvider("SunPKCS11")).map(it -> it.configure(SETTINGS));

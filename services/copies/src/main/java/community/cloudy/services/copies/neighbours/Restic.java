@@ -106,6 +106,7 @@ final class Restic {
         (options, variables) -> {
           options.add(SMALL_FILES);
           settings.upload().ifPresent(rate -> options.add("--limit-upload=" + kibibytes(rate)));
+          variables.putAll(ResticRunner.quick());
           variables.put("RESTIC_FROM_REPOSITORY", from.folder().toString());
           variables.put("RESTIC_FROM_PASSWORD_FILE", from.key().toString());
         };

@@ -171,8 +171,8 @@ final class Blobs {
       InputStream in = content.open();
       long left = length;
       while (left > 0) {
-        int read = in.read(buffer, 0, (int) Math.min(buffer.length, left));
-        if (read < 0) {
+        int read = in.readNBytes(buffer, 0, (int) Math.min(buffer.length, left));
+        if (read == 0) {
           return "";
         }
         ByteBuffer bytes = ByteBuffer.wrap(buffer, 0, read);

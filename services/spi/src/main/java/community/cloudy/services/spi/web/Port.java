@@ -140,7 +140,9 @@ final class Port implements Connection.Listener {
     http.setRequestHeaderSize(MOST_HEAD);
     // Old clients double their slashes, and names of nodes hold anything. No path names a file.
     http.setUriCompliance(UriCompliance.UNSAFE);
-    return new HttpConnectionFactory(http);
+    HttpConnectionFactory factory = new HttpConnectionFactory(http);
+    factory.setInputBufferSize(32 << 10); // Takes a whole TLS record.
+    return factory;
   }
 
   static SslConnectionFactory ssl(SSLContext context, Optional<String> mutualCipher) {
