@@ -18,12 +18,17 @@ class FiguresTest(unittest.TestCase):
         self.assertEqual(sorted(it[1] for it in figures.MARKED.findall(text)), sorted(results))
 
     def test_a_new_result_replaces_its_table_and_nothing_else(self) -> None:
-        result = {"version": "1", "machine": "a box", "load": 0.1, "rows": [["a", "s"], ["C:\\1", "2"]]}
+        result = {"version": "1", "commands": ["run"], "rows": [["a", "s"], ["C:\\1", "2"]]}
 
         text = figures.page("Before\n<!-- figures: x -->\n| old |\n<!-- end -->\nAfter", {"x": result})
 
-        self.assertEqual(text, "Before\n<!-- figures: x -->\n\n| a | s |\n|---|---|\n| C:\\1 | 2 |\n\n"
-                               "Measured with 1 on a box, at a load average of 0.1.\n\n<!-- end -->\nAfter")
+        self.assertEqual(text, "Before\n<!-- figures: x -->\n\n```\nrun\n```\n\n"
+                               "| a | s |\n|---|---|\n| C:\\1 | 2 |\n\nVersion 1.\n\n<!-- end -->\nAfter")
+
+    def test_tables_and_lines_of_benchmarks_become_rows(self) -> None:
+        self.assertEqual(figures.rows_in("note: x\n| a | b |\n|---|---|\n| 1 |  |\n| a | b |\n| 2 | 3 |\n"),
+                         [["a", "b"], ["1", ""], ["2", "3"]])
+        self.assertEqual(figures.rows_in("begun\nlogin: 2 ms: fast\n")[1:], [["login", "2 ms: fast"]])
 
 
 if __name__ == "__main__":

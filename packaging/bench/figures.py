@@ -1,11 +1,9 @@
 """Keeps benchmarks' results in docs/performance.json, and writes them as tables into docs/performance.md."""
 from __future__ import annotations
 
-import datetime
 import json
 import os
 import re
-import subprocess
 from pathlib import Path
 from typing import Any
 
@@ -29,19 +27,22 @@ def page(text: str, results: dict[str, Any]) -> str:
     """Returns the page with each marked table as the results have it."""
     def filled(mark: re.Match[str]) -> str:
         it = results[mark[2]]
-        source = f"Measured with {it['version']} on {it['machine']}, at a load average of {it['load']}."
-        return f"{mark[1]}\n{table(it['rows'])}\n{source}\n\n{mark[3]}"
+        commands = "".join(f"{command}\n" for command in it["commands"])
+        return f"{mark[1]}\n```\n{commands}```\n\n{table(it['rows'])}\nVersion {it['version']}.\n\n{mark[3]}"
 
     return MARKED.sub(filled, text)
 
 
-def report(name: str, rows: list[list[str]], tree: Path, record: bool) -> None:
-    """Prints a table, whose first row has the titles; with `record` it also goes into the manual."""
-    print(table(rows), flush=True)
-    if record:
-        version = subprocess.check_output([tree / "bin/cloudy", "--version"], text=True)
-        results = json.loads(DATA.read_text())
-        results[name] = {"version": version.split()[-1], "date": datetime.date.today().isoformat(),
-                         "machine": machine(), "load": round(os.getloadavg()[1], 1), "rows": rows}
-        DATA.write_text(json.dumps(results, indent=1, sort_keys=True) + "\n")
-        PAGE.write_text(page(PAGE.read_text(), results))
+def rows_in(output: str) -> list[list[str]]:
+    """Takes a benchmark's Markdown tables as one, or else its lines of the form `what: figures`."""
+    lines = output.splitlines()
+    rows = [[cell.strip() for cell in line.strip()[1:-1].split("|")] for line in lines
+            if line.startswith("| ")]
+    if rows:
+        return [rows[0], *(row for row in rows if row != rows[0])]
+    return [["what", "measured"], *(line.split(": ", 1) for line in lines if ": " in line)]
+
+
+def save(results: dict[str, Any]) -> None:
+    DATA.write_text(json.dumps(results, indent=1, sort_keys=True, ensure_ascii=False) + "\n")
+    PAGE.write_text(page(PAGE.read_text(), results))

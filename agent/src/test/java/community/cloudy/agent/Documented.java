@@ -76,9 +76,7 @@ final class Documented {
               "cloudy agent --config .*",
               "never ends; each test that has an agent starts it so"),
           new Untyped(
-              "*", "mvn .*", "takes minutes, or is the build that has made what is being tested"),
-          new Untyped(
-              "performance.md", "cd agent/dashboard && node bench/load.*", "takes minutes"));
+              "*", "mvn .*", "takes minutes, or is the build that has made what is being tested"));
 
   private Documented() {}
 
