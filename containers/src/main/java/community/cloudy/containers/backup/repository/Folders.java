@@ -67,6 +67,8 @@ record Folders(Map<String, Folder> all) {
     List<String> find = new ArrayList<>(List.of("find"));
     find.addAll(roots);
     find.addAll(List.of("-name", Carrier.UNFINISHED, "-prune", "-o"));
+    // The list of such a file's pieces may not fit into the heap, so restic is left to do all.
+    find.addAll(List.of("-size", "+50G", "-exec", "false", "{}", "+", "-o"));
     find.addAll(List.of("-printf", "%y%d %i %C@ %T@ %s %p\\0"));
     AtomicBoolean isWhole = new AtomicBoolean();
     try (InputStream listing =

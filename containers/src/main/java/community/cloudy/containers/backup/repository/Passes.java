@@ -102,7 +102,8 @@ final class Passes implements AutoCloseable {
 
   /** Saves all while the app runs; what it returns is no backup. */
   Snapshot first() throws IOException {
-    Folders listed = targets.isEmpty() ? Folders.NONE : Folders.in(carrier, targets);
+    boolean maySkip = !targets.isEmpty() && !repository.walkedWhole().contains(what.stack());
+    Folders listed = maySkip ? Folders.in(carrier, targets) : Folders.NONE;
     AtomicBoolean hasReadAll = new AtomicBoolean();
     Pass made =
         pass(
@@ -194,6 +195,9 @@ final class Passes implements AutoCloseable {
             whole.remove(List.of("excludes", "summary"));
             return writer.snapshot(whole);
           });
+    } catch (IOException e) {
+      repository.walkedWhole().add(what.stack());
+      throw e;
     } finally {
       SafeFile.deleteTree(work);
     }

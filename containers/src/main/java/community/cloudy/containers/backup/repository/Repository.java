@@ -63,6 +63,7 @@ public final class Repository {
 
   private final Set<String> halfMade;
   private final String mine = Long.toHexString(System.nanoTime());
+  private final Set<String> walkedWhole = ConcurrentHashMap.newKeySet();
   private Instant tidied = Instant.MIN;
 
   /** Something that reads or writes. */
@@ -110,6 +111,11 @@ public final class Repository {
 
   public Scrub scrub() {
     return new Scrub(this, restic, clock);
+  }
+
+  /** Returns the stacks for which skipping folders has failed; it is not tried again. */
+  Set<String> walkedWhole() {
+    return walkedWhole;
   }
 
   boolean isHeldByThisThread() {
