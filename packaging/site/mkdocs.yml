@@ -59,5 +59,9 @@ nav:
       - Security model: docs/trust.md
       - Decisions: docs/decisions.md
       - Performance: docs/performance.md
-  - Contributing: docs/contributing.md
+  - Contributing:
+      - Conventions: docs/contributing.md
+      - Extending Cloudy: docs/extending.md
+      - Testing: docs/testing.md
+      - Releasing: docs/releasing.md
   - Security policy: docs/SECURITY.md

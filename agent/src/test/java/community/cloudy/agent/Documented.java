@@ -43,9 +43,10 @@ final class Documented {
           new Untyped(
               "*", "\\./install|cloudy box .*", "needs a box; packaging/install-test does it"),
           new Untyped(
-              "contributing.md",
-              "(PARTS=tutorial )?packaging/(install-test( trixie)?|record-release NAME)",
+              "testing.md",
+              "(PARTS=tutorial )?packaging/install-test( trixie)?",
               "takes minutes on a machine of its own"),
+          new Untyped("releasing.md", "packaging/record-release NAME", "takes a clean build"),
           new Untyped(
               "install.md",
               "sudo packaging/image/build .*",
