@@ -5,7 +5,7 @@ import { bytes, moment } from 'cloudy/i18n';
 import { useLive } from 'cloudy/live';
 import { plain } from 'cloudy/plain';
 import { Button, Card, Field } from 'cloudy/ui';
-import { BASE, CHANGES, work } from './panel';
+import { BASE, CHANGES, work } from './work';
 import { copies } from './copies.lang';
 
 interface Copy {

@@ -2,24 +2,20 @@
 import { useRef } from 'preact/hooks';
 import { call, path } from 'cloudy/api';
 import { bytes, number } from 'cloudy/i18n';
-import { begin, ended } from 'cloudy/jobs';
-import { ofModule, useLive } from 'cloudy/live';
+import { useLive } from 'cloudy/live';
 import { evidence, plain } from 'cloudy/plain';
-import { said } from 'cloudy/said';
 import { useMay } from 'cloudy/session';
 import type { Said, Service } from 'cloudy/types';
-import { Ago, ask, Await, Button, Card, Empty, Field, State, toast } from 'cloudy/ui';
+import { Ago, ask, Await, Button, Card, Empty, Field, State } from 'cloudy/ui';
 import { useDisks } from './disks';
 import { copies } from './copies.lang';
 import { Older } from './older';
 import { Guests } from './room';
 import { Sheet } from './sheet';
+import { BASE, CHANGES, work } from './work';
 
 /** From here on nobody knows how much room there is. */
 const ENDLESS = 2 ** 50;
-
-export const BASE = '/v1/modules/copies';
-export const CHANGES = ofModule('copies');
 
 interface Place {
   node: string;
@@ -54,24 +50,6 @@ export interface View {
   neighbours: Place[];
   trials: Trial[];
   unsaved: string[];
-}
-
-interface Outcome {
-  said: string;
-  said_said?: Said;
-  visits: Record<string, string>;
-  visits_said?: Record<string, Said>;
-}
-
-/** Begins work that takes longer than a call, and says what came of it; why it failed, all pages say. */
-export async function work(where: string, body: unknown = {}) {
-  const { state, result } = await ended(await begin('POST', BASE + where, body));
-  if (state !== 'done') return;
-  const now = result as unknown as Outcome;
-  const visits = Object.entries(now.visits).map(
-    ([node, outcome]) => `${node}: ${said(outcome, now.visits_said?.[node])}`,
-  );
-  toast(plain(visits.join('; ') || said(now.said, now.said_said)), 'ok');
 }
 
 export function CopiesPanel() {

@@ -12,7 +12,8 @@ import type { Agent, AgreementList, Member, Module } from 'cloudy/types';
 import { Button } from 'cloudy/ui';
 import { Picture } from 'cloudy/ui/tile';
 import { Way } from 'cloudy/ui/way';
-import { type View, work } from './panel';
+import type { View } from './panel';
+import { work } from './work';
 import { backupNeighbour } from './start.lang';
 
 const SHOWN = 8;
