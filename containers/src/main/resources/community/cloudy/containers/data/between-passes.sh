@@ -4,5 +4,6 @@
 set -eu
 mark=$1
 shift
-find "$@" -type f -newer "$mark" -exec touch -a --no-create -- {} + || :
+find "$@" -type f -newer "$mark" -exec touch -a --no-create -- {} + &
 du --summarize --block-size=1 "$@"
+wait

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import community.cloudy.base.Message;
 import community.cloudy.containers.Exec;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.backup.Parcel.Copy;
@@ -149,10 +150,8 @@ final class ParcelIT {
 
   private static Progress between(String script) {
     AtomicBoolean isDone = new AtomicBoolean();
-    Path snapshots = node.saved().resolve("parcels/here/repository/restic/snapshots");
-    int before = snapshots.toFile().list().length;
     return (step, done, total) -> {
-      if (snapshots.toFile().list().length > before && !isDone.getAndSet(true)) {
+      if (step.equals(Message.of("step-save-changes").toString()) && !isDone.getAndSet(true)) {
         assertThatCode(() -> node.inVolume("wiki_data", script)).doesNotThrowAnyException();
       }
     };

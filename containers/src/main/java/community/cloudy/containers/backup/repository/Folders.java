@@ -1,5 +1,8 @@
 package community.cloudy.containers.backup.repository;
 
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.Optional;
 import community.cloudy.containers.data.Carrier;
 import community.cloudy.containers.data.NulLines;
 import community.cloudy.containers.engine.ExecResult;
@@ -62,14 +65,20 @@ record Folders(Map<String, Folder> all) {
     }
   }
 
-  /** Walks these folders of a helper container. */
-  static Folders in(Carrier carrier, List<String> roots) throws IOException {
+  /**
+   * Walks these folders of a helper container.
+   *
+   * @param mark files that are newer than this one count as changed, since a write through a
+   *     mapping may not have moved their time again
+   */
+  static Folders in(Carrier carrier, List<String> roots, Optional<String> mark) throws IOException {
     List<String> find = new ArrayList<>(List.of("find"));
     find.addAll(roots);
     find.addAll(List.of("-name", Carrier.UNFINISHED, "-prune", "-o"));
     // The list of such a file's pieces may not fit into the heap, so restic is left to do all.
     find.addAll(List.of("-size", "+50G", "-exec", "false", "{}", "+", "-o"));
-    find.addAll(List.of("-printf", "%y%d %i %C@ %T@ %s %p\\0"));
+    mark.ifPresent(it -> find.addAll(List.of("-type", "f", "-newer", it, "-printf", "n%d %p\\0", "-o")));
+    find.addAll(List.of("-printf", "%y%d %i %D:%C@ %T@ %s %p\\0"));
     AtomicBoolean isWhole = new AtomicBoolean();
     try (InputStream listing =
         carrier.output(
@@ -83,7 +92,7 @@ record Folders(Map<String, Folder> all) {
     }
   }
 
-  /** Reads lines of type and depth, inode, two times, size and path; a folder's come after it. */
+  /** Reads lines of type and depth, inode, device and change time, time, size and path; a folder's come after it. */
   static Folders read(InputStream listing) throws IOException {
     Map<String, Folder> all = new HashMap<>();
     Deque<Open> way = new ArrayDeque<>();
@@ -121,6 +130,15 @@ record Folders(Map<String, Folder> all) {
     }
   }
 
+  /** Returns so many of them at most. */
+  Folders largest(int count) {
+    return new Folders(bySize().limit(count).collect(Collectors.toMap(Folder::path, it -> it)));
+  }
+
+  private Stream<Folder> bySize() {
+    return all.values().stream().sorted(Comparator.comparingLong(Folder::entries).reversed());
+  }
+
   /** Returns how many files and folders are below one; none for a small one. */
   long entries(String path) {
     return all.containsKey(path) ? all.get(path).entries() : 0;
@@ -129,9 +147,8 @@ record Folders(Map<String, Folder> all) {
   /** Returns the largest folders in which nothing has changed since, none inside another. */
   List<Folder> unchangedSince(Folders before) {
     List<Folder> same = new ArrayList<>();
-    all.values().stream()
+    bySize()
         .filter(it -> it.equals(before.all.get(it.path())) && it.isLiteral())
-        .sorted(Comparator.comparingLong(Folder::entries).reversed())
         .forEachOrdered(
             it -> {
               if (same.size() < MOST_SKIPPED

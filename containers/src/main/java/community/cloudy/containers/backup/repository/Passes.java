@@ -1,5 +1,10 @@
 package community.cloudy.containers.backup.repository;
 
+import community.cloudy.containers.backup.repository.Folders.Folder;
+import community.cloudy.containers.engine.EngineException;
+import community.cloudy.gossip.serf.DaemonThreads;
+import java.util.stream.Stream;
+import java.util.concurrent.CompletableFuture;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -58,7 +63,10 @@ final class Passes implements AutoCloseable {
   /** How the folders were before a first pass that has read all of them. */
   private Folders before = Folders.NONE;
 
-  private List<Folders.Folder> skipped = List.of();
+  /** How they are while the app stands still. */
+  private CompletableFuture<Folders> still = CompletableFuture.completedFuture(Folders.NONE);
+
+  private List<Folder> skipped = List.of();
 
   /** What came of a pass. */
   record Pass(String snapshot, long added) {}
@@ -100,10 +108,30 @@ final class Passes implements AutoCloseable {
     }
   }
 
-  /** Saves all while the app runs; what it returns is no backup. */
+  /**
+   * Saves all while the app runs; what it returns is no backup. In both passes restic would look at
+   * every file, so it skips large folders in which nothing has changed since the one before.
+   */
   Snapshot first() throws IOException {
-    boolean maySkip = !targets.isEmpty() && !repository.walkedWhole().contains(what.stack());
-    Folders listed = maySkip ? Folders.in(carrier, targets) : Folders.NONE;
+    boolean maySkip = !targets.isEmpty() && repository.knownFolders().maySkip(what.stack());
+    Folders listed = maySkip ? Folders.in(carrier, targets, Optional.empty()) : Folders.NONE;
+    boolean isSound = repository.scrub().damage().incomplete().isEmpty();
+    List<Snapshot> all = repository.all();
+    Optional<KnownFolders.Last> last =
+        repository.knownFolders().of(what.stack()).filter(it -> isSound && all.contains(it.backup()));
+    if (last.isEmpty()) {
+      return first(listed, "", List.of());
+    }
+    Snapshot parent = last.get().backup();
+    repository.hold(parent);
+    try {
+      return first(listed, parent.name(), listed.unchangedSince(last.get().folders()));
+    } finally {
+      repository.release(parent);
+    }
+  }
+
+  private Snapshot first(Folders listed, String parent, List<Folder> unchanged) throws IOException {
     AtomicBoolean hasReadAll = new AtomicBoolean();
     Pass made =
         pass(
@@ -117,12 +145,21 @@ final class Passes implements AutoCloseable {
               hasReadAll.set(result.exitCode() == 0);
               return unlessAllFailed(result);
             },
-            "--tag",
-            Notes.FIRST_PASS);
-    before = hasReadAll.get() ? listed : Folders.NONE;
-    Snapshot running = new Snapshot(made.snapshot(), what.stack(), made.added(), Optional.empty());
+            unchanged.isEmpty() ? new String[] {"--tag", Notes.FIRST_PASS} : skipping(parent, unchanged));
+    boolean isLarge = targets.stream().mapToLong(listed::entries).sum() >= FEWEST_SKIPPED;
+    before = hasReadAll.get() && isLarge ? listed : Folders.NONE;
+    String name = completed(made, parent, unchanged, Notes.FIRST_PASS, Instant.EPOCH);
+    Snapshot running = new Snapshot(name, what.stack(), made.added(), Optional.empty());
     repository.notes().add(running);
     return running;
+  }
+
+  /** What lacks folders must pass neither for a backup nor for the next one's parent. */
+  private static String[] skipping(String parent, List<Folder> folders) {
+    return Stream.concat(
+            Stream.of("--parent=" + parent, "--tag=" + Notes.FIRST_PASS, "--time=" + TIME.format(Instant.EPOCH)),
+            folders.stream().map(it -> "--exclude=" + it.text()))
+        .toArray(String[]::new);
   }
 
   /** Returns the bytes on the disk of each place; the app stands still from before this. */
@@ -131,28 +168,29 @@ final class Passes implements AutoCloseable {
       return List.of();
     }
     progress.report(Message.of("step-save-changes"), 0, Progress.UNKNOWN);
+    if (!before.all().isEmpty()) {
+      still = CompletableFuture.supplyAsync(this::list, task -> DaemonThreads.start("folders", task));
+    }
     return script(Script.BETWEEN_PASSES, mark)
         .lines()
         .map(line -> Long.parseLong(line.split("\\s", 2)[0]))
         .toList();
   }
 
-  /**
-   * Saves what changed since the first pass, with the manifest that lies beside it by now. Restic
-   * would look at every file again, so it skips large folders in which nothing has changed.
-   */
+  private Folders list() {
+    try {
+      return Folders.in(carrier, targets, Optional.of(mark));
+    } catch (IOException | EngineException e) {
+      return Folders.NONE; // Restic then walks them, and names the cause.
+    }
+  }
+
+  /** Saves what changed since the first pass, with the manifest that lies beside it by now. */
   Pass second(Optional<Snapshot> first, Manifest manifest) throws IOException {
     String id = SavedStack.idOf(what.stack(), manifest.made());
     repository.notes().begin(id);
-    if (targets.stream().mapToLong(before::entries).sum() >= FEWEST_SKIPPED) {
-      skipped = Folders.in(carrier, targets).unchangedSince(before);
-    }
-    List<String> options = new ArrayList<>();
-    options.add("--parent=" + first.map(Snapshot::name).orElse(""));
-    skipped.forEach(it -> options.add("--exclude=" + it.text()));
-    // What lacks folders must pass neither for a backup nor for the next one's parent.
-    options.add("--tag=" + (skipped.isEmpty() ? id : Notes.FIRST_PASS));
-    options.add("--time=" + TIME.format(skipped.isEmpty() ? manifest.made() : Instant.EPOCH));
+    String parent = first.map(Snapshot::name).orElse("");
+    skipped = still.join().unchangedSince(before);
     return pass(
         repository,
         carrier,
@@ -161,42 +199,46 @@ final class Passes implements AutoCloseable {
         Message.of("step-save-changes"),
         false,
         Passes::unlessUnread,
-        options.toArray(String[]::new));
+        skipped.isEmpty()
+            ? new String[] {"--parent=" + parent, "--tag", id, "--time", TIME.format(manifest.made())}
+            : skipping(parent, skipped));
   }
 
   /** Makes a backup of the passes; the app need not stand still for that. */
   Snapshot finish(Optional<Snapshot> first, Pass second, Manifest manifest) throws IOException {
     String id = SavedStack.idOf(what.stack(), manifest.made());
-    String name = second.snapshot();
-    if (!skipped.isEmpty()) {
-      repository.notes().add(new Snapshot(name, what.stack(), 0, Optional.empty()));
-      name = withSkipped(first.orElseThrow().name(), name, id, manifest.made());
-    }
+    String name = completed(second, first.map(Snapshot::name).orElse(""), skipped, id, manifest.made());
     long added = first.map(Snapshot::added).orElse(0L) + second.added();
     Snapshot whole = new Snapshot(name, what.stack(), added, Optional.of(manifest));
     repository.notes().add(whole);
     repository.notes().ended(id);
+    repository.knownFolders().note(whole, still.join());
     return whole;
   }
 
-  private String withSkipped(String first, String second, String id, Instant made)
+  /** Returns the snapshot of a pass, with the folders that it skipped as its parent has them. */
+  private String completed(Pass pass, String parent, List<Folder> folders, String tag, Instant time)
       throws IOException {
+    if (folders.isEmpty()) {
+      return pass.snapshot();
+    }
+    repository.notes().add(new Snapshot(pass.snapshot(), what.stack(), 0, Optional.empty()));
     Path work = repository.room("skipped");
     try {
       return TreeWriter.with(
           repository.restic(),
           work,
           (reader, writer) -> {
-            ObjectNode whole = reader.snapshot(second);
-            String earlier = reader.snapshot(first).path("tree").asText();
+            ObjectNode whole = reader.snapshot(pass.snapshot());
+            String earlier = reader.snapshot(parent).path("tree").asText();
             String tree = whole.path("tree").asText();
-            whole.put("tree", new SkippedFolders(reader, writer).addTo(tree, earlier, "", skipped));
-            whole.put("time", made.toString()).put("username", "cloudy").putArray("tags").add(id);
+            whole.put("tree", new SkippedFolders(reader, writer).addTo(tree, earlier, "", folders));
+            whole.put("time", time.toString()).put("username", "cloudy").putArray("tags").add(tag);
             whole.remove(List.of("excludes", "summary"));
             return writer.snapshot(whole);
           });
     } catch (IOException e) {
-      repository.walkedWhole().add(what.stack());
+      repository.knownFolders().fail(what.stack());
       throw e;
     } finally {
       SafeFile.deleteTree(work);

@@ -63,7 +63,7 @@ public final class Repository {
 
   private final Set<String> halfMade;
   private final String mine = Long.toHexString(System.nanoTime());
-  private final Set<String> walkedWhole = ConcurrentHashMap.newKeySet();
+  private final KnownFolders knownFolders = new KnownFolders();
   private Instant tidied = Instant.MIN;
 
   /** Something that reads or writes. */
@@ -113,9 +113,8 @@ public final class Repository {
     return new Scrub(this, restic, clock);
   }
 
-  /** Returns the stacks for which skipping folders has failed; it is not tried again. */
-  Set<String> walkedWhole() {
-    return walkedWhole;
+  KnownFolders knownFolders() {
+    return knownFolders;
   }
 
   boolean isHeldByThisThread() {
@@ -460,6 +459,7 @@ public final class Repository {
 
   /** Has the index list the packs that are there. Nobody else may use the repository. */
   void reindex() throws IOException {
+    knownFolders.forget();
     unlock();
     Files.deleteIfExists(Packs.pack(restic.repository(), LostBlobs.PLACEHOLDER));
     // Newer restics keep this name for "repair index".

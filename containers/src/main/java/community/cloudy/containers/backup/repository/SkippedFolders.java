@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Completes a second pass with the folders that it skipped, as the first pass has saved them. */
+/** Completes a pass with the folders that it skipped, as the one before it has saved them. */
 record SkippedFolders(TreeReader reader, TreeWriter writer) {
   /** Returns the ID of the tree {@code second} at {@code path}, with the skipped ones below it. */
   String addTo(String second, String first, String path, List<Folder> skipped) throws IOException {
@@ -35,7 +35,9 @@ record SkippedFolders(TreeReader reader, TreeWriter writer) {
                 out.add(same(saved, one.inode(), one));
               } else if (nodes.hasNext() && nodes.peek().equals(name)) {
                 TreeNode now = nodes.next();
-                String before = same(saved, inode(now), one).subtree();
+                // The folders above the places are each helper container's own.
+                boolean isAbove = path.lastIndexOf('/') <= 0;
+                String before = same(saved, isAbove && saved != null ? inode(saved) : inode(now), one).subtree();
                 out.add(now.withSubtree(addTo(now.subtree(), before, child, below.getValue())));
               }
             }
@@ -50,7 +52,7 @@ record SkippedFolders(TreeReader reader, TreeWriter writer) {
   private static TreeNode same(@Nullable TreeNode saved, String inode, Folder skipped)
       throws IOException {
     if (saved == null || !inode(saved).equals(inode)) {
-      throw new IOException(skipped.text() + " was moved during the backup. Try again");
+      throw new IOException(skipped.text() + " or a folder above it was moved meanwhile. Try again");
     }
     return saved;
   }
