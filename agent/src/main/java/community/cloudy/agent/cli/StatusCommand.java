@@ -1,5 +1,8 @@
 package community.cloudy.agent.cli;
 
+import community.cloudy.gossip.serf.DaemonThreads;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletableFuture;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.services.spi.cli.CliException;
@@ -27,12 +30,15 @@ final class StatusCommand implements Runnable {
   public void run() {
     ApiClient client = cloudy.client();
     JsonNode agent = client.get("/v1/agent");
+    // Its checks take as long as all the rest.
+    CompletableFuture<JsonNode> doctor =
+        CompletableFuture.supplyAsync(() -> client.get("/v1/doctor"), task -> DaemonThreads.start("doctor", task));
     ObjectNode all = Json.object();
     all.set("agent", agent);
     all.set("services", client.get("/v1/services?node=" + agent.path("name").asText()));
     all.set("modules", client.get("/v1/modules"));
     all.set("stacks", stacks(client));
-    all.set("doctor", client.get("/v1/doctor"));
+    all.set("doctor", awaited(doctor));
     Table table = cloudy.table(all, "NODE", agent.path("name").asText());
     table.add("version", agent.path("version").asText() + ", up " + time(agent));
     table.add(
@@ -54,6 +60,14 @@ final class StatusCommand implements Runnable {
     table.add("problems", wrong.isEmpty() ? "none" : wrong.size() + ", see cloudy doctor");
     table.print();
     wrong.forEach(line -> cloudy.say("  " + line));
+  }
+
+  private static JsonNode awaited(CompletableFuture<JsonNode> answer) {
+    try {
+      return answer.join();
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof CliException refused ? refused : e;
+    }
   }
 
   /** A node without an engine has no stacks, and is well all the same. */
