@@ -334,8 +334,24 @@ public final class Session implements Copies {
   void readAll(Snapshot copy) throws IOException {
     // A dump passes over a folder that it cannot list.
     long unused = unpacked(copy);
+    if (3 * size(List.of(copy)) >= 2 * remote.terms().used() && isAllSound()) {
+      return;
+    }
     List<String> dump = List.of("dump", "--no-lock", copy.id(), "/");
     call(restic -> restic.fetch(dump, in -> in.transferTo(OutputStream.nullOutputStream())));
+  }
+
+  /**
+   * Reads the whole repository, several packs at once. A dump asks for each piece of each file in
+   * turn, which is far slower, but tells whether damage concerns one copy.
+   */
+  private boolean isAllSound() throws IOException {
+    try {
+      run(restic -> restic.run("check", "--no-lock", "--read-data"));
+      return true;
+    } catch (ResticException e) {
+      return false;
+    }
   }
 
   /** Tells whether somebody has ended it. */
