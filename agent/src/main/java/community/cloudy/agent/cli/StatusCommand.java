@@ -1,10 +1,8 @@
 package community.cloudy.agent.cli;
 
-import community.cloudy.gossip.serf.DaemonThreads;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletableFuture;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import community.cloudy.gossip.serf.DaemonThreads;
 import community.cloudy.services.spi.cli.CliException;
 import community.cloudy.services.spi.cli.Table;
 import community.cloudy.services.spi.json.Json;
@@ -13,6 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import picocli.CommandLine.Command;
 
 /** Tells on one screen how the node is. */
@@ -32,7 +32,8 @@ final class StatusCommand implements Runnable {
     JsonNode agent = client.get("/v1/agent");
     // Its checks take as long as all the rest.
     CompletableFuture<JsonNode> doctor =
-        CompletableFuture.supplyAsync(() -> client.get("/v1/doctor"), task -> DaemonThreads.start("doctor", task));
+        CompletableFuture.supplyAsync(
+            () -> client.get("/v1/doctor"), task -> DaemonThreads.start("doctor", task));
     ObjectNode all = Json.object();
     all.set("agent", agent);
     all.set("services", client.get("/v1/services?node=" + agent.path("name").asText()));

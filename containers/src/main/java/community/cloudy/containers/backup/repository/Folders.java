@@ -1,8 +1,5 @@
 package community.cloudy.containers.backup.repository;
 
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import java.util.Optional;
 import community.cloudy.containers.data.Carrier;
 import community.cloudy.containers.data.NulLines;
 import community.cloudy.containers.engine.ExecResult;
@@ -18,8 +15,11 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A fingerprint of each large folder, from what restic compares too: the names, inodes, times and
@@ -77,7 +77,8 @@ record Folders(Map<String, Folder> all) {
     find.addAll(List.of("-name", Carrier.UNFINISHED, "-prune", "-o"));
     // The list of such a file's pieces may not fit into the heap, so restic is left to do all.
     find.addAll(List.of("-size", "+50G", "-exec", "false", "{}", "+", "-o"));
-    mark.ifPresent(it -> find.addAll(List.of("-type", "f", "-newer", it, "-printf", "n%d %p\\0", "-o")));
+    mark.ifPresent(
+        it -> find.addAll(List.of("-type", "f", "-newer", it, "-printf", "n%d %p\\0", "-o")));
     find.addAll(List.of("-printf", "%y%d %i %D:%C@ %T@ %s %p\\0"));
     AtomicBoolean isWhole = new AtomicBoolean();
     try (InputStream listing =
@@ -92,7 +93,10 @@ record Folders(Map<String, Folder> all) {
     }
   }
 
-  /** Reads lines of type and depth, inode, device and change time, time, size and path; a folder's come after it. */
+  /**
+   * Reads lines of type and depth, inode, device and change time, time, size and path; a folder's
+   * come after it.
+   */
   static Folders read(InputStream listing) throws IOException {
     Map<String, Folder> all = new HashMap<>();
     Deque<Open> way = new ArrayDeque<>();

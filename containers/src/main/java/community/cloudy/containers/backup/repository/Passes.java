@@ -1,10 +1,5 @@
 package community.cloudy.containers.backup.repository;
 
-import community.cloudy.containers.backup.repository.Folders.Folder;
-import community.cloudy.containers.engine.EngineException;
-import community.cloudy.gossip.serf.DaemonThreads;
-import java.util.stream.Stream;
-import java.util.concurrent.CompletableFuture;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -17,12 +12,15 @@ import community.cloudy.containers.backup.BackupException;
 import community.cloudy.containers.backup.Content;
 import community.cloudy.containers.backup.Manifest;
 import community.cloudy.containers.backup.SavedStack;
+import community.cloudy.containers.backup.repository.Folders.Folder;
 import community.cloudy.containers.data.Carrier;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.data.Script;
 import community.cloudy.containers.engine.Engine;
+import community.cloudy.containers.engine.EngineException;
 import community.cloudy.containers.engine.ExecResult;
 import community.cloudy.containers.restic.ResticRunner;
+import community.cloudy.gossip.serf.DaemonThreads;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -34,8 +32,10 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * The two passes by which a stack comes into the repository: one while its app runs, which takes as
@@ -118,7 +118,10 @@ final class Passes implements AutoCloseable {
     boolean isSound = repository.scrub().damage().incomplete().isEmpty();
     List<Snapshot> all = repository.all();
     Optional<KnownFolders.Last> last =
-        repository.knownFolders().of(what.stack()).filter(it -> isSound && all.contains(it.backup()));
+        repository
+            .knownFolders()
+            .of(what.stack())
+            .filter(it -> isSound && all.contains(it.backup()));
     if (last.isEmpty()) {
       return first(listed, "", List.of());
     }
@@ -145,7 +148,9 @@ final class Passes implements AutoCloseable {
               hasReadAll.set(result.exitCode() == 0);
               return unlessAllFailed(result);
             },
-            unchanged.isEmpty() ? new String[] {"--tag", Notes.FIRST_PASS} : skipping(parent, unchanged));
+            unchanged.isEmpty()
+                ? new String[] {"--tag", Notes.FIRST_PASS}
+                : skipping(parent, unchanged));
     boolean isLarge = targets.stream().mapToLong(listed::entries).sum() >= FEWEST_SKIPPED;
     before = hasReadAll.get() && isLarge ? listed : Folders.NONE;
     String name = completed(made, parent, unchanged, Notes.FIRST_PASS, Instant.EPOCH);
@@ -157,7 +162,10 @@ final class Passes implements AutoCloseable {
   /** What lacks folders must pass neither for a backup nor for the next one's parent. */
   private static String[] skipping(String parent, List<Folder> folders) {
     return Stream.concat(
-            Stream.of("--parent=" + parent, "--tag=" + Notes.FIRST_PASS, "--time=" + TIME.format(Instant.EPOCH)),
+            Stream.of(
+                "--parent=" + parent,
+                "--tag=" + Notes.FIRST_PASS,
+                "--time=" + TIME.format(Instant.EPOCH)),
             folders.stream().map(it -> "--exclude=" + it.text()))
         .toArray(String[]::new);
   }
@@ -169,7 +177,8 @@ final class Passes implements AutoCloseable {
     }
     progress.report(Message.of("step-save-changes"), 0, Progress.UNKNOWN);
     if (!before.all().isEmpty()) {
-      still = CompletableFuture.supplyAsync(this::list, task -> DaemonThreads.start("folders", task));
+      still =
+          CompletableFuture.supplyAsync(this::list, task -> DaemonThreads.start("folders", task));
     }
     return script(Script.BETWEEN_PASSES, mark)
         .lines()
@@ -200,14 +209,17 @@ final class Passes implements AutoCloseable {
         false,
         Passes::unlessUnread,
         skipped.isEmpty()
-            ? new String[] {"--parent=" + parent, "--tag", id, "--time", TIME.format(manifest.made())}
+            ? new String[] {
+              "--parent=" + parent, "--tag", id, "--time", TIME.format(manifest.made())
+            }
             : skipping(parent, skipped));
   }
 
   /** Makes a backup of the passes; the app need not stand still for that. */
   Snapshot finish(Optional<Snapshot> first, Pass second, Manifest manifest) throws IOException {
     String id = SavedStack.idOf(what.stack(), manifest.made());
-    String name = completed(second, first.map(Snapshot::name).orElse(""), skipped, id, manifest.made());
+    String name =
+        completed(second, first.map(Snapshot::name).orElse(""), skipped, id, manifest.made());
     long added = first.map(Snapshot::added).orElse(0L) + second.added();
     Snapshot whole = new Snapshot(name, what.stack(), added, Optional.of(manifest));
     repository.notes().add(whole);

@@ -37,7 +37,9 @@ record SkippedFolders(TreeReader reader, TreeWriter writer) {
                 TreeNode now = nodes.next();
                 // The folders above the places are each helper container's own.
                 boolean isAbove = path.lastIndexOf('/') <= 0;
-                String before = same(saved, isAbove && saved != null ? inode(saved) : inode(now), one).subtree();
+                String before =
+                    same(saved, isAbove && saved != null ? inode(saved) : inode(now), one)
+                        .subtree();
                 out.add(now.withSubtree(addTo(now.subtree(), before, child, below.getValue())));
               }
             }
@@ -52,7 +54,8 @@ record SkippedFolders(TreeReader reader, TreeWriter writer) {
   private static TreeNode same(@Nullable TreeNode saved, String inode, Folder skipped)
       throws IOException {
     if (saved == null || !inode(saved).equals(inode)) {
-      throw new IOException(skipped.text() + " or a folder above it was moved meanwhile. Try again");
+      throw new IOException(
+          skipped.text() + " or a folder above it was moved meanwhile. Try again");
     }
     return saved;
   }

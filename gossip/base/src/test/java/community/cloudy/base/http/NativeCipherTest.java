@@ -11,7 +11,8 @@ import org.junit.jupiter.api.Test;
 
 final class NativeCipherTest {
   private static Cipher begun(Cipher cipher, int mode) throws Exception {
-    cipher.init(mode, new SecretKeySpec(new byte[32], "ChaCha20"), new IvParameterSpec(new byte[12]));
+    cipher.init(
+        mode, new SecretKeySpec(new byte[32], "ChaCha20"), new IvParameterSpec(new byte[12]));
     return cipher;
   }
 
@@ -19,7 +20,8 @@ final class NativeCipherTest {
   void itOpensWhatAnOlderNodeSealsAndNothingThatWasChanged() throws Exception {
     assertThat(NativeCipher.use()).isTrue();
     String name = "ChaCha20-Poly1305";
-    byte[] sealed = begun(Cipher.getInstance(name, "SunJCE"), Cipher.ENCRYPT_MODE).doFinal(new byte[99]);
+    byte[] sealed =
+        begun(Cipher.getInstance(name, "SunJCE"), Cipher.ENCRYPT_MODE).doFinal(new byte[99]);
 
     Cipher used = begun(Cipher.getInstance(name), Cipher.DECRYPT_MODE);
     assertThat(used.getProvider().getName()).startsWith("SunPKCS11");
