@@ -26,7 +26,7 @@ def kept_places(part: Json) -> list[str]:
 
 
 def is_unused(own: Path) -> bool:
-    """Tells whether it is one of Cloudy's folders, with nothing in it. A move leaves an empty folder behind."""
+    """Tells whether it is one of Cloudy's folders, and empty but for what a move leaves behind."""
     if not own.name.startswith("cloudy-") or not own.is_dir():
         return False
     return all(own.name == "cloudy-data" and not os.listdir(own / name) for name in os.listdir(own))
