@@ -8,6 +8,7 @@ import community.cloudy.services.copies.settings.OwnSettings;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.settings.Size;
 import java.io.ByteArrayOutputStream;
+import java.io.Closeable;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -49,7 +50,8 @@ final class Restic {
   private final OwnSettings settings;
   private final Path folder;
   private final Supplier<String> repository;
-  private final Map<String, String> environment;
+  private final String password;
+  private volatile Path cache;
   private volatile Optional<Process> running = Optional.empty();
   private volatile boolean stopped;
   private Optional<Boolean> knowsStuck = Optional.empty();
@@ -79,8 +81,8 @@ final class Restic {
     this.settings = settings;
     this.folder = folder;
     this.repository = repository;
-    environment =
-        Map.of("RESTIC_CACHE_DIR", folder.resolve("cache").toString(), PASSWORD, password);
+    this.password = password;
+    cache = folder.resolve("cache");
   }
 
   /** How it is run: which repository is read or changed, and from which other one it copies. */
@@ -262,7 +264,8 @@ final class Restic {
     if (knowsStuck()) {
       argv.add(STUCK + "=24h");
     }
-    Map<String, String> variables = new HashMap<>(environment);
+    Map<String, String> variables =
+        new HashMap<>(Map.of("RESTIC_CACHE_DIR", cache.toString(), PASSWORD, password));
     variables.put(REPOSITORY, repository.get());
     way.change(argv, variables);
     argv.addAll(arguments);
@@ -354,6 +357,21 @@ final class Restic {
   void stop() {
     stopped = true;
     end();
+  }
+
+  /**
+   * Has it use an empty cache until the result is closed, as a new box would. The usual one hides
+   * lists of files that the neighbour has lost.
+   */
+  Closeable withEmptyCache() throws IOException {
+    Path usual = cache;
+    Path empty = folder.resolve("restic-check-cache-test");
+    SafeFile.deleteTree(empty);
+    cache = empty;
+    return () -> {
+      cache = usual;
+      SafeFile.deleteTree(empty);
+    };
   }
 
   /** Removes what a check that was cut has left: as much as all lists of the neighbour. */

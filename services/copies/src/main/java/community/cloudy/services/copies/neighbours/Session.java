@@ -14,6 +14,7 @@ import community.cloudy.services.copies.store.OwnStore;
 import community.cloudy.services.spi.peer.Peers;
 import community.cloudy.services.spi.restore.Copies;
 import community.cloudy.services.spi.restore.Copy;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.Reader;
@@ -352,6 +353,11 @@ public final class Session implements Copies {
     } catch (ResticException e) {
       return false;
     }
+  }
+
+  /** Has all be read from the store itself until the result is closed. */
+  Closeable withEmptyCache() throws IOException {
+    return restic.withEmptyCache();
   }
 
   /** Tells whether somebody has ended it. */

@@ -6,6 +6,7 @@ import community.cloudy.containers.backup.SavedStack;
 import community.cloudy.services.copies.neighbours.Ledger.Trial;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.restore.RestoreProof;
+import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -216,6 +217,13 @@ final class Visit {
 
   /** Brings a stack up from its newest copy there, cut off from every network. */
   void tryOut(String stack) throws IOException {
+    Closeable emptyCache = errand.session().withEmptyCache();
+    try (emptyCache) {
+      test(stack);
+    }
+  }
+
+  private void test(String stack) throws IOException {
     errand.works().doing(Message.of("trying-copy", stack, errand.node()));
     Optional<Snapshot> copy = errand.session().newest(stack);
     if (copy.isPresent() && nodeComesBack(stack)) {

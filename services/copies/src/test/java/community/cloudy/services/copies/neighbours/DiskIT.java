@@ -154,6 +154,28 @@ final class DiskIT extends AtticAndCellar {
   }
 
   @Test
+  void aRestoreTestFailsIfOnlyThisNodesCacheStillHasTheListsOfFiles() throws Exception {
+    archives.save(new KeptRepository(folder.resolve("attic-backups")), "album", FIRST, photos(MIB));
+    addPrepared("backpack", disk.toString());
+    done(copies.now());
+    done(copies.trial("album"));
+
+    List<Path> cached;
+    try (Stream<Path> files = Files.walk(folder)) {
+      cached = files.filter(it -> it.toString().matches(".*/cache/.*/data/../\\w{64}")).toList();
+    }
+    try (Stream<Path> files = Files.walk(disk)) {
+      for (Path pack : files.toList()) {
+        if (cached.stream().anyMatch(it -> it.endsWith(pack.getFileName()))) {
+          Files.write(pack, new byte[(int) Files.size(pack)]);
+        }
+      }
+    }
+
+    assertThatThrownBy(() -> done(copies.trial("album"))).hasMessageContaining("decrypting blob");
+  }
+
+  @Test
   void noAppPassesWhileTheNodeCannotBeRestored() throws Exception {
     archives.save("album", FIRST, photos(1000));
     archives.save("wiki", FIRST, photos(2000));
