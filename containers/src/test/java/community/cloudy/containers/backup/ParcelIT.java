@@ -207,10 +207,10 @@ final class ParcelIT {
           .contains("\"username\":\"cloudy\"");
     }
 
-    // What a power cut or a clean-up has left is never taken for the replica.
+    // What somebody has changed there is never taken for the replica.
     node.stacks().remove("wiki-attic", false, Progress.NONE);
     there.keepUnpacked(next);
-    node.inVolume(volume, "mv * partial; rm partial/0/big");
+    node.inVolume(volume, "cd */0; touch -r big ../../t; echo x 1<>big; touch -r ../../t big");
     there.show(next, "wiki-attic", Progress.NONE);
     assertThat(content("wiki-attic_data")).isEqualTo(content("wiki_data"));
     there.delete();

@@ -14,6 +14,7 @@ import community.cloudy.containers.data.Script;
 import community.cloudy.containers.data.Sizes;
 import community.cloudy.containers.data.Tools;
 import community.cloudy.containers.engine.Engine;
+import community.cloudy.containers.engine.EngineException;
 import community.cloudy.containers.engine.Volume;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -88,7 +89,7 @@ final class UnpackedReplica {
   void follow(Snapshot from, Snapshot to, Opener opener) {
     Manifest before = from.manifest().orElseThrow();
     try {
-      if (keys(before).equals(keys(to.manifest().orElseThrow())) && holds(from)) {
+      if (keys(before).equals(keys(to.manifest().orElseThrow())) && isIntact(from)) {
         try (Night night = opener.open();
             Difference difference = new Difference(night)) {
           List<Place> places = keys(before).stream().map(it -> Place.folder(it, "")).toList();
@@ -142,6 +143,17 @@ final class UnpackedReplica {
     known = to.name();
   }
 
+  /** Lists all its files again: what somebody has changed there must never reach an app. */
+  private boolean isIntact(Snapshot snapshot) {
+    known = "";
+    try {
+      return holds(snapshot);
+    } catch (IOException | EngineException e) {
+      log.warn("unpacked replica not checked volume={} reason={}", volume, e.getMessage());
+      return false;
+    }
+  }
+
   private boolean holds(Snapshot snapshot) throws IOException {
     if (!known.equals(snapshot.name()) && exists()) {
       try (Carrier whole = carrier()) {
@@ -173,7 +185,7 @@ final class UnpackedReplica {
     if (exists() && room() < night.manifest().size()) {
       drop();
     }
-    Optional<Volume> there = exists() ? engine.volumes().find(volume) : Optional.empty();
+    Optional<Volume> there = isIntact(snapshot) ? engine.volumes().find(volume) : Optional.empty();
     there.ifPresent(
         it ->
             night.tryFirst(
