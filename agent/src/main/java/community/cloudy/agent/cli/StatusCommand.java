@@ -2,7 +2,7 @@ package community.cloudy.agent.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import community.cloudy.gossip.serf.DaemonThreads;
+import community.cloudy.base.TaskQueue;
 import community.cloudy.services.spi.cli.CliException;
 import community.cloudy.services.spi.cli.Table;
 import community.cloudy.services.spi.json.Json;
@@ -32,8 +32,7 @@ final class StatusCommand implements Runnable {
     JsonNode agent = client.get("/v1/agent");
     // Its checks take as long as all the rest.
     CompletableFuture<JsonNode> doctor =
-        CompletableFuture.supplyAsync(
-            () -> client.get("/v1/doctor"), task -> DaemonThreads.start("doctor", task));
+        CompletableFuture.supplyAsync(() -> client.get("/v1/doctor"), TaskQueue.serial("doctor"));
     ObjectNode all = Json.object();
     all.set("agent", agent);
     all.set("services", client.get("/v1/services?node=" + agent.path("name").asText()));

@@ -74,7 +74,7 @@ public final class Deployment {
    * @param wanted tells that of a service, and of whether it has failed
    */
   public void restartIf(BiPredicate<String, Boolean> wanted) {
-    restarts = new StartupRestarts(engine, wanted);
+    restarts = new StartupRestarts(id -> engine.containers().start(id), wanted);
   }
 
   private List<Container> probed(String project) {

@@ -2,12 +2,12 @@ package community.cloudy.containers.stacks.deploy;
 
 import community.cloudy.containers.engine.Container;
 import community.cloudy.containers.engine.ContainerState;
-import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.stacks.ServiceState;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
@@ -18,14 +18,14 @@ final class StartupRestarts implements UnaryOperator<ServiceState> {
   private static final long FIRST_PAUSE = TimeUnit.MILLISECONDS.toNanos(200);
   private static final long LONGEST_PAUSE = TimeUnit.MINUTES.toNanos(1);
 
-  private final Engine engine;
+  private final Consumer<String> start;
   private final BiPredicate<String, Boolean> restarts;
   private final Map<String, Exit> exits = new HashMap<>();
 
   private record Exit(long seenAt, long pause, boolean isRestarted) {}
 
-  StartupRestarts(Engine engine, BiPredicate<String, Boolean> restarts) {
-    this.engine = engine;
+  StartupRestarts(Consumer<String> start, BiPredicate<String, Boolean> restarts) {
+    this.start = start;
     this.restarts = restarts;
   }
 
@@ -46,7 +46,7 @@ final class StartupRestarts implements UnaryOperator<ServiceState> {
     if (exit.isRestarted()) {
       exit = new Exit(now, Math.min(2 * exit.pause(), LONGEST_PAUSE), false);
     } else if (now - exit.seenAt() >= exit.pause()) {
-      engine.containers().start(container.id());
+      start.accept(container.id());
       exit = new Exit(now, exit.pause(), true);
     }
     exits.put(container.id(), exit);
