@@ -175,8 +175,8 @@ final class Passes implements AutoCloseable {
     if (targets.isEmpty()) {
       return List.of();
     }
-    progress.report(Message.of("step-save-changes"), 0, Progress.UNKNOWN);
     if (!before.all().isEmpty()) {
+      progress.report(Message.of("step-save-changes"), 0, Progress.UNKNOWN);
       still =
           CompletableFuture.supplyAsync(this::list, task -> DaemonThreads.start("folders", task));
     }
