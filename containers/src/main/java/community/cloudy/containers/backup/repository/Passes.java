@@ -66,7 +66,8 @@ final class Passes implements AutoCloseable {
   /** How they are while the app stands still. */
   private CompletableFuture<Folders> still = CompletableFuture.completedFuture(Folders.NONE);
 
-  private List<Folder> skipped = List.of();
+  /** What is left to do after the second pass. */
+  private Optional<Repository.Work<Snapshot>> rest = Optional.empty();
 
   /** What came of a pass. */
   record Pass(String snapshot, long added) {}
@@ -194,38 +195,62 @@ final class Passes implements AutoCloseable {
     }
   }
 
-  /** Saves what changed since the first pass, with the manifest that lies beside it by now. */
-  Pass second(Optional<Snapshot> first, Manifest manifest) throws IOException {
+  /**
+   * Saves what changed since the first pass, with the manifest that lies beside it by now.
+   *
+   * @return whether that is a backup already; else {@link #finish} adds the skipped folders
+   */
+  boolean second(Optional<Snapshot> first, Manifest manifest) throws IOException {
     String id = SavedStack.idOf(what.stack(), manifest.made());
     repository.notes().begin(id);
     String parent = first.map(Snapshot::name).orElse("");
-    skipped = still.join().unchangedSince(before);
-    return pass(
-        repository,
-        carrier,
-        what.stack(),
-        progress,
-        Message.of("step-save-changes"),
-        false,
-        Passes::unlessUnread,
-        skipped.isEmpty()
-            ? new String[] {
-              "--parent=" + parent, "--tag", id, "--time", TIME.format(manifest.made())
-            }
-            : skipping(parent, skipped));
+    List<Folder> skipped = still.join().unchangedSince(before);
+    Pass made =
+        pass(
+            repository,
+            carrier,
+            what.stack(),
+            progress,
+            Message.of("step-save-changes"),
+            false,
+            Passes::unlessUnread,
+            skipped.isEmpty()
+                ? new String[] {
+                  "--parent=" + parent, "--tag", id, "--time", TIME.format(manifest.made())
+                }
+                : skipping(parent, skipped));
+    long added = first.map(Snapshot::added).orElse(0L) + made.added();
+    rest =
+        Optional.of(
+            () -> {
+              String name = completed(made, parent, skipped, id, manifest.made());
+              Snapshot whole = new Snapshot(name, what.stack(), added, Optional.of(manifest));
+              repository.notes().add(whole);
+              repository.notes().ended(id);
+              repository.knownFolders().note(whole, still.join());
+              rest = Optional.of(() -> whole);
+              return whole;
+            });
+    if (skipped.isEmpty()) {
+      Snapshot unused = finish();
+    }
+    return skipped.isEmpty();
   }
 
-  /** Makes a backup of the passes; the app need not stand still for that. */
-  Snapshot finish(Optional<Snapshot> first, Pass second, Manifest manifest) throws IOException {
-    String id = SavedStack.idOf(what.stack(), manifest.made());
-    String name =
-        completed(second, first.map(Snapshot::name).orElse(""), skipped, id, manifest.made());
-    long added = first.map(Snapshot::added).orElse(0L) + second.added();
-    Snapshot whole = new Snapshot(name, what.stack(), added, Optional.of(manifest));
-    repository.notes().add(whole);
-    repository.notes().ended(id);
-    repository.knownFolders().note(whole, still.join());
-    return whole;
+  /** Returns the backup that the passes make; the app need not stand still for that. */
+  Snapshot finish() throws IOException {
+    return rest.orElseThrow().run();
+  }
+
+  /** Does the same after a failure, if that came after the second pass. */
+  void finishDespite(RuntimeException failure) {
+    try {
+      if (rest.isPresent()) {
+        Snapshot unused = finish();
+      }
+    } catch (IOException e) {
+      failure.addSuppressed(e);
+    }
   }
 
   /** Returns the snapshot of a pass, with the folders that it skipped as its parent has them. */

@@ -25,9 +25,6 @@ import java.util.function.Predicate;
 /** Saves a stack into the repository, which stands still for what changed since it began alone. */
 public record Storing(
     Repository repository, Engine engine, Stacks stacks, DiskFloor floor, InstantSource clock) {
-  /** What was saved while the stack stood still. */
-  private record Still(Passes.Pass pass, Manifest manifest) {}
-
   /**
    * Does it.
    *
@@ -69,21 +66,27 @@ public record Storing(
                   && repository.scrub().damage().incomplete().isEmpty()
               ? Optional.empty()
               : Optional.of(passes.first());
-      Still still =
-          silence.during(
-              () -> {
-                Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
-                if (taken.test(SavedStack.idOf(what.stack(), now))) {
-                  throw new BackupException(
-                      RefusedException.Code.CONFLICT, Message.of("saved-just-now", what.stack()));
-                }
-                List<Manifest.Data> data = what.stored(passes.sizes());
-                Manifest manifest =
-                    what.manifest(now, files, data, leftOut, images, engine).withAccess(stacks);
-                stage.add(manifest);
-                return new Still(passes.second(first, manifest), manifest);
-              });
-      Snapshot made = passes.finish(first, still.pass(), still.manifest());
+      try {
+        boolean unused =
+            silence.during(
+                () -> {
+                  Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
+                  if (taken.test(SavedStack.idOf(what.stack(), now))) {
+                    throw new BackupException(
+                        RefusedException.Code.CONFLICT, Message.of("saved-just-now", what.stack()));
+                  }
+                  List<Manifest.Data> data = what.stored(passes.sizes());
+                  Manifest manifest =
+                      what.manifest(now, files, data, leftOut, images, engine).withAccess(stacks);
+                  stage.add(manifest);
+                  return passes.second(first, manifest);
+                });
+      } catch (RuntimeException e) {
+        // An app that does not start again needs this backup all the more.
+        passes.finishDespite(e);
+        throw e;
+      }
+      Snapshot made = passes.finish();
       for (Snapshot one : repository.all()) {
         if (one.manifest().isEmpty() && one.stack().equals(what.stack())) {
           repository.notes().remove(one.name());
