@@ -116,6 +116,9 @@ final class Passes implements AutoCloseable {
   Snapshot first() throws IOException {
     boolean maySkip = !targets.isEmpty() && repository.knownFolders().maySkip(what.stack());
     Folders listed = maySkip ? Folders.in(carrier, targets, Optional.empty()) : Folders.NONE;
+    if (listed.all().isEmpty()) {
+      return first(listed, "", List.of());
+    }
     boolean isSound = repository.scrub().damage().incomplete().isEmpty();
     List<Snapshot> all = repository.all();
     Optional<KnownFolders.Last> last =
