@@ -2,25 +2,20 @@ package community.cloudy.containers.backup.repository;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.base.Mappers;
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
-import community.cloudy.base.SafeFile;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.backup.BackupException;
 import community.cloudy.containers.backup.Content;
 import community.cloudy.containers.backup.Manifest;
 import community.cloudy.containers.backup.SavedStack;
-import community.cloudy.containers.backup.repository.Folders.Folder;
 import community.cloudy.containers.data.Carrier;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.data.Script;
 import community.cloudy.containers.engine.Engine;
-import community.cloudy.containers.engine.EngineException;
 import community.cloudy.containers.engine.ExecResult;
 import community.cloudy.containers.restic.ResticRunner;
-import community.cloudy.gossip.serf.DaemonThreads;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -32,10 +27,8 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /**
  * The two passes by which a stack comes into the repository: one while its app runs, which takes as
@@ -44,11 +37,8 @@ import java.util.stream.Stream;
  */
 final class Passes implements AutoCloseable {
   private static final ObjectMapper JSON = Mappers.STRICT;
-  private static final DateTimeFormatter TIME =
+  static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss").withZone(ZoneOffset.UTC);
-
-  /** Restic walks so many files in the time that it takes to skip some. */
-  private static final int FEWEST_SKIPPED = 5000;
 
   private static final int SOME_UNREAD = 3;
   private static final String ERROR = "{\"message_type\":\"error\"";
@@ -59,18 +49,15 @@ final class Passes implements AutoCloseable {
   private final Carrier carrier;
   private final List<String> targets;
   private final String mark;
-
-  /** How the folders were before a first pass that has read all of them. */
-  private Folders before = Folders.NONE;
-
-  /** How they are while the app stands still. */
-  private CompletableFuture<Folders> still = CompletableFuture.completedFuture(Folders.NONE);
-
-  /** What is left to do after the second pass. */
-  private Optional<Repository.Work<Snapshot>> rest = Optional.empty();
+  private final Skipping skipping;
+  private Optional<Second> second = Optional.empty();
+  private Optional<Snapshot> backup = Optional.empty();
 
   /** What came of a pass. */
   record Pass(String snapshot, long added) {}
+
+  /** The second pass; {@code added} counts the first one's bytes too. */
+  private record Second(Pass pass, Skipping.Skip skip, long added, Manifest manifest) {}
 
   Passes(
       Repository repository,
@@ -89,6 +76,7 @@ final class Passes implements AutoCloseable {
     List<String> all = new ArrayList<>(targets);
     all.add(Night.beside(what.stack()));
     carrier = Carrier.at(engine, places, all, pipes, repository.tools());
+    skipping = new Skipping(repository, what.stack(), carrier, targets);
   }
 
   /** Counts files, refuses devices, and notes what restic does not keep; comes before any pass. */
@@ -109,36 +97,9 @@ final class Passes implements AutoCloseable {
     }
   }
 
-  /**
-   * Saves all while the app runs; what it returns is no backup. In both passes restic would look at
-   * every file, so it skips large folders in which nothing has changed since the one before.
-   */
+  /** Saves all while the app runs; what it returns is no backup. */
   Snapshot first() throws IOException {
-    boolean maySkip = !targets.isEmpty() && repository.knownFolders().maySkip(what.stack());
-    Folders listed = maySkip ? Folders.in(carrier, targets, Optional.empty()) : Folders.NONE;
-    if (listed.all().isEmpty()) {
-      return first(listed, "", List.of());
-    }
-    boolean isSound = repository.scrub().damage().incomplete().isEmpty();
-    List<Snapshot> all = repository.all();
-    Optional<KnownFolders.Last> last =
-        repository
-            .knownFolders()
-            .of(what.stack())
-            .filter(it -> isSound && all.contains(it.backup()));
-    if (last.isEmpty()) {
-      return first(listed, "", List.of());
-    }
-    Snapshot parent = last.get().backup();
-    repository.hold(parent);
-    try {
-      return first(listed, parent.name(), listed.unchangedSince(last.get().folders()));
-    } finally {
-      repository.release(parent);
-    }
-  }
-
-  private Snapshot first(Folders listed, String parent, List<Folder> unchanged) throws IOException {
+    Skipping.Skip skip = skipping.forFirstPass();
     AtomicBoolean hasReadAll = new AtomicBoolean();
     Pass made =
         pass(
@@ -152,26 +113,15 @@ final class Passes implements AutoCloseable {
               hasReadAll.set(result.exitCode() == 0);
               return unlessAllFailed(result);
             },
-            unchanged.isEmpty()
-                ? new String[] {"--tag", Notes.FIRST_PASS}
-                : skipping(parent, unchanged));
-    boolean isLarge = targets.stream().mapToLong(listed::entries).sum() >= FEWEST_SKIPPED;
-    before = hasReadAll.get() && isLarge ? listed : Folders.NONE;
-    String name = completed(made, parent, unchanged, Notes.FIRST_PASS, Instant.EPOCH);
+            skip.optionsOr("--tag", Notes.FIRST_PASS));
+    if (!hasReadAll.get()) {
+      skipping.forgetListing();
+    }
+    String name = skipping.completed(made.snapshot(), skip, Notes.FIRST_PASS, Instant.EPOCH);
     Snapshot running = new Snapshot(name, what.stack(), made.added(), Optional.empty());
     repository.notes().add(running);
+    skipping.release();
     return running;
-  }
-
-  /** What lacks folders must pass neither for a backup nor for the next one's parent. */
-  private static String[] skipping(String parent, List<Folder> folders) {
-    return Stream.concat(
-            Stream.of(
-                "--parent=" + parent,
-                "--tag=" + Notes.FIRST_PASS,
-                "--time=" + TIME.format(Instant.EPOCH)),
-            folders.stream().map(it -> "--exclude=" + it.text()))
-        .toArray(String[]::new);
   }
 
   /** Returns the bytes on the disk of each place; the app stands still from before this. */
@@ -179,10 +129,8 @@ final class Passes implements AutoCloseable {
     if (targets.isEmpty()) {
       return List.of();
     }
-    if (!before.all().isEmpty()) {
+    if (skipping.listAgain(mark)) {
       progress.report(Message.of("step-save-changes"), 0, Progress.UNKNOWN);
-      still =
-          CompletableFuture.supplyAsync(this::list, task -> DaemonThreads.start("folders", task));
     }
     return script(Script.BETWEEN_PASSES, mark)
         .lines()
@@ -190,24 +138,11 @@ final class Passes implements AutoCloseable {
         .toList();
   }
 
-  private Folders list() {
-    try {
-      return Folders.in(carrier, targets, Optional.of(mark));
-    } catch (IOException | EngineException e) {
-      return Folders.NONE; // Restic then walks them, and names the cause.
-    }
-  }
-
-  /**
-   * Saves what changed since the first pass, with the manifest that lies beside it by now.
-   *
-   * @return whether that is a backup already; else {@link #finish} adds the skipped folders
-   */
-  boolean second(Optional<Snapshot> first, Manifest manifest) throws IOException {
+  /** Saves what changed since the first pass, with the manifest that lies beside it by now. */
+  void second(Optional<Snapshot> first, Manifest manifest) throws IOException {
     String id = SavedStack.idOf(what.stack(), manifest.made());
     repository.notes().begin(id);
-    String parent = first.map(Snapshot::name).orElse("");
-    List<Folder> skipped = still.join().unchangedSince(before);
+    Skipping.Skip skip = skipping.forSecondPass(first.map(Snapshot::name).orElse(""));
     Pass made =
         pass(
             repository,
@@ -217,71 +152,39 @@ final class Passes implements AutoCloseable {
             Message.of("step-save-changes"),
             false,
             Passes::unlessUnread,
-            skipped.isEmpty()
-                ? new String[] {
-                  "--parent=" + parent, "--tag", id, "--time", TIME.format(manifest.made())
-                }
-                : skipping(parent, skipped));
+            skip.optionsOr(
+                "--parent=" + skip.parent(), "--tag", id, "--time", TIME.format(manifest.made())));
     long added = first.map(Snapshot::added).orElse(0L) + made.added();
-    rest =
-        Optional.of(
-            () -> {
-              String name = completed(made, parent, skipped, id, manifest.made());
-              Snapshot whole = new Snapshot(name, what.stack(), added, Optional.of(manifest));
-              repository.notes().add(whole);
-              repository.notes().ended(id);
-              repository.knownFolders().note(whole, still.join());
-              rest = Optional.of(() -> whole);
-              return whole;
-            });
-    if (skipped.isEmpty()) {
+    second = Optional.of(new Second(made, skip, added, manifest));
+    if (skip.folders().isEmpty()) {
       Snapshot unused = finish();
     }
-    return skipped.isEmpty();
   }
 
   /** Returns the backup that the passes make; the app need not stand still for that. */
   Snapshot finish() throws IOException {
-    return rest.orElseThrow().run();
+    if (backup.isEmpty()) {
+      Second last = second.orElseThrow();
+      Instant made = last.manifest().made();
+      String id = SavedStack.idOf(what.stack(), made);
+      String name = skipping.completed(last.pass().snapshot(), last.skip(), id, made);
+      Snapshot whole = new Snapshot(name, what.stack(), last.added(), Optional.of(last.manifest()));
+      repository.notes().add(whole);
+      repository.notes().ended(id);
+      skipping.remember(whole);
+      backup = Optional.of(whole);
+    }
+    return backup.get();
   }
 
   /** Does the same after a failure, if that came after the second pass. */
   void finishDespite(RuntimeException failure) {
     try {
-      if (rest.isPresent()) {
+      if (second.isPresent()) {
         Snapshot unused = finish();
       }
     } catch (IOException e) {
       failure.addSuppressed(e);
-    }
-  }
-
-  /** Returns the snapshot of a pass, with the folders that it skipped as its parent has them. */
-  private String completed(Pass pass, String parent, List<Folder> folders, String tag, Instant time)
-      throws IOException {
-    if (folders.isEmpty()) {
-      return pass.snapshot();
-    }
-    repository.notes().add(new Snapshot(pass.snapshot(), what.stack(), 0, Optional.empty()));
-    Path work = repository.room("skipped");
-    try {
-      return TreeWriter.with(
-          repository.restic(),
-          work,
-          (reader, writer) -> {
-            ObjectNode whole = reader.snapshot(pass.snapshot());
-            String earlier = reader.snapshot(parent).path("tree").asText();
-            String tree = whole.path("tree").asText();
-            whole.put("tree", new SkippedFolders(reader, writer).addTo(tree, earlier, "", folders));
-            whole.put("time", time.toString()).put("username", "cloudy").putArray("tags").add(tag);
-            whole.remove(List.of("excludes", "summary"));
-            return writer.snapshot(whole);
-          });
-    } catch (IOException e) {
-      repository.knownFolders().fail(what.stack());
-      throw e;
-    } finally {
-      SafeFile.deleteTree(work);
     }
   }
 
@@ -359,6 +262,7 @@ final class Passes implements AutoCloseable {
 
   @Override
   public void close() {
+    skipping.release();
     carrier.close();
   }
 }

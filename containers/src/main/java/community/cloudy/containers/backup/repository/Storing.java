@@ -67,7 +67,7 @@ public record Storing(
               ? Optional.empty()
               : Optional.of(passes.first());
       try {
-        boolean unused =
+        Manifest unused =
             silence.during(
                 () -> {
                   Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
@@ -79,7 +79,8 @@ public record Storing(
                   Manifest manifest =
                       what.manifest(now, files, data, leftOut, images, engine).withAccess(stacks);
                   stage.add(manifest);
-                  return passes.second(first, manifest);
+                  passes.second(first, manifest);
+                  return manifest;
                 });
       } catch (RuntimeException e) {
         // An app that does not start again needs this backup all the more.
