@@ -50,14 +50,7 @@ public final class HoldCheck {
     missingDisk(name, record).ifPresent(disk -> holds.add(diskHold(name, disk)));
     applied
         .disks()
-        .dropped(name, () -> applied.isRunning(name))
-        .map(disk -> Message.of("app-disk-dropped", disk))
-        .or(
-            () ->
-                applied
-                    .disks()
-                    .writableAgain(name, () -> applied.isRunning(name))
-                    .map(disk -> Message.of("app-disk-writable", disk)))
+        .staleMount(name, () -> applied.isRunning(name))
         .ifPresent(reason -> holds.add(new Hold(Hold.Kind.MISSING_DISK, reason)));
     missingFolder(name)
         .ifPresent(

@@ -89,7 +89,7 @@ public final class Disks {
       log.warn("Could not write {}: {}", store.disks(name), FileTrouble.of(e));
     }
     for (Path disk : disks.values()) {
-      Optional.of(devicesAt(disk))
+      Optional.of(devicesAt(disk, mounted.get()))
           .filter(at -> !at.isEmpty())
           .ifPresent(at -> known(name).putIfAbsent(disk, at));
     }
@@ -148,40 +148,48 @@ public final class Disks {
   }
 
   /**
-   * Returns a disk that has dropped off and is back while the stack runs. Its containers keep the
-   * old mount, and with it the old device's number, so the new one has another.
+   * Returns why a stack that runs must be restarted: its containers keep the mounts with which they
+   * started, also of a disk that has dropped off and is back, or is no longer read-only.
    */
-  public Optional<Path> dropped(String name, BooleanSupplier isRunning) {
-    Map<Path, Set<String>> known = known(name);
-    for (Path disk : Set.copyOf(noted(name).values())) {
-      Set<String> now = devicesAt(disk);
-      if (!now.isEmpty() && Collections.disjoint(known.computeIfAbsent(disk, any -> now), now)) {
-        if (isRunning.getAsBoolean()) {
-          drops.put(disk, Instant.now().truncatedTo(ChronoUnit.SECONDS));
-          return Optional.of(disk);
-        }
-        known.put(disk, now);
+  public Optional<Message> staleMount(String name, BooleanSupplier isRunning) {
+    Set<Path> disks = Set.copyOf(noted(name).values());
+    List<Mounted> mounts = disks.isEmpty() ? List.of() : mounted.get();
+    for (Path disk : disks) {
+      if (hasDropped(name, disk, mounts, isRunning)) {
+        return Optional.of(Message.of("app-disk-dropped", disk));
+      } else if (isWritableAgain(name, disk, mounts, isRunning)) {
+        return Optional.of(Message.of("app-disk-writable", disk));
       }
     }
     return Optional.empty();
   }
 
-  /**
-   * Returns a disk that was read-only and takes writes again while the stack runs. A container that
-   * started meanwhile has a mount of its own, which stays read-only.
-   */
-  public Optional<Path> writableAgain(String name, BooleanSupplier isRunning) {
-    Set<Path> before = readOnly.computeIfAbsent(name, any -> ConcurrentHashMap.newKeySet());
-    for (Path disk : Set.copyOf(noted(name).values())) {
-      if (Mounted.isReadOnly(disk, mounted.get())) {
-        before.add(disk);
-      } else if (before.contains(disk) && isRunning.getAsBoolean()) {
-        return Optional.of(disk);
-      } else {
-        before.remove(disk);
-      }
+  /** The old mount keeps the old device's number, so the new one has another. */
+  private boolean hasDropped(
+      String name, Path disk, List<Mounted> mounts, BooleanSupplier isRunning) {
+    Set<String> now = devicesAt(disk, mounts);
+    if (now.isEmpty()
+        || !Collections.disjoint(known(name).computeIfAbsent(disk, any -> now), now)) {
+      return false;
+    } else if (isRunning.getAsBoolean()) {
+      drops.put(disk, Instant.now().truncatedTo(ChronoUnit.SECONDS));
+      return true;
     }
-    return Optional.empty();
+    known(name).put(disk, now);
+    return false;
+  }
+
+  private boolean isWritableAgain(
+      String name, Path disk, List<Mounted> mounts, BooleanSupplier isRunning) {
+    Set<Path> before = readOnly.computeIfAbsent(name, any -> ConcurrentHashMap.newKeySet());
+    if (Mounted.isReadOnly(disk, mounts)) {
+      before.add(disk);
+    } else if (before.contains(disk) && isRunning.getAsBoolean()) {
+      return true;
+    } else {
+      before.remove(disk);
+    }
+    return false;
   }
 
   private Map<Path, Set<String>> known(String name) {
@@ -189,8 +197,8 @@ public final class Disks {
   }
 
   /** An automount point has two, of which one stays. */
-  private Set<String> devicesAt(Path disk) {
-    List<Mounted> above = mounted.get().stream().filter(it -> disk.startsWith(it.place())).toList();
+  private static Set<String> devicesAt(Path disk, List<Mounted> mounts) {
+    List<Mounted> above = mounts.stream().filter(it -> disk.startsWith(it.place())).toList();
     Set<String> own =
         above.stream().map(Mounted::device).collect(Collectors.toCollection(HashSet::new));
     above.stream().filter(it -> !it.place().equals(disk)).forEach(it -> own.remove(it.device()));
