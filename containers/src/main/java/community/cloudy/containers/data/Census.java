@@ -2,7 +2,6 @@ package community.cloudy.containers.data;
 
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.gossip.discovery.store.Sha256;
-import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -10,6 +9,7 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.TreeSet;
 
@@ -64,31 +64,30 @@ public record Census(long files, long bytes, List<Integer> sample) {
             "-printf",
             "%k %s %Ts %P\\0");
     try (InputStream listing = carrier.output(find, Carrier::tolerant)) {
-      return read(new BufferedInputStream(listing));
+      return read(listing);
     }
   }
 
   private static Census read(InputStream listing) throws IOException {
     TreeSet<Integer> lowest = new TreeSet<>();
     MessageDigest digest = Sha256.begin();
-    long files = 0;
-    long bytes = 0;
-    for (int next = listing.read(); next >= 0; next = listing.read()) {
-      long kib = 0;
-      for (; next >= '0'; next = listing.read()) {
-        kib = kib * 10 + next - '0';
-      }
-      for (; next > 0; next = listing.read()) {
-        digest.update((byte) next);
-      }
-      files++;
-      bytes += kib << 10;
-      lowest.add(ByteBuffer.wrap(digest.digest()).getInt());
-      if (lowest.size() > SAMPLE) {
-        lowest.pollLast();
-      }
-    }
-    return new Census(files, bytes, List.copyOf(lowest));
+    LongSummaryStatistics sizes = new LongSummaryStatistics();
+    NulLines.read(
+        listing,
+        line -> {
+          long kib = 0;
+          int at = 0;
+          for (; line[at] >= '0'; at++) {
+            kib = kib * 10 + line[at] - '0';
+          }
+          sizes.accept(kib << 10);
+          digest.update(line, at, line.length - 1 - at);
+          lowest.add(ByteBuffer.wrap(digest.digest()).getInt());
+          if (lowest.size() > SAMPLE) {
+            lowest.pollLast();
+          }
+        });
+    return new Census(sizes.getCount(), sizes.getSum(), List.copyOf(lowest));
   }
 
   /** Tells whether most files of an earlier census are no longer as they were. */

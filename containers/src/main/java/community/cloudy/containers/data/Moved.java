@@ -28,7 +28,7 @@ public final class Moved {
   private static final String LABEL = "cloudy.moved";
 
   private static final Pattern FOLDER =
-      Pattern.compile("(/.+)/cloudy-data/[a-z0-9_-]+\\.[0-9]+/[^/]+");
+      Pattern.compile("(/.+)/cloudy-data/([a-z0-9_-]+)\\.[0-9]+/[^/]+");
 
   private Moved() {}
 
@@ -36,6 +36,12 @@ public final class Moved {
   public static Optional<Path> disk(Path folder) {
     Matcher parts = FOLDER.matcher(folder.toString());
     return parts.matches() ? Optional.of(Path.of(parts.group(1))) : Optional.empty();
+  }
+
+  /** Tells whether {@code folder} is one in which a move puts the volumes of {@code stack}. */
+  public static boolean isOf(String stack, String folder) {
+    Matcher parts = FOLDER.matcher(folder + "/volume");
+    return parts.matches() && parts.group(2).equals(stack);
   }
 
   /** Returns the folders that {@link #placed} wrote into {@code run}, by volume. */

@@ -1,5 +1,5 @@
 #!/bin/sh
-# unpacked-replica.sh find|begin|end VOLUME SNAPSHOT PLACES: the volume has one folder, with a numbered
+# unpacked-replica.sh find|begin|end VOLUME SNAPSHOT [PLACES]: the volume has one folder, with a numbered
 # one for each place. It is named "partial" while it changes, also after a power cut.
 # Its file "listing" tells whether anything in it has been touched since.
 set -eu

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -125,7 +126,7 @@ final class UnpackedReplica {
         IntStream.range(0, data.size()).mapToObj(i -> Place.folder("" + i, folder + i)).toList();
     known = "";
     try (Carrier whole = carrier()) {
-      String unused = step(whole, "begin", from, data.size());
+      String unused = step(whole, "begin", from, "" + data.size());
       Exchanges exchanges =
           Exchanges.begin(pipes, engine, volume, places, night.tools(), note -> {});
       try {
@@ -138,7 +139,7 @@ final class UnpackedReplica {
       } finally {
         exchanges.close();
       }
-      unused = step(whole, "end", to.name(), data.size());
+      unused = step(whole, "end", to.name());
     }
     known = to.name();
   }
@@ -157,8 +158,7 @@ final class UnpackedReplica {
   private boolean holds(Snapshot snapshot) throws IOException {
     if (!known.equals(snapshot.name()) && exists()) {
       try (Carrier whole = carrier()) {
-        int places = snapshot.manifest().orElseThrow().data().size();
-        known = step(whole, "find", snapshot.name(), places).strip();
+        known = step(whole, "find", snapshot.name()).strip();
       }
     }
     return known.equals(snapshot.name());
@@ -174,9 +174,9 @@ final class UnpackedReplica {
         engine, List.of(Place.volume("", volume)), List.of("/unpacked"), pipes, Tools.NONE);
   }
 
-  private static String step(Carrier whole, String step, String snapshot, int places)
-      throws IOException {
-    return whole.run(Script.UNPACKED_REPLICA.argv(step, "/unpacked", snapshot, "" + places));
+  private static String step(Carrier whole, String step, String... arguments) throws IOException {
+    Stream<String> all = Stream.concat(Stream.of(step, "/unpacked"), Stream.of(arguments));
+    return whole.run(Script.UNPACKED_REPLICA.argv(all.toArray(String[]::new)));
   }
 
   /** Has a restore of that snapshot take what is here, in place of unpacking it. */

@@ -23,7 +23,6 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -141,7 +140,7 @@ public final class Moves {
     for (Exceptions.Granted granted : kept.granted()) {
       Grant grant = granted.grant();
       if (grant.kind() == Grant.Kind.BIND
-          && grant.value().matches(".*/" + FOLDER + "/" + Pattern.quote(name) + "\\.[0-9]+")
+          && Moved.isOf(name, grant.value())
           && used.stream().noneMatch(it -> it.startsWith(grant.value()))) {
         kept = kept.without(grant);
       }

@@ -333,9 +333,9 @@ public final class Session implements Copies {
 
   /** Reads all files of a copy, and keeps none. */
   void readAll(Snapshot copy) throws IOException {
-    // A dump passes over a folder that it cannot list.
-    long unused = unpacked(copy);
-    if (3 * size(List.of(copy)) >= 2 * remote.terms().used() && isAllSound()) {
+    // Counting also fails at a folder that cannot be listed, which a dump passes over.
+    long size = size(List.of(copy));
+    if (3 * size >= 2 * remote.terms().used() && isAllSound()) {
       return;
     }
     List<String> dump = List.of("dump", "--no-lock", copy.id(), "/");
