@@ -2,21 +2,13 @@ package community.cloudy.containers.backup;
 
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
-import community.cloudy.base.SafeFile;
 import community.cloudy.containers.CodedProgress;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.apps.App;
-import community.cloudy.containers.apps.UpgradeRecord;
 import community.cloudy.containers.backup.archive.Opened;
-import community.cloudy.containers.backup.archive.Packing;
-import community.cloudy.containers.backup.archive.SavedFile;
-import community.cloudy.containers.backup.archive.ZipParts;
 import community.cloudy.containers.backup.replica.ResticParcel;
 import community.cloudy.containers.backup.repository.Laid;
-import community.cloudy.containers.backup.repository.Night;
 import community.cloudy.containers.backup.repository.Repository;
-import community.cloudy.containers.backup.repository.Storing;
-import community.cloudy.containers.backup.restore.FileRestore;
 import community.cloudy.containers.backup.restore.Restoring;
 import community.cloudy.containers.backup.restore.UpdateUndo;
 import community.cloudy.containers.backup.schedule.Baseline;
@@ -27,45 +19,33 @@ import community.cloudy.containers.data.Place;
 import community.cloudy.containers.data.Sizes;
 import community.cloudy.containers.data.StackData;
 import community.cloudy.containers.engine.Engine;
-import community.cloudy.containers.engine.EngineException;
 import community.cloudy.containers.policy.Exceptions;
 import community.cloudy.containers.policy.Grant;
 import community.cloudy.containers.stacks.Quiesce;
 import community.cloudy.containers.stacks.Saving;
-import community.cloudy.containers.stacks.StackException;
-import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.Stacks;
 import community.cloudy.gossip.serf.DaemonThreads;
 import community.cloudy.settings.Identifiers;
-import java.io.BufferedOutputStream;
-import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * The backups of this node: the public face of this room. Methods may be called from any thread;
+ * The backups of this node: the public face of this package. Methods may be called from any thread;
  * those that make or restore one block for as long as the data take, one at a time a stack.
  */
 public final class Backups {
-  private static final Logger LOG = LoggerFactory.getLogger(Backups.class);
   public static final String BEFORE_UPDATE = "before update";
 
   private final Path folder;
@@ -75,8 +55,11 @@ public final class Backups {
   private final BackupDisk disk;
   private final Coverage coverage;
   private final Integrity integrity;
-  private final UpdateUndo undo;
   private final TenantBackups tenants;
+  private final BackupWriter writer;
+  private final BackupOccasions occasions;
+  private final BackupRestorer restorer;
+  private final BackupExports exports;
   private final Engine engine;
   private final Stacks stacks;
   private final DiskFloor floor;
@@ -106,8 +89,12 @@ public final class Backups {
     coverage = new Coverage(engine, stacks, folder);
     integrity = new Integrity(folder, repository, shelf);
     disk = new BackupDisk(folder, stacks.work().resolveSibling("backups.disk"));
-    undo = new UpdateUndo(this, engine, stacks);
+    UpdateUndo undo = new UpdateUndo(this, engine, stacks);
     tenants = new TenantBackups(this, repository, stacks);
+    writer = new BackupWriter(folder, repository, shelf, disk, engine, stacks, floor, clock);
+    occasions = new BackupOccasions(this, shelf, undo, stacks);
+    restorer = new BackupRestorer(integrity, files, occasions, engine, stacks, floor);
+    exports = new BackupExports(folder, repository, shelf, tenants, writer, engine, stacks, floor);
     stacks.forBackups().undoBy(undo);
   }
 
@@ -216,14 +203,7 @@ public final class Backups {
    * @throws BackupException if it cannot be; then there is no new archive, and the stack goes on
    */
   public SavedStack create(String stack, String reason, Progress progress) {
-    SavedStack made =
-        stacks
-            .forBackups()
-            .backUp(
-                stack,
-                () -> saveSurveyed(stack, reason, stacks.files(stack), List.of(), true, progress));
-    tenants.trim(made, progress);
-    return made;
+    return occasions.create(stack, reason, progress);
   }
 
   /**
@@ -234,33 +214,12 @@ public final class Backups {
    * @throws BackupException if it cannot be saved; then the stack goes on
    */
   public void beforeUpdate(String stack, Progress progress) {
-    Optional<SavedStack> unused = saveBeforeUpdate(stack, progress);
+    Optional<SavedStack> unused = occasions.saveBeforeUpdate(stack, progress);
   }
 
   /** Returns what saves a stack before it is changed, and brings its data back if that fails. */
   public Saving saving(String stack, Progress progress) {
-    return new Saving() {
-      private Optional<SavedStack> saved = Optional.empty();
-
-      @Override
-      public void before() {
-        saved = saveBeforeUpdate(stack, progress);
-        saved
-            .filter(it -> it.form() == Form.ARCHIVE)
-            .ifPresent(it -> undo.requireSpace(stack, it.id()));
-      }
-
-      @Override
-      public Optional<String> backup() {
-        return saved.map(SavedStack::id);
-      }
-
-      @Override
-      public boolean putBack() {
-        saved.ifPresent(backup -> undo.putBack(stack, backup.id(), Optional.empty(), progress));
-        return saved.isPresent();
-      }
-    };
+    return occasions.saving(stack, progress);
   }
 
   /**
@@ -271,23 +230,7 @@ public final class Backups {
    * @throws BackupException if it cannot be saved; then the stack goes on
    */
   public Optional<SavedStack> beforeRemoval(String stack, Progress progress) {
-    StackFiles files = stacks.files(stack);
-    if (places(stack, App.among(files.content())).isEmpty()) {
-      return Optional.empty();
-    }
-    SavedStack saved;
-    try {
-      saved =
-          stacks
-              .forBackups()
-              .backUp(
-                  stack, () -> saveDiscarded(stack, Manifest.BEFORE_REMOVAL, List.of(), progress));
-    } catch (BackupException | StackException | EngineException e) {
-      throw new BackupException(
-          RefusedException.Code.FAILED, Message.of("not-removed-without-backup", stack, e), e);
-    }
-    shelf.keepThree(stack, Manifest.BEFORE_REMOVAL);
-    return Optional.of(saved);
+    return occasions.beforeRemoval(stack, progress);
   }
 
   /**
@@ -323,41 +266,6 @@ public final class Backups {
         .toList();
   }
 
-  private Optional<SavedStack> saveBeforeUpdate(String stack, Progress progress) {
-    if (stacks.get(stack).applied() == 0) {
-      return Optional.empty();
-    }
-    Coverage.Update update = coverage.ofUpdate(stack);
-    undo.warn(stack, update, progress);
-    StackFiles files = stacks.appliedFiles(stack);
-    if (update.added().isEmpty() && survey().wanted(stack, files).isEmpty()) {
-      return Optional.empty();
-    }
-    SavedStack saved;
-    try {
-      saved =
-          stacks
-              .forBackups()
-              .backUp(
-                  stack,
-                  () -> saveSurveyed(stack, BEFORE_UPDATE, files, update.added(), false, progress));
-    } catch (BackupException | StackException | EngineException e) {
-      RefusedException.Code code =
-          e instanceof BackupException refused ? refused.reason() : RefusedException.Code.FAILED;
-      throw new BackupException(code, Message.of("not-changed-without-backup", stack, e), e);
-    }
-    if (baseline(stack).pinned().isEmpty() && mayPrune(stack)) {
-      // Retries of a failing update must not displace the way back from the last good one.
-      shelf.keepThree(
-          stack,
-          BEFORE_UPDATE,
-          List.of(
-              UpgradeRecord.of(stacks, stack).backup(),
-              shelf.ofVersionBefore(saved.id()).orElse("")));
-    }
-    return Optional.of(saved);
-  }
-
   /**
    * Removes what a crash left at the engine of backups that were being made or restored. To be
    * called when the engine can be reached; those of this process stay.
@@ -372,135 +280,18 @@ public final class Backups {
     }
   }
 
-  private SavedStack saveSurveyed(
-      String name,
-      String reason,
-      StackFiles files,
-      List<Place> more,
-      boolean goOn,
-      Progress progress) {
-    if (!stacks.get(name).managed()) {
-      throw new BackupException(
-          RefusedException.Code.CONFLICT, Message.of("stack-not-adopted-yet", name));
-    }
-    if (stacks.storage().awaitsData(name)) {
-      throw new BackupException(
-          RefusedException.Code.UNAVAILABLE, Message.of("backup-awaited-not-saved", name));
-    }
-    disk.checkWritable(Message.of("action-save", name));
-    return stacks.asJob(
-        "backup.create",
-        name,
-        progress,
-        job ->
-            survey()
-                .around(
-                    name,
-                    reason,
-                    files,
-                    (places, counting) -> {
-                      List<Place> all = Stream.concat(places.stream(), more.stream()).toList();
-                      return save(content(name, reason, files, all).with(counting), goOn, job);
-                    }));
-  }
-
-  private Content content(String name, String reason, StackFiles files, List<Place> places) {
-    return Content.of(stacks, name, reason, files, places, stacks.get(name).swarm());
-  }
-
-  private SavedStack save(Content what, boolean goOn, Progress progress) {
-    Optional<App> app = App.among(what.files().content());
-    return write(what, Quiescing.how(app, new Quiesce.Stop(goOn)), progress);
-  }
-
   /** Saves volumes that a removed stack left; there are no files of it. */
   public Manifest saveLeft(String name, List<Place> left, Progress progress) {
-    StackFiles none = new StackFiles(new TreeMap<>());
-    Content what = new Content(name, Manifest.BEFORE_RESTORE, "", none, left, false);
-    return manifest(write(what, new Quiesce.Stop(false), progress).id());
+    return occasions.saveLeft(name, left, progress);
   }
 
   public SavedStack write(Content what, Quiesce how, Progress progress) {
-    String name = what.stack();
-    Quiescing silence = new Quiescing(stacks, name, how, progress, () -> name);
-    disk.checkWritable(Message.of("action-save", name));
-    try {
-      SafeFile.createFolder(folder);
-      if (floor.warning(folder, 0).isPresent()) {
-        repository.tidy(true);
-      }
-      // The app is down until this backup is made, which is what the free space was kept for.
-      DiskFloor limit =
-          Manifest.ROLLED_BACK.contains(what.reason()) ? new DiskFloor(floor.bytes() / 4) : floor;
-      limit.check(Message.of("action-save", name), folder, 0);
-      Progress watched = watched(progress, limit);
-      SavedStack made =
-          isForRepository()
-              ? store(what, silence, watched, progress)
-              : pack(what, silence, watched, progress);
-      LOG.info("backup made id={} bytes={} reason={}", made.id(), made.size(), what.reason());
-      return made;
-    } catch (IOException e) {
-      throw Shelf.failed(Message.of("action-save", name), e);
-    }
-  }
-
-  private SavedStack pack(Content what, Quiescing silence, Progress watched, Progress progress)
-      throws IOException {
-    what.counting().finish(engine, stacks.work());
-    return new Packing(folder, engine, stacks, floor, clock).run(what, silence, watched, progress);
-  }
-
-  /** Tells whether a new backup goes into the repository, which is made if it must be. */
-  private boolean isForRepository() throws IOException {
-    if (!repository.isWanted()) {
-      return false;
-    }
-    try {
-      repository.make(engine, stacks.work());
-      return true;
-    } catch (IOException | EngineException e) {
-      if (!repository.isOptional()) {
-        throw e;
-      }
-      LOG.warn("archives are made, for there is no repository reason={}", e.getMessage());
-      return false;
-    }
-  }
-
-  /** Saves into the repository. What came in of a backup that failed may be what fills the disk. */
-  private SavedStack store(Content what, Quiescing silence, Progress watched, Progress progress)
-      throws IOException {
-    repository.scrub().quick();
-    if (!repository.scrub().damage().pending().isEmpty()) {
-      throw new IOException("damaged files of the backups are not repaired yet. Try again later");
-    }
-    boolean saved = false;
-    try {
-      SavedStack made =
-          new Storing(repository, engine, stacks, floor, clock)
-              .run(what, silence, shelf::has, watched, progress);
-      saved = true;
-      repository.scrub().reassess(what.stack());
-      return made;
-    } finally {
-      if (!saved) {
-        repository.mark();
-        repository.tidy(floor.warning(folder, 0).isPresent());
-      }
-    }
+    return writer.write(what, how, progress);
   }
 
   /** Returns what stops the saving when the disk is full. */
   public CodedProgress watched(Progress progress) {
-    return watched(progress, floor);
-  }
-
-  private CodedProgress watched(Progress progress, DiskFloor limit) {
-    return (step, done, total) -> {
-      progress.report(step, done, total);
-      limit.check(step, folder, 0);
-    };
+    return writer.watched(progress);
   }
 
   /**
@@ -510,11 +301,6 @@ public final class Backups {
    */
   public Manifest check(String id, Progress progress) {
     return integrity.check(id, progress);
-  }
-
-  /** Returns the places of a stack that are saved; of an app's volumes, those that it names. */
-  private List<Place> places(String stack, Optional<App> app) {
-    return saved(stacks.data(stack).own(), app);
   }
 
   /** Returns those of a stack's own places that are saved. */
@@ -592,84 +378,12 @@ public final class Backups {
       List<Grant> allow,
       String by,
       Progress progress) {
-    List<String> damaged = new ArrayList<>();
-    Restored restored;
-    try (Opened archive = integrity.open(id)) {
-      String stack = as.orElse(archive.manifest().stack());
-      boolean copy = !stack.equals(archive.manifest().stack());
-      Restoring restoring =
-          new Restoring(engine, stacks, floor, archive, stack, copy, takeOver, progress)
-              .passingOver(damaged);
-      if (overwriteShared) {
-        restoring.overwriteShared();
-      }
-      restored =
-          stacks.alone(
-              stack,
-              () -> {
-                archive.verify(progress);
-                stacks
-                    .forBackups()
-                    .allowing(
-                        stack, allow, by, () -> restore(restoring, stack, replace, by, progress));
-                LOG.info("backup restored id={} stack={} by={}", id, stack, by);
-                return restoring.result();
-              });
-    }
-    if (!damaged.isEmpty()) {
-      throw new BackupException(RefusedException.Code.DAMAGED, integrity.notRestored(id, damaged));
-    }
-    return restored;
+    return restorer.restore(id, as, replace, overwriteShared, takeOver, allow, by, progress);
   }
 
   public void restore(
       Restoring restoring, String stack, boolean replace, String by, Progress progress) {
-    if (stacks.list().stream().anyMatch(it -> it.name().equals(stack))) {
-      restoring.replace(
-          replace,
-          by,
-          shared -> {
-            // On a new box there is nothing to save but what stays anyway, which may be very large.
-            if (!shared.isEmpty()
-                || !stacks.storage().awaitsData(stack)
-                || restoring.replacesFiles()) {
-              return Optional.of(saveBeforeRestore(stack, shared, progress));
-            }
-            return Optional.empty();
-          });
-      // The files are as somebody wanted them now, unless the lost ones were left as they are.
-      Baseline.file(stacks, stack)
-          .changeIfIntact(
-              it ->
-                  Collections.disjoint(it.lost(), restoring.result().kept()) ? Baseline.NONE : it);
-    } else {
-      restoring.create(replace, by, left -> Optional.of(saveLeft(stack, left, progress)));
-    }
-  }
-
-  /** Returns a backup that has the data exactly as the restore finds them. */
-  private Manifest saveBeforeRestore(String stack, List<Place> shared, Progress progress) {
-    SavedStack saved = saveDiscarded(stack, Manifest.BEFORE_RESTORE, shared, progress);
-    if (saved.form() == Form.REPOSITORY
-        && App.among(stacks.files(stack).content())
-            .flatMap(it -> it.backup().before())
-            .isPresent()) {
-      // An app with its own backup command has run on, and has taken writes since.
-      List<Place> all = Stream.concat(stacks.data(stack).own().stream(), shared.stream()).toList();
-      return manifest(undo.saveStopped(stack, Manifest.BEFORE_RESTORE, all, progress));
-    }
-    return manifest(saved.id());
-  }
-
-  /** Saves what is about to be replaced or removed, and leaves the stack stopped. */
-  private SavedStack saveDiscarded(
-      String stack, String reason, List<Place> shared, Progress progress) {
-    StackFiles files = stacks.files(stack);
-    List<Place> places =
-        Stream.concat(places(stack, App.among(files.content())).stream(), shared.stream())
-            .distinct()
-            .toList();
-    return save(content(stack, reason, files, places), false, progress);
+    restorer.restore(restoring, stack, replace, by, progress);
   }
 
   /**
@@ -690,17 +404,7 @@ public final class Backups {
    * @throws BackupException if it cannot be read; part of it may be written by then
    */
   public void export(String id, OutputStream out, Progress progress) throws IOException {
-    Runnable end = tenants.beginExport(id);
-    try (Opened backup = shelf.open(id)) {
-      if (backup instanceof Night night) {
-        ZipParts zip = new ZipParts(out);
-        zip.end(laid(night).write(zip, progress));
-      } else {
-        Files.copy(shelf.path(id), out);
-      }
-    } finally {
-      end.run();
-    }
+    exports.export(id, out, progress);
   }
 
   /**
@@ -710,14 +414,7 @@ public final class Backups {
    * @throws BackupException if it cannot be read; part of it may be written by then
    */
   public void writePlain(String id, OutputStream out) throws IOException {
-    try (Opened backup = shelf.open(id)) {
-      if (backup instanceof Night night) {
-        Laid laid = laid(night);
-        PlainBackups.write(id, laid.measured(), laid::read, out);
-      } else {
-        new PlainBackups(folder, floor).write(id, out);
-      }
-    }
+    exports.writePlain(id, out);
   }
 
   /**
@@ -734,24 +431,7 @@ public final class Backups {
    * Saves a stack that is down with all its data, also those that its app has backups leave out.
    */
   public SavedStack setAside(String stack) {
-    Content what =
-        Content.of(
-            stacks,
-            stack,
-            Manifest.SET_ASIDE,
-            stacks.appliedFiles(stack),
-            stacks.data(stack).own(),
-            false);
-    return stacks
-        .forBackups()
-        .backUp(
-            stack,
-            () ->
-                stacks.asJob(
-                    "backup.create",
-                    stack,
-                    Progress.NONE,
-                    job -> write(what, new Quiesce.Stop(true), job)));
+    return occasions.setAside(stack);
   }
 
   /** Returns the volumes of a Compose project, whether or not it is still there. */
@@ -765,20 +445,7 @@ public final class Backups {
 
   /** Writes what lies in another repository among the archives. */
   public void takeIn(String id, Laid laid) throws IOException {
-    Path file = shelf.path(id);
-    Path coming = file.resolveSibling(id + ".zip.new");
-    SafeFile.write(coming, new byte[0], "rw-------");
-    try (FileOutputStream out = new FileOutputStream(coming.toFile())) {
-      BufferedOutputStream buffered = new BufferedOutputStream(out);
-      ZipParts zip = new ZipParts(buffered);
-      zip.end(laid.write(zip, watched(Progress.NONE)));
-      buffered.flush();
-      out.getFD().sync();
-      Files.move(coming, file, StandardCopyOption.ATOMIC_MOVE);
-      SafeFile.sync(folder);
-    } finally {
-      Files.deleteIfExists(coming);
-    }
+    exports.takeIn(id, laid);
   }
 
   /** Removes a stack with its data, but not what an admin has allowed it. */
@@ -786,10 +453,6 @@ public final class Backups {
     List<Exceptions.Granted> allowed = stacks.granted(stack).granted();
     stacks.remove(stack, false, Progress.NONE);
     allowed.forEach(it -> stacks.grant(stack, it.grant(), it.by()));
-  }
-
-  private Laid laid(Night night) {
-    return new Laid(night, repository, floor, engine, stacks.work());
   }
 
   /** Returns those in the repository, for who copies them from there to another or back. */
@@ -812,12 +475,7 @@ public final class Backups {
    * @throws BackupException if it cannot be; then nothing of it is there
    */
   public PutBack putBack(String id, String path, Progress progress) {
-    try (Opened backup = integrity.open(id)) {
-      SavedFiles.Extent found = files.measure(backup, path);
-      String now =
-          new FileRestore(engine, stacks, backup, found.spot(), progress).run(floor, found.bytes());
-      return new PutBack(found.spot().whole(), now);
-    }
+    return restorer.putBack(id, path, progress);
   }
 
   /**
@@ -827,8 +485,6 @@ public final class Backups {
    * @throws BackupException if there is no such file
    */
   public void writeFile(String id, String path, OutputStream out) throws IOException {
-    try (Opened backup = shelf.open(id)) {
-      new SavedFile(backup, path).write(out);
-    }
+    exports.writeFile(id, path, out);
   }
 }

@@ -1,0 +1,229 @@
+package community.cloudy.containers.backup;
+
+import community.cloudy.base.Message;
+import community.cloudy.base.RefusedException;
+import community.cloudy.containers.Progress;
+import community.cloudy.containers.apps.App;
+import community.cloudy.containers.apps.UpgradeRecord;
+import community.cloudy.containers.backup.restore.UpdateUndo;
+import community.cloudy.containers.data.Place;
+import community.cloudy.containers.engine.EngineException;
+import community.cloudy.containers.stacks.Quiesce;
+import community.cloudy.containers.stacks.Saving;
+import community.cloudy.containers.stacks.StackException;
+import community.cloudy.containers.stacks.StackFiles;
+import community.cloudy.containers.stacks.Stacks;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Decides what is saved at each occasion: by request, or before an update, a removal or a restore.
+ */
+final class BackupOccasions {
+
+  private final Backups backups;
+  private final Shelf shelf;
+  private final UpdateUndo undo;
+  private final Stacks stacks;
+
+  BackupOccasions(Backups backups, Shelf shelf, UpdateUndo undo, Stacks stacks) {
+    this.backups = backups;
+    this.shelf = shelf;
+    this.undo = undo;
+    this.stacks = stacks;
+  }
+
+  SavedStack create(String stack, String reason, Progress progress) {
+    SavedStack made =
+        stacks
+            .forBackups()
+            .backUp(
+                stack,
+                () -> saveSurveyed(stack, reason, stacks.files(stack), List.of(), true, progress));
+    backups.tenants().trim(made, progress);
+    return made;
+  }
+
+  Saving saving(String stack, Progress progress) {
+    return new Saving() {
+      private Optional<SavedStack> saved = Optional.empty();
+
+      @Override
+      public void before() {
+        saved = saveBeforeUpdate(stack, progress);
+        saved
+            .filter(it -> it.form() == Form.ARCHIVE)
+            .ifPresent(it -> undo.requireSpace(stack, it.id()));
+      }
+
+      @Override
+      public Optional<String> backup() {
+        return saved.map(SavedStack::id);
+      }
+
+      @Override
+      public boolean putBack() {
+        saved.ifPresent(backup -> undo.putBack(stack, backup.id(), Optional.empty(), progress));
+        return saved.isPresent();
+      }
+    };
+  }
+
+  Optional<SavedStack> beforeRemoval(String stack, Progress progress) {
+    StackFiles files = stacks.files(stack);
+    if (places(stack, App.among(files.content())).isEmpty()) {
+      return Optional.empty();
+    }
+    SavedStack saved;
+    try {
+      saved =
+          stacks
+              .forBackups()
+              .backUp(
+                  stack, () -> saveDiscarded(stack, Manifest.BEFORE_REMOVAL, List.of(), progress));
+    } catch (BackupException | StackException | EngineException e) {
+      throw new BackupException(
+          RefusedException.Code.FAILED, Message.of("not-removed-without-backup", stack, e), e);
+    }
+    shelf.keepThree(stack, Manifest.BEFORE_REMOVAL);
+    return Optional.of(saved);
+  }
+
+  Manifest saveLeft(String name, List<Place> left, Progress progress) {
+    StackFiles none = new StackFiles(new TreeMap<>());
+    Content what = new Content(name, Manifest.BEFORE_RESTORE, "", none, left, false);
+    return backups.manifest(backups.write(what, new Quiesce.Stop(false), progress).id());
+  }
+
+  SavedStack setAside(String stack) {
+    Content what =
+        Content.of(
+            stacks,
+            stack,
+            Manifest.SET_ASIDE,
+            stacks.appliedFiles(stack),
+            stacks.data(stack).own(),
+            false);
+    return stacks
+        .forBackups()
+        .backUp(
+            stack,
+            () ->
+                stacks.asJob(
+                    "backup.create",
+                    stack,
+                    Progress.NONE,
+                    job -> backups.write(what, new Quiesce.Stop(true), job)));
+  }
+
+  Optional<SavedStack> saveBeforeUpdate(String stack, Progress progress) {
+    if (stacks.get(stack).applied() == 0) {
+      return Optional.empty();
+    }
+    Coverage.Update update = backups.coverage().ofUpdate(stack);
+    undo.warn(stack, update, progress);
+    StackFiles files = stacks.appliedFiles(stack);
+    if (update.added().isEmpty() && backups.survey().wanted(stack, files).isEmpty()) {
+      return Optional.empty();
+    }
+    SavedStack saved;
+    try {
+      saved =
+          stacks
+              .forBackups()
+              .backUp(
+                  stack,
+                  () ->
+                      saveSurveyed(
+                          stack, Backups.BEFORE_UPDATE, files, update.added(), false, progress));
+    } catch (BackupException | StackException | EngineException e) {
+      RefusedException.Code code =
+          e instanceof BackupException refused ? refused.reason() : RefusedException.Code.FAILED;
+      throw new BackupException(code, Message.of("not-changed-without-backup", stack, e), e);
+    }
+    if (backups.baseline(stack).pinned().isEmpty() && backups.mayPrune(stack)) {
+      // Retries of a failing update must not displace the way back from the last good one.
+      shelf.keepThree(
+          stack,
+          Backups.BEFORE_UPDATE,
+          List.of(
+              UpgradeRecord.of(stacks, stack).backup(),
+              shelf.ofVersionBefore(saved.id()).orElse("")));
+    }
+    return Optional.of(saved);
+  }
+
+  /** Returns a backup that has the data exactly as the restore finds them. */
+  Manifest saveBeforeRestore(String stack, List<Place> shared, Progress progress) {
+    SavedStack saved = saveDiscarded(stack, Manifest.BEFORE_RESTORE, shared, progress);
+    if (saved.form() == Form.REPOSITORY
+        && App.among(stacks.files(stack).content())
+            .flatMap(it -> it.backup().before())
+            .isPresent()) {
+      // An app with its own backup command has run on, and has taken writes since.
+      List<Place> all = Stream.concat(stacks.data(stack).own().stream(), shared.stream()).toList();
+      return backups.manifest(undo.saveStopped(stack, Manifest.BEFORE_RESTORE, all, progress));
+    }
+    return backups.manifest(saved.id());
+  }
+
+  /** Saves what is about to be replaced or removed, and leaves the stack stopped. */
+  private SavedStack saveDiscarded(
+      String stack, String reason, List<Place> shared, Progress progress) {
+    StackFiles files = stacks.files(stack);
+    List<Place> places =
+        Stream.concat(places(stack, App.among(files.content())).stream(), shared.stream())
+            .distinct()
+            .toList();
+    return save(content(stack, reason, files, places), false, progress);
+  }
+
+  private SavedStack saveSurveyed(
+      String name,
+      String reason,
+      StackFiles files,
+      List<Place> more,
+      boolean goOn,
+      Progress progress) {
+    if (!stacks.get(name).managed()) {
+      throw new BackupException(
+          RefusedException.Code.CONFLICT, Message.of("stack-not-adopted-yet", name));
+    }
+    if (stacks.storage().awaitsData(name)) {
+      throw new BackupException(
+          RefusedException.Code.UNAVAILABLE, Message.of("backup-awaited-not-saved", name));
+    }
+    backups.disk().checkWritable(Message.of("action-save", name));
+    return stacks.asJob(
+        "backup.create",
+        name,
+        progress,
+        job ->
+            backups
+                .survey()
+                .around(
+                    name,
+                    reason,
+                    files,
+                    (places, counting) -> {
+                      List<Place> all = Stream.concat(places.stream(), more.stream()).toList();
+                      return save(content(name, reason, files, all).with(counting), goOn, job);
+                    }));
+  }
+
+  private Content content(String name, String reason, StackFiles files, List<Place> places) {
+    return Content.of(stacks, name, reason, files, places, stacks.get(name).swarm());
+  }
+
+  private SavedStack save(Content what, boolean goOn, Progress progress) {
+    Optional<App> app = App.among(what.files().content());
+    return backups.write(what, Quiescing.how(app, new Quiesce.Stop(goOn)), progress);
+  }
+
+  /** Returns the places of a stack that are saved; of an app's volumes, those that it names. */
+  private List<Place> places(String stack, Optional<App> app) {
+    return Backups.saved(stacks.data(stack).own(), app);
+  }
+}
