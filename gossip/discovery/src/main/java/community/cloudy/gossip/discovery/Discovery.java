@@ -1,17 +1,13 @@
 package community.cloudy.gossip.discovery;
 
-import static java.util.concurrent.TimeUnit.MINUTES;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import community.cloudy.base.Message;
 import community.cloudy.gossip.discovery.DiscoveryException.Code;
 import community.cloudy.gossip.discovery.catalogue.Dads;
-import community.cloudy.gossip.discovery.catalogue.Statements;
-import community.cloudy.gossip.discovery.health.HealthMonitor;
 import community.cloudy.gossip.discovery.health.Probe;
 import community.cloudy.gossip.discovery.health.Report;
 import community.cloudy.gossip.discovery.legacy.LegacyTag;
-import community.cloudy.gossip.discovery.witness.CheckNote;
 import community.cloudy.gossip.discovery.witness.History;
 import community.cloudy.gossip.serf.Serf;
 import community.cloudy.gossip.serf.SerfEvent;
@@ -26,10 +22,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -45,8 +39,6 @@ public final class Discovery implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(Discovery.class);
   private static final long TICK = SECONDS.toNanos(5);
 
-  private static final long SAVE_CATALOGUE = MINUTES.toNanos(10);
-
   private final DiscoveryConfig config;
   private final Serf serf;
   private final Scheduler scheduler;
@@ -56,18 +48,13 @@ public final class Discovery implements AutoCloseable {
   private final Files files;
   private final Neighbours neighbours;
   private final Dads dads;
-  private final HealthMonitor monitor;
   private final LegacyMirror mirror;
   private final Witnessing witnessing;
-  private Optional<LinkPresence> link = Optional.empty();
-  private final SortedMap<String, ServiceSpec> specs = new ConcurrentSkipListMap<>();
+  private final Announcer announcer;
+  private final OwnStatements statements;
+  private final Checkpoints checkpoints;
   private Runnable stopListening = () -> {};
-  private long savedAt;
-  private long savedCount;
   private boolean closed;
-  private PortExposure exposure = PortExposure.DIRECT;
-  private Map<String, String> keyLines = Map.of();
-  private Map<String, String> peerLines = Map.of();
 
   private Discovery(
       DiscoveryConfig config, Serf serf, InstantSource clock, DiscoveryListener listener) {
@@ -82,7 +69,6 @@ public final class Discovery implements AutoCloseable {
     SecureRandom random = new SecureRandom();
     mirror = new LegacyMirror(config, serf, scheduler, worker);
     Probe probe = new Probe(random);
-    monitor = new HealthMonitor(scheduler, random, probe, this::healthChanged);
     dads =
         new Dads(
             new Dads.Parts(
@@ -102,6 +88,9 @@ public final class Discovery implements AutoCloseable {
     witnessing =
         new Witnessing(
             config, dads, scheduler, clock, files, worker, probe, listener::onListingChange);
+    announcer = new Announcer(serf, loop, files, dads, witnessing, mirror, probe);
+    statements = new OwnStatements(config.node(), loop, dads);
+    checkpoints = new Checkpoints(config, scheduler, worker, files, dads);
   }
 
   private Optional<Duration> roundTrip(String node) {
@@ -137,24 +126,10 @@ public final class Discovery implements AutoCloseable {
   public static Discovery start(
       DiscoveryConfig config, Serf serf, InstantSource clock, DiscoveryListener listener) {
     Discovery discovery = new Discovery(config, serf, clock, listener);
-    discovery.call(discovery::restorePins);
+    discovery.call(discovery.checkpoints::restorePins);
     discovery.loop.inBatches(discovery.files.catalogue(), discovery.dads::restore);
     discovery.call(discovery::begin);
     return discovery;
-  }
-
-  private boolean restorePins() {
-    NodeKey own = NodeKey.of(config.publicKey());
-    // A node that was renamed must not keep its former name from the node that has it.
-    files.pins().entrySet().stream()
-        .filter(pin -> !pin.getValue().equals(own))
-        .forEach(pin -> dads.pin(pin.getKey(), pin.getValue()));
-    dads.pin(config.node(), own);
-    if (files.arePinsLost()) {
-      dads.refuseUnknownKeys();
-    }
-    dads.takePinsChanged();
-    return true;
   }
 
   private boolean begin() {
@@ -163,9 +138,7 @@ public final class Discovery implements AutoCloseable {
     stopListening = serf.listen(this::heard);
     serf.members().forEach(member -> heard(new SerfEvent.MemberUpdated(member)));
     dads.start();
-    link = LinkPresence.start(config, serf, scheduler, worker);
-    files.services().forEach(this::apply);
-    savedAt = scheduler.nanoTime();
+    announcer.start(LinkPresence.start(config, serf, scheduler, worker));
     scheduler.schedule(TICK, this::tick);
     return true;
   }
@@ -221,25 +194,11 @@ public final class Discovery implements AutoCloseable {
     }
     scheduler.schedule(TICK, this::tick);
     witnessing.tick();
-    if (dads.takePinsChanged()) {
-      Map<String, NodeKey> pins = dads.pins();
-      worker.execute(() -> files.savePins(pins));
-    }
-    long accepted = dads.accepted();
-    if (accepted != savedCount && scheduler.nanoTime() - savedAt > SAVE_CATALOGUE) {
-      savedCount = accepted;
-      savedAt = scheduler.nanoTime();
-      List<Dads.Stored> stored = List.copyOf(dads.stored());
-      worker.execute(() -> files.saveCatalogue(stored));
-    }
+    checkpoints.saveIfDue();
   }
 
   private void reserveSequences(long limit) {
-    worker.execute(() -> saveServices(limit));
-  }
-
-  private synchronized void saveServices(long limit) {
-    files.saveSequence(limit, specs.values());
+    worker.execute(() -> announcer.saveServices(limit));
   }
 
   /** Returns every service known, hidden ones too, in no order. */
@@ -296,7 +255,7 @@ public final class Discovery implements AutoCloseable {
     Map<String, Long> ages = new HashMap<>();
     dads.own()
         .keySet()
-        .forEach(id -> monitor.report(id).ifPresent(report -> ages.put(id, report.ageNanos())));
+        .forEach(id -> announcer.report(id).ifPresent(report -> ages.put(id, report.ageNanos())));
     return new Listing(
         config.node(),
         config.hideAfter(),
@@ -310,13 +269,13 @@ public final class Discovery implements AutoCloseable {
   }
 
   /** Returns what this node announces, by id. */
-  public synchronized List<ServiceSpec> own() {
-    return List.copyOf(specs.values());
+  public List<ServiceSpec> own() {
+    return announcer.own();
   }
 
   /** Returns the last result of checking an own service, if there is one. */
   public Optional<Report> report(String id) {
-    return call(() -> monitor.report(id));
+    return call(() -> announcer.report(id));
   }
 
   /** Returns whether others have reached an own service in the last 30 days, if anybody looked. */
@@ -332,15 +291,12 @@ public final class Discovery implements AutoCloseable {
    * @throws DiscoveryException if there is no room for it
    */
   public void tellRuns(Map<String, String> lines) {
-    state(Statements.RUNS, "Versions that run here", lines);
+    statements.tellRuns(lines);
   }
 
   /** Tells the community in the same way how a new gossip key is sealed to this node. */
-  public synchronized void tellKeys(Map<String, String> lines) {
-    keyLines = Map.copyOf(lines);
-    Map<String, String> all = new TreeMap<>(keyLines);
-    all.putAll(peerLines);
-    state(Statements.KEYS, "Public keys of this node", all);
+  public void tellKeys(Map<String, String> lines) {
+    statements.tellKeys(lines);
   }
 
   /**
@@ -348,19 +304,8 @@ public final class Discovery implements AutoCloseable {
    * where others reach them.
    */
   public synchronized void tellPorts(Map<String, String> lines, PortExposure ports) {
-    call(
-        () -> {
-          exposure = ports;
-          specs
-              .keySet()
-              .forEach(
-                  id ->
-                      healthChanged(
-                          id, monitor.report(id).map(Report::health).orElse(Health.unchecked())));
-          return true;
-        });
-    peerLines = Map.copyOf(lines);
-    tellKeys(keyLines);
+    announcer.expose(ports);
+    statements.tellPorts(lines);
   }
 
   /** Returns a member, in whatever state, if a key is pinned for its name. */
@@ -387,19 +332,12 @@ public final class Discovery implements AutoCloseable {
                 .flatMap(
                     member ->
                         dads.pinned(name)
-                            .map(key -> new NodeRecord(member, key, attributes(key)))));
-  }
-
-  private Map<String, String> attributes(NodeKey key) {
-    return dads.known(key, Statements.KEYS)
-        .flatMap(it -> it.announcement().offer())
-        .<Map<String, String>>map(Announcement.Offer::attributes)
-        .orElse(Map.of());
+                            .map(key -> new NodeRecord(member, key, statements.attributes(key)))));
   }
 
   /** Returns what nodes say by {@link #tellKeys}. */
   public List<Announcement> keys() {
-    return call(() -> dads.known(Statements.KEYS)).stream().map(Dads.Known::announcement).toList();
+    return statements.keys();
   }
 
   /** Drops what {@code key} has announced, and takes no more of it until the next start. */
@@ -420,27 +358,9 @@ public final class Discovery implements AutoCloseable {
         });
   }
 
-  private void state(String id, String title, Map<String, String> lines) {
-    TreeMap<String, String> attributes = new TreeMap<>(lines);
-    attributes.put("guests", "no");
-    Announcement.Offer offer =
-        new Announcement.Offer(
-            id,
-            title,
-            "",
-            List.of(new ServiceEndpoint("tcp", "", 7946, "")),
-            attributes,
-            Health.unchecked());
-    call(() -> lines.isEmpty() ? dads.withdraw(id) : dads.announce(id, offer));
-  }
-
   /** Returns what each other node tells so. */
   public List<Map<String, String>> runs() {
-    return call(() -> dads.known(Statements.RUNS)).stream()
-        .map(Dads.Known::announcement)
-        .filter(said -> Statements.isRuns(said) && !said.node().equals(config.node()))
-        .<Map<String, String>>map(said -> said.offer().orElseThrow().attributes())
-        .toList();
+    return statements.runs();
   }
 
   /** Returns which own services legacy nodes are not told of, for want of room in the tag. */
@@ -454,73 +374,8 @@ public final class Discovery implements AutoCloseable {
    * @param replace whether one of the same id is changed; if not, that is an error
    * @throws DiscoveryException if it cannot be; nothing has changed then
    */
-  public synchronized void announce(ServiceSpec spec, boolean replace) {
-    if (!replace && specs.containsKey(spec.id())) {
-      throw new DiscoveryException(Code.EXISTS, Message.of("service-id-taken", spec.id()));
-    }
-    call(
-        () -> {
-          for (String statement : List.of(Statements.RUNS, Statements.KEYS)) {
-            if (!specs.containsKey(spec.id()) && dads.own().size() >= Dads.PER_NODE) {
-              dads.withdraw(statement); // A service comes first.
-            }
-          }
-          dads.check(spec.id(), spec.offer());
-          return true;
-        });
-    SortedMap<String, ServiceSpec> changed = new TreeMap<>(specs);
-    changed.put(spec.id(), spec);
-    files.saveServices(changed.values());
-    call(
-        () -> {
-          apply(spec);
-          return true;
-        });
-  }
-
-  private void apply(ServiceSpec spec) {
-    ServiceSpec before = specs.put(spec.id(), spec);
-    if (spec.equals(before)) {
-      return;
-    }
-    Announcement.Offer offer = witnessing.told(spec);
-    if (spec.plan().isEmpty()) {
-      monitor.stop(spec.id());
-      dads.announce(spec.id(), exposure.apply(offer));
-    } else if (before != null && before.plan().equals(spec.plan()) && isSamePlace(before, spec)) {
-      Health health = monitor.report(spec.id()).map(Report::health).orElse(Health.unchecked());
-      dads.announce(spec.id(), exposure.apply(offer.with(health)));
-    } else {
-      dads.announce(spec.id(), exposure.apply(offer));
-      monitor.start(spec.id(), () -> Checks.target(spec, serf), spec.plan().get());
-    }
-    show();
-  }
-
-  private void show() {
-    Map<String, Announcement.Offer> offers = new HashMap<>();
-    dads.own().forEach((id, offer) -> offers.put(id, CheckNote.without(offer)));
-    offers.keySet().retainAll(specs.keySet());
-    mirror.show(offers);
-    link.ifPresent(shown -> shown.show(offers));
-  }
-
-  private static boolean isSamePlace(ServiceSpec before, ServiceSpec after) {
-    return before.offer().endpoints().get(0).equals(after.offer().endpoints().get(0));
-  }
-
-  private void healthChanged(String id, Health health) {
-    ServiceSpec spec = specs.get(id);
-    if (spec != null && !closed) {
-      Announcement.Offer offer = witnessing.told(spec);
-      try {
-        dads.announce(id, exposure.apply(offer.with(health)));
-      } catch (IllegalArgumentException e) {
-        // The evidence made it too long; the state is what counts.
-        dads.announce(id, exposure.apply(offer.with(new Health(health.state(), Message.EMPTY))));
-      }
-      show();
-    }
+  public void announce(ServiceSpec spec, boolean replace) {
+    announcer.announce(spec, replace);
   }
 
   /**
@@ -528,19 +383,8 @@ public final class Discovery implements AutoCloseable {
    *
    * @throws DiscoveryException if there is no such service
    */
-  public synchronized void push(String id, Health health) {
-    requireOwn(id);
-    call(
-        () -> {
-          monitor.push(id, health);
-          return true;
-        });
-  }
-
-  private void requireOwn(String id) {
-    if (!specs.containsKey(id)) {
-      throw new DiscoveryException(Code.UNKNOWN, Message.of("service-id-not-found", id));
-    }
+  public void push(String id, Health health) {
+    announcer.push(id, health);
   }
 
   /**
@@ -549,19 +393,8 @@ public final class Discovery implements AutoCloseable {
    * @throws DiscoveryException if there is none, or that cannot be written; nothing has changed
    *     then
    */
-  public synchronized void withdraw(String id) {
-    requireOwn(id);
-    SortedMap<String, ServiceSpec> changed = new TreeMap<>(specs);
-    changed.remove(id);
-    files.saveServices(changed.values());
-    call(
-        () -> {
-          specs.remove(id);
-          monitor.stop(id);
-          dads.withdraw(id);
-          show();
-          return true;
-        });
+  public void withdraw(String id) {
+    announcer.withdraw(id);
   }
 
   /**
@@ -647,12 +480,12 @@ public final class Discovery implements AutoCloseable {
               closed = true;
               stopListening.run();
               dads.stop();
-              monitor.close();
+              announcer.stop();
               witnessing.stop();
               return List.copyOf(dads.stored());
             });
     Map<String, NodeKey> pins = call(dads::pins);
-    link.ifPresent(LinkPresence::close);
+    announcer.close();
     worker.close();
     witnessing.close();
     files.saveCatalogue(stored);

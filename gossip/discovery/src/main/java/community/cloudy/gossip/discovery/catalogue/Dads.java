@@ -1,14 +1,11 @@
 package community.cloudy.gossip.discovery.catalogue;
 
-import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import community.cloudy.gossip.discovery.Announcement;
 import community.cloudy.gossip.discovery.Announcement.Offer;
 import community.cloudy.gossip.discovery.DiscoveryEvent;
 import community.cloudy.gossip.discovery.NodeKey;
-import community.cloudy.gossip.discovery.catalogue.ExchangeMessage.Item;
-import community.cloudy.gossip.discovery.catalogue.Refusals.Reason;
 import community.cloudy.gossip.serf.Channel;
 import community.cloudy.gossip.serf.ChannelLink;
 import community.cloudy.gossip.serf.Member;
@@ -31,8 +28,8 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /**
- * Distributed announcement and discovery of services, for one node: the door of this package.
- * Confined to the event loop.
+ * Distributed announcement and discovery of services, for one node: connects the parts of this
+ * package, and is its public face. Confined to the event loop.
  *
  * <p>Announcements travel as news (gossip), by exchange with random peers (anti-entropy), and each
  * node's tag tells the others when they are behind. The first two each suffice alone.
@@ -56,17 +53,10 @@ public final class Dads {
   public static final int PER_NODE = Catalogue.PER_NODE;
 
   private static final long HOUSEKEEPING = SECONDS.toNanos(10);
-  private static final long TAG_DELAY = MILLISECONDS.toNanos(500);
-  private static final int UNSCALED_MEMBERS = 32;
-
-  /** When a newcomer exchanges, in seconds: the first it meets may be as new as itself. */
-  private static final long[] WELCOME = {1, 5, 20};
 
   private final Settings config;
   private final String self;
   private final Scheduler scheduler;
-  private final RandomGenerator random;
-  private final Consumer<String> setTag;
   private final Catalogue catalogue = new Catalogue();
   private final Refusals refusals = new Refusals();
   private final Pins pins;
@@ -81,12 +71,12 @@ public final class Dads {
   private final Retention retention;
   private final RemoteLookup lookup;
   private final NodeKey ownKey;
-  private String lastTag = "";
-  private boolean tagDue;
-  private boolean welcomed;
+  private final CatalogueChannel channel;
+  private final OwnTag ownTag;
+  private final ExchangeRounds rounds;
+  private final SavedRecords saved;
   private boolean started;
   private boolean stopped;
-  private boolean isWitness;
 
   /**
    * Timers and switches. Durations are nanoseconds unless said otherwise.
@@ -153,8 +143,6 @@ public final class Dads {
     config = parts.config;
     self = parts.identity.node();
     scheduler = parts.scheduler;
-    random = parts.random;
-    setTag = parts.setTag;
     pins = new Pins(parts.trusted);
     ownKey = parts.identity.key();
     retention = new Retention(self, members, catalogue, scheduler, this::isBehind, this::recheck);
@@ -176,28 +164,39 @@ public final class Dads {
             parts.identity, config.ttlSeconds(), scheduler, catalogue, this::publishOwn);
     pins.pin(parts.identity.node(), parts.identity.key());
     exchange = new Exchange(catalogue, ownKey, retention::wants);
-    link = parts.open.apply(TAG, new Receiver());
+    channel = new CatalogueChannel(config, scheduler, intake, exchange, refusals, this::link);
+    link = parts.open.apply(TAG, channel);
     antiEntropy =
         new AntiEntropy(
-            link, exchange, scheduler, (from, item) -> take(from, item, false), intake::pending);
+            link,
+            exchange,
+            scheduler,
+            (from, item) -> channel.take(from, item, false),
+            intake::pending);
     lookup = new RemoteLookup(parts, members, pins, retention, exchange, link, intake);
     laggards =
-        new Laggards(config, scheduler, random, catalogue, pins, antiEntropy, retention, lookup);
+        new Laggards(
+            config, scheduler, parts.random, catalogue, pins, antiEntropy, retention, lookup);
+    ownTag = new OwnTag(parts, own);
+    rounds = new ExchangeRounds(config, scheduler, parts.random, members::size, this::askAnybody);
+    saved = new SavedRecords(catalogue, scheduler, ownKey, own);
+  }
+
+  private ChannelLink link() {
+    return link;
   }
 
   /** Starts the timers and shows the tag. */
   public void start() {
     started = true;
-    tellTag();
+    ownTag.start();
     scheduler.schedule(HOUSEKEEPING, this::housekeeping);
-    if (config.antiEntropy()) {
-      scheduler.schedule(random.nextLong(interval()), this::exchangeWithAnybody);
-    }
+    rounds.start();
   }
 
   /** Has the tag say whether this node looks at others' services; before the start. */
   public void setWitness(boolean looks) {
-    isWitness = looks;
+    ownTag.setWitness(looks);
   }
 
   /** Tells whether {@code member} says that it looks at others' services. */
@@ -208,20 +207,8 @@ public final class Dads {
   /** Stops all timers. */
   public void stop() {
     stopped = true;
-  }
-
-  private long interval() {
-    int speakers = members.size();
-    double doublings = speakers <= UNSCALED_MEMBERS ? 0 : Math.log(speakers / 32.0) / Math.log(2);
-    return config.exchangeInterval() * (1 + (long) Math.ceil(doublings));
-  }
-
-  private void exchangeWithAnybody() {
-    if (stopped) {
-      return;
-    }
-    scheduler.schedule(interval(), this::exchangeWithAnybody);
-    askAnybody();
+    ownTag.stop();
+    rounds.stop();
   }
 
   private void askAnybody() {
@@ -271,43 +258,8 @@ public final class Dads {
 
   private void publishOwn(SignedAnnouncement record) {
     intake.put(record, record.announcement().ttlSeconds());
-    gossip(record, record.announcement().ttlSeconds());
-    if (started && !tagDue) {
-      tagDue = true;
-      scheduler.schedule(TAG_DELAY, this::tellTag);
-    }
-  }
-
-  /** The tag rides in membership's own messages, so several changes make one. */
-  private void tellTag() {
-    tagDue = false;
-    String tag = own.tag().text(isWitness);
-    if (!stopped && config.tag() && !tag.equals(lastTag)) {
-      lastTag = tag;
-      setTag.accept(tag);
-    }
-  }
-
-  private void gossip(SignedAnnouncement record, int remaining) {
-    if (config.news()) {
-      Announcement said = record.announcement();
-      Bytes subject = new RecordWriter().bytes(said.key().raw().array()).text(said.id()).toBytes();
-      Bytes message = new RecordWriter().u32(remaining).bytes(record.encoded().array()).toBytes();
-      link.broadcast(subject, message);
-    }
-  }
-
-  private void take(Endpoint from, Item item, boolean relay) {
-    intake.take(
-        from,
-        item.encoded(),
-        item.remaining(),
-        relay,
-        (record, seconds) -> {
-          if (relay) {
-            gossip(record, seconds);
-          }
-        });
+    channel.gossip(record, record.announcement().ttlSeconds());
+    ownTag.changed();
   }
 
   /** Hears that a member is there, has changed or is gone. */
@@ -328,12 +280,7 @@ public final class Dads {
       return;
     }
     laggards.heard(member.name(), member.endpoint(), Tag.parse(tag));
-    if (!welcomed && config.antiEntropy()) {
-      welcomed = true;
-      for (long seconds : WELCOME) {
-        scheduler.schedule(random.nextLong(SECONDS.toNanos(seconds)), this::askAnybody);
-      }
-    }
+    rounds.met();
   }
 
   /** Returns what decides whose services are stored. */
@@ -486,15 +433,7 @@ public final class Dads {
 
   /** Returns the records to keep over a restart, with the seconds each still stands. */
   public Collection<Stored> stored() {
-    long now = scheduler.nanoTime();
-    return catalogue.owners().stream()
-        .flatMap(owner -> owner.entries().stream())
-        .map(
-            entry ->
-                new Stored(
-                    entry.encoded(),
-                    (int) Math.max(0, (entry.expiresAt() - now) / SECONDS.toNanos(1))))
-        .toList();
+    return saved.stored();
   }
 
   /**
@@ -511,22 +450,7 @@ public final class Dads {
    * @return whether it was one
    */
   public boolean restore(Stored stored) {
-    try {
-      SignedAnnouncement record = SignedAnnouncement.read(stored.encoded());
-      Announcement said = record.announcement();
-      boolean isNews = !catalogue.has(said.key(), said.id(), said.sequence());
-      if (isNews && catalogue.hasRoomFor(record) && stored.remaining() > 0) {
-        long now = scheduler.nanoTime();
-        catalogue.put(
-            record, now, now + SECONDS.toNanos(Math.min(stored.remaining(), said.ttlSeconds())));
-        if (said.key().equals(ownKey)) {
-          own.resume();
-        }
-      }
-      return true;
-    } catch (RecordException e) {
-      return false;
-    }
+    return saved.restore(stored);
   }
 
   /** Returns how much each source sent that was refused, by its address. */
@@ -547,35 +471,6 @@ public final class Dads {
     metrics.put("pins", (long) pins.size());
     retention.report(metrics);
     refusals.report(metrics);
-  }
-
-  /** What comes from the channel. */
-  private final class Receiver implements Channel {
-    @Override
-    public void message(Endpoint from, Bytes message) {
-      try {
-        RecordReader in = new RecordReader(message);
-        int remaining = in.u31();
-        take(from, new Item(in.bytes(in.remaining()), remaining), true);
-      } catch (RecordException e) {
-        refusals.add(Reason.MALFORMED, from.address(), scheduler.nanoTime());
-      }
-    }
-
-    @Override
-    public Bytes answer(Endpoint from, Bytes request) {
-      try {
-        return exchange
-            .answer(
-                ExchangeMessage.decode(request),
-                scheduler.nanoTime(),
-                item -> take(from, item, false))
-            .encode();
-      } catch (RecordException | IllegalArgumentException e) {
-        refusals.add(Reason.MALFORMED, from.address(), scheduler.nanoTime());
-        return Bytes.EMPTY;
-      }
-    }
   }
 
   /** Ends trust on first use, for a node that has lost which key each name had. */
