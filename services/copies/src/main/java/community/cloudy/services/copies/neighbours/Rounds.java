@@ -1,0 +1,195 @@
+package community.cloudy.services.copies.neighbours;
+
+import community.cloudy.base.Message;
+import community.cloudy.gossip.discovery.ServiceEndpoint;
+import community.cloudy.services.copies.neighbours.Ledger.Neighbour;
+import community.cloudy.services.copies.settings.OwnSettings;
+import community.cloudy.services.spi.ModuleContext;
+import community.cloudy.services.spi.Resource.Work;
+import community.cloudy.services.spi.json.StateFile;
+import community.cloudy.services.spi.peer.Agreement;
+import community.cloudy.services.spi.peer.Agreements;
+import community.cloudy.services.spi.peer.Peers;
+import community.cloudy.services.spi.settings.Times;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** Brings new backups to each destination in turn, within the allowed hours. */
+final class Rounds {
+  private static final String COPIED = Message.of("has-copies-of-all-backups").toString();
+  private static final Duration ANSWERED_WITHIN = Duration.ofMinutes(5);
+  // Before this no clock is right.
+  private static final Instant SET = Instant.parse("2025-01-01T00:00:00Z");
+
+  private final OwnSettings settings;
+  private final ModuleContext context;
+  private final StateFile<Ledger> ledger;
+  private final Works works;
+  private final RoomRequests requests;
+  private final Sessions sessions;
+  private final Transfer transfer;
+  private final CopyTests tests;
+  private final Retries retries = new Retries();
+
+  Rounds(
+      OwnSettings settings,
+      ModuleContext context,
+      StateFile<Ledger> ledger,
+      Works works,
+      RoomRequests requests,
+      Sessions sessions,
+      Transfer transfer,
+      CopyTests tests) {
+    this.settings = settings;
+    this.context = context;
+    this.ledger = ledger;
+    this.works = works;
+    this.requests = requests;
+    this.sessions = sessions;
+    this.transfer = transfer;
+    this.tests = tests;
+  }
+
+  /** How a visit went; the problem is empty if there was none. */
+  private record Visited(String said, String problem) {}
+
+  void look() {
+    if (context.clock().instant().isBefore(SET)) {
+      // Copies would get the date of a box that has just started and asks others for the time.
+      return;
+    } else if (!mayNow()) {
+      // It goes on from there when the next hours begin.
+      if (!transfer.isAsked()) {
+        transfer.stop();
+      }
+    } else if (works.isIdle() && !ledger.get().neighbours().isEmpty()) {
+      var unused = works.begin(this::dueRound);
+    }
+  }
+
+  void lookIfExpected() {
+    Instant recently = context.clock().instant().minus(ANSWERED_WITHIN);
+    if ((works.isIdle() && retries.tick())
+        || Agreements.of(context).list(Agreement.BACKUP, Agreement.Direction.OUTGOING).stream()
+            .filter(Agreement::granted)
+            .flatMap(it -> ledger.get().find(it.node()).stream())
+            .anyMatch(
+                it ->
+                    it.terms().said() == Terms.Said.WAITS && it.last().since().isAfter(recently))) {
+      look();
+    }
+  }
+
+  Work now() {
+    return transfer.work(() -> round(true));
+  }
+
+  private Outcome dueRound() {
+    try {
+      return round(false);
+    } catch (RuntimeException e) {
+      works.tell("the copying ended early: " + e.getMessage());
+      throw e;
+    }
+  }
+
+  private boolean mayNow() {
+    LocalDateTime now = LocalDateTime.ofInstant(context.clock().instant(), ZoneId.systemDefault());
+    return Times.allow(settings.hours(), now);
+  }
+
+  private Outcome round(boolean asked) {
+    transfer.setAsked(asked);
+    Instant now = context.clock().instant();
+    if (now.isAfter(SET)) {
+      Ledger unused = ledger.change(all -> all.notAheadOf(now));
+    }
+    Map<String, String> visits = new LinkedHashMap<>();
+    for (Neighbour neighbour : ledger.get().neighbours()) {
+      if (!isCalledOff()) {
+        visits.put(neighbour.node(), visit(neighbour));
+      }
+    }
+    if (!isCalledOff()) {
+      tests.tryNext();
+    }
+    Ledger after = ledger.get();
+    return Outcome.of(
+        visits,
+        after.neighbours().stream()
+            .filter(it -> !COPIED.equals(visits.get(it.node())) && !after.isResting(it, now))
+            .map(Neighbour::node)
+            .toList());
+  }
+
+  private static boolean isCalledOff() {
+    return Thread.currentThread().isInterrupted();
+  }
+
+  private String visit(Neighbour neighbour) {
+    String node = neighbour.node();
+    Visited visited;
+    try (Session session = sessions.open(neighbour)) {
+      Optional<ServiceEndpoint> seen =
+          neighbour.place().isOwn() ? Optional.empty() : sessions.place(node);
+      seen.ifPresent(at -> sessions.note(node, it -> it.at(at.host(), at.port())));
+      visited = visit(node, session);
+      retries.succeeded(node);
+    } catch (IOException | RuntimeException e) {
+      if (!neighbour.place().isOwn() && !isCalledOff()) {
+        retries.failed(node);
+      }
+      String reason = String.valueOf(e.getMessage());
+      visited = new Visited(reason, isCalledOff() || isClosed(neighbour) ? "" : reason);
+      works.tell("the visit to " + node + " ended early: " + reason);
+    }
+    String problem = visited.problem();
+    if (!problem.isEmpty()) {
+      requests.recheck(node);
+    }
+    sessions.note(node, it -> it.problem(problem, context.clock().instant()));
+    if (!problem.equals(neighbour.last().problem())) {
+      context.changed();
+    }
+    return visited.said();
+  }
+
+  private Visited visit(String node, Session session) throws IOException {
+    Terms terms = session.remote().terms();
+    sessions.note(node, it -> it.with(terms));
+    requests.takeOlderAnswer(node, terms);
+    if (terms.said() != Terms.Said.YES) {
+      return new Visited(
+          terms.said() == Terms.Said.WAITS
+              ? Message.of("owner-has-not-answered").toString()
+              : Message.of("owner-gives-no-room").toString(),
+          "");
+    } else if (!terms.open()) {
+      return new Visited(Message.of("takes-copies-at", terms.hours()).toString(), "");
+    }
+    // A restore takes what arrived last, and either box may have the older data.
+    String problem =
+        Peers.of(context).isCloned() && !sessions.known(node).host().startsWith("/")
+            ? Message.of("copies-paused-for-clone").toString()
+            : transfer.visitor(node, session).run(transfer.isAsked());
+    Terms then = session.remote().terms();
+    sessions.note(node, it -> it.with(then));
+    return new Visited(problem.isEmpty() ? COPIED : problem, problem);
+  }
+
+  /** Tells whether a visit ended only because its hours did, here or there. */
+  private boolean isClosed(Neighbour neighbour) {
+    try (Session session = sessions.open(neighbour)) {
+      Terms terms = session.remote().terms();
+      return !mayNow() || (terms.said() == Terms.Said.YES && !terms.open());
+    } catch (IOException e) {
+      return false;
+    }
+  }
+}
