@@ -27,11 +27,8 @@ import community.cloudy.services.web.caddy.Door;
 import community.cloudy.services.web.certificates.NodeChain;
 import community.cloudy.services.web.certificates.Pem;
 import community.cloudy.services.web.login.Doorkeeper;
-import community.cloudy.services.web.login.HomePlaces;
 import community.cloudy.services.web.login.KeptText;
 import community.cloudy.services.web.login.Opaque;
-import community.cloudy.services.web.login.Places;
-import community.cloudy.services.web.openid.Clients;
 import community.cloudy.services.web.openid.Provider;
 import community.cloudy.services.web.settings.WebSettings;
 import java.net.InetAddress;
@@ -40,7 +37,6 @@ import java.security.PublicKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,24 +44,16 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The front door at work. */
+/** The running reverse proxy: connects its parts, and answers the agent and other modules. */
 public final class WebInstance
     implements ServiceInstance<WebSettings>, FrontDoor, Doorway, SiteDirectory, SharedHttps.Proxy {
   private static final Logger log = LoggerFactory.getLogger(WebInstance.class);
-  private static final Duration RELAYS = Duration.ofSeconds(10);
-  private static final Duration UPKEEP = Duration.ofSeconds(2);
 
-  /** Among more nodes than this, other nodes' changes are followed once a minute. */
-  private static final int CROWD = 100;
-
-  private static final int TICKS_A_MINUTE = 30;
   private static final Duration FOUND_WITHIN = Duration.ofSeconds(10);
   private static final int LAST_LINES = 40;
 
@@ -73,33 +61,20 @@ public final class WebInstance
   private final String label;
   private final WebFolders folders;
   private final Workload workload;
-  private final WebFiles files;
   private final Provider provider;
   private final Doorkeeper doorkeeper;
   private final StandbyLogins standby;
   private final Plan plan;
+  private final WebFiles files;
+  private final AppliedConfig applied;
+  private final Upkeep upkeep;
+  private final AppLogins logins;
   private final Published published;
   private final PublicCertificate acme;
-  private final Object learning = new Object();
   private final AtomicBoolean dirty = new AtomicBoolean(true);
-  private volatile boolean isCrowded;
-  private volatile WebSettings settings;
-  private volatile OwnCertificate own;
-  private volatile Plan.Made made = Plan.Made.NOTHING;
-  private volatile Known known = Known.NOTHING;
-  private volatile Optional<Plan.Made> tried = Optional.empty();
-  private ModuleContext.Cancellable upkeep = () -> {};
-  private ModuleContext.Cancellable listening = () -> {};
-  private volatile SortedMap<String, Message> alerts = new TreeMap<>();
-  private int ticks;
-  private boolean stopped;
-
-  /** Whether Caddy's files lack a maintenance page that {@link #made} has. */
-  private boolean reopened;
 
   private WebInstance(WebSettings settings, ModuleContext context) {
     this.context = context;
-    this.settings = settings;
     label =
         Labels.ofNode(context.node())
             .orElseThrow(
@@ -122,7 +97,7 @@ public final class WebInstance
     doorkeeper.askFirst(standby::answer);
     published = new Published(folders);
     acme = new PublicCertificate(context, folders.own(), label, () -> dirty.set(true));
-    own = new OwnCertificate(folders, label, settings.zone().text());
+    OwnCertificate own = new OwnCertificate(folders, label, settings.zone().text());
     ManagedFolder managed = context.files(folders.user());
     Path file = managed.current().resolve(CaddyConf.FILE);
     HomePorts ports = new HomePorts(folders.own(), () -> Trial.portsInUse(file));
@@ -145,6 +120,21 @@ public final class WebInstance
             workload,
             context.mode() != RunMode.EXTERNAL,
             this::isSharedWithRelay);
+    applied =
+        new AppliedConfig(
+            context,
+            label,
+            folders,
+            files,
+            plan,
+            provider,
+            doorkeeper,
+            standby,
+            acme,
+            settings,
+            own);
+    upkeep = new Upkeep(context, this, applied, plan, doorkeeper, acme, dirty);
+    logins = new AppLogins(this, plan, provider, standby, () -> dirty.set(true));
     workload.onChange(this::changed);
   }
 
@@ -178,16 +168,15 @@ public final class WebInstance
       }
     }
     try {
-      apply(settings);
+      applied.apply(applied.settings());
     } catch (ServiceException e) {
       if (!works()) {
         throw e;
       }
       log.warn("Caddy runs on as before: {}", e.getMessage());
     }
-    access().store().enforceBy(() -> follow(true));
-    listening = context.catalogue().onNodeChange(this::heard);
-    upkeep = context.every(UPKEEP, this::keepUp);
+    access().store().enforceBy(() -> applied.follow(true));
+    upkeep.start();
   }
 
   /** The kernel lets only sockets of one user share a port. */
@@ -206,143 +195,29 @@ public final class WebInstance
 
   @Override
   public boolean sharesPort(int port) {
-    return canShare(made.door(), port);
+    return canShare(applied.made().door(), port);
   }
 
   private boolean works() {
     return workload.state().health().state() == Health.State.OK;
   }
 
-  /** Not under the lock of {@link #apply}, which waits for Caddy. */
-  private void learn(UnaryOperator<Known> news) {
-    Known before;
-    synchronized (learning) {
-      before = known;
-      known = news.apply(known);
-    }
-    if (!before.equals(known)) {
-      context.changed();
-    }
-  }
-
-  /** One at a time: what is made of settings must not be applied after others have been. */
-  private synchronized void apply(WebSettings wanted) {
-    boolean moved = !wanted.zone().equals(settings.zone());
-    OwnCertificate certificate =
-        moved ? new OwnCertificate(folders, label, wanted.zone().text()) : own;
-    try {
-      apply(
-          wanted,
-          certificate,
-          plan.make(wanted, certificate, acme.issued(wanted.publicCertificate())));
-    } catch (ServiceException e) {
-      learn(before -> before.refusing(String.valueOf(e.getMessage())));
-      throw e;
-    }
-  }
-
-  /** Makes the door another; it stays as it is if that fails. */
-  private void apply(WebSettings wanted, OwnCertificate certificate, Plan.Made now) {
-    tried = Optional.of(now);
-    files.apply(now.door(), new Page(context.node(), now.door(), now.listed(), now.roots()));
-    settings = wanted;
-    own = certificate;
-    made = now;
-    reopened = false;
-    Map<String, List<String>> asking = new TreeMap<>(now.asking());
-    plan.lodgers().all().forEach(it -> asking.remove(it.stack()));
-    provider.clients().serve(asking);
-    provider.keepIssuers(plan.issuers()::hosts, now.door().first().name());
-    Places places =
-        Places.of(now.door(), now.sites().byId(), now.lodgers().allowed(), now.lodgers().tenants())
-            .with(now.lodgers().carried(), now.door().first().name());
-    standby.serve(plan.lodgers().all(), now, places, wanted.zone().text());
-    doorkeeper.serve(
-        places, HomePlaces.of(now.door(), now.lodgers().allowed(), now.lodgers().tenants()));
-    folders.tidy(now.door().certificates());
-    learn(before -> before.refusing("").withGivenEnds(now.givenEnds()));
-    context.changed();
-  }
-
   @Override
   public void reload(WebSettings wanted) {
-    if (!wanted.program().equals(settings.program())
-        || !wanted.image().equals(settings.image())
-        || !wanted.user().equals(settings.user())) {
+    if (!wanted.program().equals(applied.settings().program())
+        || !wanted.image().equals(applied.settings().image())
+        || !wanted.user().equals(applied.settings().user())) {
       throw new ServiceException(Code.CONFLICT, Message.of("running-program-image-and-user-fixed"));
     }
-    apply(wanted);
+    applied.apply(wanted);
   }
 
   private void changed() {
     if (workload.state().phase() == Workload.Phase.WAITING) {
       String lines = String.join("\n", workload.log(LAST_LINES));
-      learn(before -> before.ending(CaddyProgram.reason(lines)));
+      applied.learn(before -> before.ending(CaddyProgram.reason(lines)));
     }
     context.changed();
-  }
-
-  private void keepUp() {
-    if (ticks % RELAYS.dividedBy(UPKEEP) == 0) {
-      outside().askRelays();
-    }
-    if (ticks % PublicCertificate.PERIOD.dividedBy(UPKEEP) == 0) {
-      acme.check(settings.publicCertificate());
-    }
-    boolean isMinute = ticks++ % TICKS_A_MINUTE == 0;
-    if (isMinute) {
-      isCrowded = context.catalogue().nodes().size() > CROWD;
-      doorkeeper.askAgain();
-      alerts = outside().alerts();
-      if (own.isWanted(context.clock().instant(), settings.root())) {
-        Published.fetch(context, own.key()).ifPresent(this::take);
-      }
-      boolean led = new ServedNames(context).lead(label + "." + settings.zone().text());
-      learn(before -> before.led(led));
-    }
-    boolean isNews = dirty.getAndSet(false);
-    if (isNews || isMinute || plan.isOther()) {
-      follow(isMinute);
-    }
-  }
-
-  private void heard(Optional<String> node) {
-    if (!isCrowded || node.map(context.node()::equals).orElse(true)) {
-      dirty.set(true);
-    }
-  }
-
-  /** What failed is tried again every minute. */
-  private synchronized void follow(boolean again) {
-    if (stopped) {
-      return;
-    }
-    try {
-      Plan.Made now = plan.make(settings, own, acme.issued(settings.publicCertificate()));
-      if ((reopened || !now.equals(made)) && (again || !Optional.of(now).equals(tried))) {
-        apply(settings, own, now);
-      }
-      if (now.equals(made)) {
-        learn(before -> before.staying(""));
-      }
-    } catch (ServiceException e) {
-      String reason = String.valueOf(e.getMessage());
-      for (String stack : made.door().maintenance().stacks().values()) {
-        reopened |= !context.stacksInMaintenance().contains(stack) && files.reopen(stack);
-      }
-      learn(before -> before.refusing(reason).staying(reason));
-      log.warn("Caddy runs on as before: {}", e.getMessage());
-    }
-  }
-
-  private void take(NodeChain chain) {
-    try {
-      own.accept(chain, settings.root());
-      log.info("Vouched for name={} until={}", chain.name(), chain.ends());
-      learn(before -> before.doubting(""));
-    } catch (IllegalArgumentException e) {
-      learn(before -> before.doubting("a certificate was not taken: " + e.getMessage()));
-    }
   }
 
   /**
@@ -351,13 +226,13 @@ public final class WebInstance
    * @throws IllegalArgumentException if it is not good; the message begins with "it"
    */
   void accept(NodeChain chain) {
-    if (chain.certificates().get(0).getPublicKey().equals(own.key())) {
-      own.accept(chain, settings.root());
-      learn(before -> before.doubting(""));
+    if (chain.certificates().get(0).getPublicKey().equals(applied.own().key())) {
+      applied.own().accept(chain, applied.settings().root());
+      applied.learn(before -> before.doubting(""));
     } else {
-      published.put(chain, settings.zone().text());
+      published.put(chain, applied.settings().zone().text());
     }
-    apply(settings);
+    applied.apply(applied.settings());
   }
 
   @Override
@@ -367,18 +242,25 @@ public final class WebInstance
 
   @Override
   public boolean servesHome() {
-    return made.door().home().isPresent();
+    return applied.made().door().home().isPresent();
   }
 
   @Override
   public Optional<String> homeUrl(String id) {
-    return made.door().home().flatMap(home -> home.origin(id)).map(origin -> origin + "/");
+    return applied
+        .made()
+        .door()
+        .home()
+        .flatMap(home -> home.origin(id))
+        .map(origin -> origin + "/");
   }
 
   @Override
   public Optional<String> homeLink(String id, Optional<String> session, InetAddress device) {
     return homeUrl(id)
-        .filter(any -> made.door().home().filter(it -> it.network().holds(device)).isPresent())
+        .filter(
+            any ->
+                applied.made().door().home().filter(it -> it.network().holds(device)).isPresent())
         .map(url -> session.map(it -> doorkeeper.homeLink(id, it, device)).orElse(url));
   }
 
@@ -389,59 +271,23 @@ public final class WebInstance
 
   @Override
   public Optional<Login> login(String stack) {
-    Plan.Made now = made;
-    return loginAt(now.door().first().name(), stack, now);
+    return logins.login(stack);
   }
 
   @Override
   public Optional<Login> keepLogin(String stack, String issuer) {
-    Plan.Made now = made;
-    Door door = now.door();
-    if (!door.first().isSecure()) {
-      return Optional.empty();
-    }
-    Optional<String> before = plan.issuers().host(stack);
-    Predicate<String> usable = AppIssuers.usable(door.bases(), settings, plan.lodgers().all());
-    String host = plan.issuers().keep(stack, issuer, usable, door.first().name());
-    if (!before.equals(Optional.of(host))) {
-      dirty.set(true);
-    }
-    return loginAt(host, stack, now);
-  }
-
-  private Optional<Login> loginAt(String host, String stack, Plan.Made now) {
-    Door door = now.door();
-    return Labels.of(stack)
-        .filter(any -> door.first().isSecure())
-        .map(
-            label ->
-                new Login(
-                    door.first().url(label, door.httpPort(), door.httpsPort()),
-                    AppIssuers.url(host, door),
-                    host,
-                    Clients.name(stack),
-                    provider.clients().secret(stack),
-                    roots(host, now)));
-  }
-
-  /** Returns what an app must trust, besides the public roots, to reach the issuer at that host. */
-  private String roots(String host, Plan.Made now) {
-    String community = Pem.write(now.roots().stream().limit(1).toList());
-    if (!AppIssuers.isCertified(host, now.door().bases())) {
-      return community + standby.certificate(host).root();
-    }
-    return told().isPublic(new Door.Base(host, true)) ? "" : community;
+    return logins.keepLogin(stack, issuer);
   }
 
   @Override
   public Optional<Route> route(String stack, String service, String type) {
-    return Optional.of(made)
+    return Optional.of(applied.made())
         .filter(now -> !now.equals(Plan.Made.NOTHING))
         .map(
             now ->
                 new SiteRoutes(
                         now,
-                        settings,
+                        applied.settings(),
                         plan.lodgers().all(),
                         doorkeeper.healthPass(),
                         plan.homePorts())
@@ -450,7 +296,7 @@ public final class WebInstance
 
   @Override
   public Map<String, String> sites() {
-    Plan.Made now = made;
+    Plan.Made now = applied.made();
     return isOpen()
         ? now.sites().byId().entrySet().stream()
             .collect(
@@ -462,12 +308,16 @@ public final class WebInstance
   @Override
   public List<Doorway.Site> sites(String stack) {
     return Lodgers.of(
-        stack, context.containerServices(), made, access().translator(), standby.localAccounts());
+        stack,
+        context.containerServices(),
+        applied.made(),
+        access().translator(),
+        standby.localAccounts());
   }
 
   @Override
   public Optional<String> name() {
-    return own.chain().map(NodeChain::name);
+    return applied.own().chain().map(NodeChain::name);
   }
 
   @Override
@@ -478,61 +328,42 @@ public final class WebInstance
   @Override
   public String vouch(List<String> labels, String key, String before) {
     PublicKey other = Pem.publicKey(Base64.getDecoder().decode(key));
-    return own.vouch(labels, other, before, context.clock().instant());
+    return applied.own().vouch(labels, other, before, context.clock().instant());
   }
 
   @Override
   public Optional<String> refusal(Lodger lodger) {
-    return plan.lodgers().refusal(lodger, settings.zone().text());
+    return plan.lodgers().refusal(lodger, applied.settings().zone().text());
   }
 
   @Override
-  public synchronized void lodge(List<Lodger> lodgers) {
-    if (plan.lodgers().keep(standby.store(lodgers))) {
-      apply(settings);
-    }
+  public void lodge(List<Lodger> lodgers) {
+    applied.applyIf(() -> plan.lodgers().keep(standby.store(lodgers)));
   }
 
   @Override
   public Optional<Login> foreignLogin(String stack) {
-    return login(stack).flatMap(usual -> standby.supplied(stack, usual, settings.zone().text()));
+    return logins.foreignLogin(stack);
   }
 
   @Override
   public Set<String> aliasDomains(String stack) {
-    Set<String> domains = new HashSet<>();
-    made.door().bases().forEach(it -> domains.add(it.name()));
-    settings.publicCertificate().zone().ifPresent(it -> domains.add(label + "." + it.text()));
-    plan.issuers().host(stack).ifPresent(domains::add);
-    lodger(stack).ifPresent(it -> domains.add(Lodgers.base(it, settings.zone().text())));
-    return domains;
+    return logins.aliasDomains(stack);
   }
 
   @Override
   public Optional<Map<String, String>> foreignMailboxes(String stack) {
-    return lodger(stack)
-        .map(it -> standby.of(it).map(login -> login.accounts().mailboxes()).orElse(Map.of()));
-  }
-
-  private Optional<Lodger> lodger(String stack) {
-    return plan.lodgers().all().stream().filter(it -> it.stack().equals(stack)).findFirst();
+    return logins.foreignMailboxes(stack);
   }
 
   @Override
   public Logins logins(String stack, List<Doorway.Site> sites, Logins before) {
-    List<String> redirects =
-        made.asking().getOrDefault(stack, sites(stack).isEmpty() ? before.redirects() : List.of());
-    String issuer =
-        plan.issuers()
-            .host(stack)
-            .map(host -> AppIssuers.url(host, made.door()))
-            .orElseGet(() -> ClientResources.issuer(this));
-    return standby.export(sites, redirects.isEmpty() ? "" : issuer, redirects);
+    return logins.logins(stack, sites, before);
   }
 
   @Override
   public Optional<String> standbyPage(String stack) {
-    return name().map(any -> StandbyLogins.url(stack, made.door()));
+    return name().map(any -> StandbyLogins.url(stack, applied.made().door()));
   }
 
   @Override
@@ -546,30 +377,32 @@ public final class WebInstance
   }
 
   private StandbyVisit standbyVisit(String stack) {
-    return new StandbyVisit(this, standby, lodger(stack).orElseThrow(), doorkeeper.healthPass());
+    return new StandbyVisit(
+        this, standby, logins.lodger(stack).orElseThrow(), doorkeeper.healthPass());
   }
 
   PublicCertificate.PublicCertificateState publicCertificate() {
     return acme.state(
-        settings.publicCertificate(),
-        works() && known.behind().isEmpty() && told().servesPublicName());
+        applied.settings().publicCertificate(),
+        works() && applied.known().behind().isEmpty() && told().servesPublicName());
   }
 
   PublicNames outside() {
-    return new PublicNames(context, folders, settings.outside());
+    return new PublicNames(context, folders, applied.settings().outside());
   }
 
   @Override
   public List<Issue> issues() {
-    SortedMap<String, Message> all = new TreeMap<>(alerts);
-    all.putAll(made.lodgers().alerts());
+    SortedMap<String, Message> all = new TreeMap<>(upkeep.alerts());
+    all.putAll(applied.made().lodgers().alerts());
     Instant now = context.clock().instant();
     SiteIssues sites = new SiteIssues(now);
     return Stream.of(
             all.entrySet().stream().map(it -> Issue.failing(it.getKey(), it.getValue(), now)),
-            acme.issues(settings.publicCertificate()).stream(),
-            sites.openPorts(context.containerServices(), made.lodgers().allowed().keySet()),
-            sites.refusedForms(doorkeeper.refusedForms(), settings.home().nullOrigin()))
+            acme.issues(applied.settings().publicCertificate()).stream(),
+            sites.openPorts(
+                context.containerServices(), applied.made().lodgers().allowed().keySet()),
+            sites.refusedForms(doorkeeper.refusedForms(), applied.settings().home().nullOrigin()))
         .flatMap(it -> it)
         .toList();
   }
@@ -584,11 +417,11 @@ public final class WebInstance
 
   /** Has the door go over to what has changed besides the settings. */
   void renew() {
-    apply(settings);
+    applied.apply(applied.settings());
   }
 
   OwnCertificate own() {
-    return own;
+    return applied.own();
   }
 
   String label() {
@@ -596,11 +429,11 @@ public final class WebInstance
   }
 
   WebSettings settings() {
-    return settings;
+    return applied.settings();
   }
 
   Plan.Made made() {
-    return made;
+    return applied.made();
   }
 
   Published published() {
@@ -611,14 +444,20 @@ public final class WebInstance
     return context;
   }
 
-  private StatusOf told() {
+  StatusOf told() {
     return new StatusOf(
-        context.node(), settings, made, own, workload.state(), known, context.clock().instant());
+        context.node(),
+        applied.settings(),
+        applied.made(),
+        applied.own(),
+        workload.state(),
+        applied.known(),
+        context.clock().instant());
   }
 
   @Override
   public Status status() {
-    return told().status(settings.entrance(context.address()));
+    return told().status(applied.settings().entrance(context.address()));
   }
 
   @Override
@@ -629,11 +468,8 @@ public final class WebInstance
   @Override
   public void stop() {
     context.believeProxy(false);
-    upkeep.close();
-    // Waits for a reload in progress, which would fail without Caddy and roll its files back.
-    synchronized (this) {
-      stopped = true;
-    }
+    upkeep.stop();
+    applied.stop();
     workload.stop();
     doorkeeper.end();
     close();
@@ -646,12 +482,11 @@ public final class WebInstance
 
   @Override
   public void close() {
-    upkeep.close();
+    upkeep.stop();
     access().store().enforceBy(() -> {});
     doorkeeper.close();
     standby.close();
     acme.close();
-    listening.close();
     workload.close();
   }
 }
