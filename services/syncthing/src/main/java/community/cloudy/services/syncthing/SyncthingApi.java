@@ -53,10 +53,6 @@ final class SyncthingApi {
     return asked("GET", path, MissingNode.getInstance(), USUAL);
   }
 
-  JsonNode get(String path, Duration patience) {
-    return asked("GET", path, MissingNode.getInstance(), patience);
-  }
-
   void put(String path, JsonNode body) {
     asked("PUT", path, body, USUAL);
   }
