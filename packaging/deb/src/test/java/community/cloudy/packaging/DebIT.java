@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Properties;
+import java.util.jar.JarFile;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,6 +68,30 @@ final class DebIT {
         .contains("./usr/share/doc/cloudy/reference/configuration.md");
     assertThat(contents.lines()).allMatch(line -> line.contains(" root/root "));
     assertThat(contents.lines().filter(line -> line.contains("-all.jar"))).isEmpty();
+  }
+
+  @Test
+  void hasOneVersionInItsControlFileItsJarsAndItsCommand() throws Exception {
+    ok("dpkg-deb", "-x", built().toString(), folder.toString());
+    String version = ok("dpkg-deb", "--field", built().toString(), "Version").strip();
+    Path home = folder.resolve("usr/share/cloudy");
+
+    assertThat(ok(home.resolve("bin/cloudy").toString(), "version"))
+        .isEqualTo("cloudy " + version + "\n");
+    try (Stream<Path> all = Files.list(home.resolve("lib"))) {
+      assertThat(
+              all.filter(it -> it.getFileName().toString().startsWith("cloudy-"))
+                  .filter(it -> it.toString().endsWith(".jar")))
+          .hasSizeGreaterThan(5)
+          .allSatisfy(
+              it -> {
+                try (JarFile jar = new JarFile(it.toFile())) {
+                  assertThat(
+                          jar.getManifest().getMainAttributes().getValue("Implementation-Version"))
+                      .isEqualTo(version);
+                }
+              });
+    }
   }
 
   @Test
