@@ -1,0 +1,93 @@
+"""What a release's users do first: upgrade from the last one, or install the package alone."""
+from __future__ import annotations
+
+import shutil
+import tempfile
+from collections.abc import Iterator
+from contextlib import closing
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+from lab import Lab, until
+from lab.box import PROJECT, Box
+from lab.commands import run
+
+from .home import Home, Json, Software
+from .plans import Plan
+from .story import NODE_KEYS, Story
+from .street import Street
+
+PORT = 8080
+
+
+@pytest.fixture
+def repository(software: Software, pytestconfig: pytest.Config) -> Iterator[Path]:
+    """The release's folder, or else one with today's package and a new key."""
+    if given := pytestconfig.getoption("repository"):
+        yield given
+        return
+    with tempfile.TemporaryDirectory() as folder, tempfile.TemporaryDirectory() as keys:
+        shutil.copy(software.package, folder)
+        gpg = ("env", f"GNUPGHOME={keys}")
+        run(*gpg, "gpg", "-q", "--batch", "--passphrase", "", "--quick-gen-key", "lab@cloudy.test", "ed25519")
+        run(*gpg, PROJECT / "packaging/apt-repository", folder)
+        run(*gpg, "gpgconf", "--kill", "all")
+        yield Path(folder)
+
+
+def last_release() -> Path:
+    return Path(run(PROJECT / "packaging/publish/released", "last").strip(), "cloudy.deb")
+
+
+def serve(home: Home, repository: Path) -> str:
+    served = home.street.path("/root/release")
+    shutil.copytree(repository, served, ignore=shutil.ignore_patterns("*.img*"))
+    home.street.start("repository", f"python3 -m http.server --directory release {PORT}")
+    return f"http://{home.street.ip}:{PORT}/"
+
+
+def upgrade(box: Box, url: str, version: str) -> None:
+    until("the repository answers", lambda: box.sh(f"curl -fsSO {url}install"))
+    box.sh(f"sh install {url}")
+    assert box.sh("dpkg-query -Wf '${Version}' cloudy") == version
+    assert box.sh("cloudy version").split() == ["cloudy", version]
+
+
+def belongings(box: Box) -> Json:
+    def listed(kind: str, *keys: str) -> list[list[str]]:
+        return sorted([str(it[key]) for key in keys] for it in box.api(f"/v1/{kind}")[kind])
+
+    return {"keys": box.sh(NODE_KEYS), "backups": listed("backups", "id"), "stacks": listed("stacks", "name"),
+            "agreements": listed("agreements", "node", "kind", "direction", "state")}
+
+
+def test_the_last_release_upgrades_from_the_repository_and_keeps_everything(
+    lab: Lab, software: Software, repository: Path
+) -> None:
+    released = software.released or last_release()
+    version = run("dpkg-deb", "--field", software.package, "Version").strip()
+    home = Home(lab, replace(software, package=released), Plan.parse("flat+private+tenant,sso"))
+    with closing(Story(home)) as story:
+        story.tell("install")
+        story.secure_off_site()
+        url = serve(home, repository)
+        for box in (home.attic, home.cellar):
+            before = belongings(box)
+            upgrade(box, url, version)
+            story.step = f"upgrade of {box.name}"
+            story.check()
+            assert belongings(box) == before
+            until("the copies go on", lambda: "has copies of all" in home.attic.sh("cloudy copies now"))
+        home.software = software
+        story.tell("lose-box")
+        assert not story.faults
+
+
+def test_two_boxes_with_the_package_alone_find_each_others_service(street: Street) -> None:
+    boxes = (street.attic, street.cellar)
+    for box in boxes:
+        box.sh(f"cloudy announce --type website --name page-of-{box.name} --port 8080")
+    for box, other in (boxes, boxes[::-1]):
+        name = f"page-of-{other.name}"
+        until(f"{box.name} finds {name}", lambda: name in box.sh("cloudy services"))
