@@ -50,6 +50,10 @@ nav:
       - API operations: docs/reference/api.md
       - Metrics: docs/reference/metrics.md
       - Modules: docs/reference/modules.md
+      - Rules of stacks: docs/reference/stack-rules.md
+      - Rules of backups: docs/reference/backup-rules.md
+      - Rules of access: docs/reference/access-rules.md
+      - The format of apps: docs/reference/app-format.md
       - Limits: docs/limits.md
       - Ports: docs/ports.md
       - Glossary: docs/glossary.md

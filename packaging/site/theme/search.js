@@ -12,7 +12,7 @@ function searcher(lunr, sections) {
     sections.forEach((section, id) => {
       // A page's own entry repeats all its sections. References have hundreds of short ones.
       if (section.location.includes('#')) {
-        const isGuide = !/reference\/|RATIONALE|WIRE/.test(section.location);
+        const isGuide = !/reference\/\w+\.html|RATIONALE|WIRE/.test(section.location);
         this.add({ ...section, id, page: titles.get(pageOf(section)) }, { boost: isGuide ? 1 : 0.4 });
       }
     });

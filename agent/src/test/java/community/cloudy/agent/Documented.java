@@ -68,7 +68,6 @@ final class Documented {
           new Untyped("nat.md", "cloudy .*", "takes routers; packaging/networks does it"),
           new Untyped("watch.md", "cloudy .*", "takes a neighbour; WatchIT does it"),
           new Untyped("tally.md", "cloudy .*", "takes neighbours with copies; TallyIT does it"),
-          new Untyped("*", "adduser .*", "changes the machine's users"),
           new Untyped(
               "images.md", "packaging/bench/images", "takes minutes; ImagesIT has a small one"),
           new Untyped("README.md", "\\./(run|test)", "builds what is being tested"),
