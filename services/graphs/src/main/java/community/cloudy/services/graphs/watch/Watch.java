@@ -355,14 +355,13 @@ public final class Watch {
         catalogue
             .each()
             .filter(it -> !it.elsewhere())
-            .filter(
-                it ->
-                    nodes.putIfAbsent(it.node(), catalogue.distance(it.node()).orElse(HOUR))
-                        == null)
-            .sorted(Comparator.comparing(it -> nodes.getOrDefault(it.node(), HOUR)))
+            .filter(it -> nodes.putIfAbsent(it.node(), HOUR) == null)
             .toList();
+    nodes.replaceAll((node, unknown) -> catalogue.distance(node).orElse(unknown));
     readsToSkip = nodes.size() / NODES_PER_READ;
-    return services;
+    return services.stream()
+        .sorted(Comparator.comparing(it -> nodes.getOrDefault(it.node(), HOUR)))
+        .toList();
   }
 
   private Listed community(List<SourceState> states, Instant at) {
