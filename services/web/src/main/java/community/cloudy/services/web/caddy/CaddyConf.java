@@ -35,7 +35,6 @@ public final class CaddyConf {
 
   private static final String STATUS = "{http.error.status_code}";
   private static final String UNKNOWN = "@mark@";
-  private static final String TEXT = "text/plain; charset=utf-8";
 
   /** The door's cookies at the names of sites, which no site sees. */
   private static final String COOKIES = "__Host-cloudy-[a-z]+=[^;]*(?:; *|$)";
@@ -165,7 +164,7 @@ public final class CaddyConf {
     List<ObjectNode> routes = new ArrayList<>(home.entrance(guard, id, port));
     Site site = home.byId().get(id);
     if (site == null) {
-      routes.add(Json.route(List.of(), noAnswer("503")));
+      routes.add(Json.route(List.of(), Json.text("503", NO_ANSWER)));
     } else {
       routes.addAll(
           site(site, path("/*"), Optional.of(guard.atHome(id)), Home.isolated(proxy(site), port)));
@@ -218,16 +217,9 @@ public final class CaddyConf {
     server
         .putObject("errors")
         .putArray("routes")
-        .add(Json.route(List.of(unreachable), noAnswer("503")))
-        .add(Json.route(List.of(), noAnswer(STATUS)));
+        .add(Json.route(List.of(unreachable), Json.text("503", NO_ANSWER)))
+        .add(Json.route(List.of(), Json.text(STATUS, NO_ANSWER)));
     return server;
-  }
-
-  private static ObjectNode noAnswer(String status) {
-    ObjectNode answer =
-        Json.handler("static_response").put("status_code", status).put("body", NO_ANSWER);
-    answer.putObject("headers").putArray("Content-Type").add(TEXT);
-    return answer;
   }
 
   /** A redirect to the node's page would have a client repeat its POST there, without TLS. */
@@ -237,7 +229,7 @@ public final class CaddyConf {
         .forEach(base -> door.down().forEach(label -> hosts.add(label + "." + base.name())));
     return hosts.isEmpty()
         ? Optional.empty()
-        : Optional.of(Json.route(List.of(host(hosts)), noAnswer("503")));
+        : Optional.of(Json.route(List.of(host(hosts)), Json.text("503", NO_ANSWER)));
   }
 
   /** Names without a certificate lead to their sites, others to where they have one. */

@@ -72,7 +72,16 @@ final class Json {
   }
 
   static ObjectNode text(int status, String text) {
-    ObjectNode answer = handler("static_response").put("status_code", status).put("body", text);
+    return withBody(handler("static_response").put("status_code", status), text);
+  }
+
+  /** Takes a status that may be one of Caddy's placeholders. */
+  static ObjectNode text(String status, String text) {
+    return withBody(handler("static_response").put("status_code", status), text);
+  }
+
+  private static ObjectNode withBody(ObjectNode answer, String text) {
+    answer.put("body", text);
     answer.putObject("headers").putArray("Content-Type").add("text/plain; charset=utf-8");
     return answer;
   }
