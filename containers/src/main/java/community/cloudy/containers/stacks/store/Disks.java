@@ -205,7 +205,7 @@ public final class Disks {
     return own;
   }
 
-  /** Returns when each disk last {@link #dropped} off, since the agent started. */
+  /** Returns when each disk last dropped off, since the agent started. */
   public Map<Path, Instant> drops() {
     return new TreeMap<>(drops);
   }
