@@ -14,6 +14,9 @@ public record ResticFailure(String errors) {
           "pack [0-9a-f]{64}: does not exist"
               + "|blob <data/[0-9a-f]+> not found"
               + "|not found in (?:index|repository)");
+  private static final Pattern DAMAGE =
+      Pattern.compile(
+          "ciphertext verification failed|(?:wrong|invalid) data returned|hash does not match");
   private static final Pattern TRACE =
       Pattern.compile("(?:github\\.com|golang\\.org|runtime|main)[./]\\S+|goroutine [0-9]+ .*");
   private static final String FATAL = "Fatal: ";
@@ -47,6 +50,11 @@ public record ResticFailure(String errors) {
   /** Tells whether the repository lacks a file or a blob. */
   public boolean lacksData() {
     return LACK.matcher(errors).find();
+  }
+
+  /** Tells whether something arrived whole, and is not what was stored. */
+  public boolean foundDamage() {
+    return DAMAGE.matcher(errors).find();
   }
 
   /** Tells whether it had trouble with this pack file, for whatever reason. */

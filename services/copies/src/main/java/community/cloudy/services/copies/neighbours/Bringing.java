@@ -128,6 +128,26 @@ final class Bringing {
     List<Snapshot> unused = listing.refresh();
   }
 
+  /** Sends what an older copy lacks, if this node still has its backup and there is room. */
+  void again(Snapshot copy) throws IOException {
+    if (copy.backup().isEmpty()) {
+      return;
+    }
+    Thing thing = new Thing(copy.what(), copy.backup().get(), copy.made(), 0, true, out -> {});
+    errand.session().allow(errand.terms().free() / 2);
+    try {
+      there = listing.refresh();
+      long unused = copyPieces(thing, copy.arrival());
+    } catch (UnreadableException | NoMoreException e) {
+      if (e instanceof NoMoreException ended && !ended.isFull()) {
+        throw ended;
+      }
+      errand
+          .works()
+          .tell("could not repair the copy of %s: %s".formatted(thing.id(), e.getMessage()));
+    }
+  }
+
   /** Returns what is not there: this node first, then the small before the large. */
   private List<Thing> due(boolean isAsked) {
     List<Thing> due = new ArrayList<>();

@@ -106,11 +106,13 @@ final class Proving {
     broken(Snapshot.newest(listing.refresh())).forEach(copy -> broken.add(copy.what()));
     errand.note(it -> it.without(broken));
     Map<String, String> problems = bringing.all(false);
-    // What could not be brought now may be brought later, and mend them.
-    List<Snapshot> lost =
-        broken(listing.refresh()).stream()
-            .filter(copy -> !problems.containsKey(copy.name()))
-            .toList();
+    List<Snapshot> lost = stillBroken(problems);
+    if (!lost.isEmpty()) {
+      for (Snapshot older : lost) {
+        bringing.again(older);
+      }
+      lost = stillBroken(problems);
+    }
     if (!lost.isEmpty()) {
       room.giveUp(lost);
     }
@@ -122,6 +124,13 @@ final class Proving {
     return changed.isEmpty()
         ? Message.of("copies-lacked-pieces", errand.node(), older).toString()
         : Message.of("damaged-copies-replaced", errand.node(), changed.size(), older).toString();
+  }
+
+  /** What could not be brought now may be brought later, and mend them. */
+  private List<Snapshot> stillBroken(Map<String, String> problems) throws IOException {
+    return broken(listing.refresh()).stream()
+        .filter(copy -> !problems.containsKey(copy.name()))
+        .toList();
   }
 
   /** Returns those of which the store no longer lists every piece. */

@@ -26,4 +26,12 @@ final class ResticException extends IOException {
   boolean isLack() {
     return new ResticFailure(errors).lacksData();
   }
+
+  /**
+   * Tells whether a failure is restic's, and the store's data rather than the link have caused it.
+   */
+  static boolean isDamage(Exception failure) {
+    return failure instanceof ResticException it
+        && (it.isLack() || new ResticFailure(it.errors).foundDamage());
+  }
 }

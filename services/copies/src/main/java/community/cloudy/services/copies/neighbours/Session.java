@@ -287,9 +287,22 @@ public final class Session implements Copies {
       // Else restic might say that it was copied, and look no further.
       run(restic -> restic.run("tag", "--add=again", host, tag));
     }
+    List<String> former = isThere ? idsOf(id) : List.of();
     run(restic -> restic.send(backup.place(), "copy", "--no-lock", backup.snapshot()));
+    if (!former.isEmpty() && idsOf(id).size() > former.size()) {
+      for (String superseded : former) {
+        stock().remove("snapshots", superseded);
+      }
+    }
     String marks = "--set=" + id + "," + Snapshot.mark(arrival);
     run(restic -> restic.run("tag", "--no-lock", marks, host, tag));
+  }
+
+  private List<String> idsOf(String backup) throws IOException {
+    return snapshots().stream()
+        .filter(it -> it.backup().equals(Optional.of(backup)))
+        .map(Snapshot::id)
+        .toList();
   }
 
   private void run(Deed<String> deed) throws IOException {

@@ -155,6 +155,28 @@ final class Visit {
     proving.readAll();
   }
 
+  private RestoreProof testAndRepair(Snapshot copy) throws IOException {
+    try {
+      return test(copy);
+    } catch (ResticException e) {
+      if (!ResticException.isDamage(e)) {
+        throw e;
+      }
+      repair();
+      return test(errand.session().newest(copy.name()).orElseThrow(() -> e));
+    }
+  }
+
+  /** Restic does not name the file that a restore fails at, so all are read. */
+  private void repair() {
+    try {
+      proving.readAll();
+    } catch (IOException found) {
+      // Damage is an issue by now, and the next test tells whether it remains.
+      errand.works().tell("after a failed restore test: " + found.getMessage());
+    }
+  }
+
   private RestoreProof test(Snapshot copy) throws IOException {
     Session session = errand.session();
     return copy.backup().isPresent()
@@ -169,7 +191,13 @@ final class Visit {
    */
   private boolean nodeComesBack(String stack) throws IOException {
     // The second attempt begins with a listing, which throws if it was the link that failed.
-    Optional<IOException> failure = testNode().isEmpty() ? Optional.empty() : testNode();
+    Optional<IOException> failure = testNode();
+    if (failure.isPresent()) {
+      if (ResticException.isDamage(failure.get())) {
+        repair();
+      }
+      failure = testNode();
+    }
     if (failure.isEmpty()) {
       return true;
     } else if (errand.session().isStopped() || Thread.currentThread().isInterrupted()) {
@@ -231,7 +259,7 @@ final class Visit {
       String node = errand.node();
       Trial trial;
       try {
-        RestoreProof proof = test(copy.get());
+        RestoreProof proof = testAndRepair(copy.get());
         trial =
             new Trial(
                 node,
@@ -243,8 +271,8 @@ final class Visit {
                 !proof.started(),
                 proof.limits().map(Message::toString).orElse(""));
       } catch (ResticException | NoMoreException | ServiceException e) {
-        // Of a copy that did not come whole nobody knows whether it starts.
-        trial = Trial.failed(node, made, errand.now(), e, false);
+        // Of a copy that did not come whole nobody knows whether it starts, unless it is damaged.
+        trial = Trial.failed(node, made, errand.now(), e, ResticException.isDamage(e));
       } catch (IOException e) {
         trial = Trial.failed(node, made, errand.now(), e, true);
       }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import community.cloudy.gossip.discovery.Health;
 import community.cloudy.services.spi.settings.Size;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,6 +15,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -112,6 +114,44 @@ final class PiecesIT extends AtticAndCellar {
         .hasMessageContaining("the disk of cellar had changed 1 files; they were replaced");
 
     isWhole("cellar", "album", photos);
+  }
+
+  @Test
+  void damageThatARestoreTestFindsIsToldAndRepaired() throws Exception {
+    byte[] photos = photos(6 * MIB);
+    archives.save(repository, "album", FIRST, photos);
+    agree("500m");
+    assertThat(done(copies.now())).isEqualTo(COPIED);
+
+    flip();
+    assertThat(done(copies.trial("album"))).contains("started from its copy");
+
+    assertThat(copies.health().state()).isEqualTo(Health.State.FAILING);
+    assertThat(place().damage()).contains("had changed 1 files; they were replaced");
+    assertThat(albums()).isEqualTo(1);
+    isWhole("cellar", "album", photos);
+  }
+
+  @Test
+  void anOlderCopyIsRepairedFromTheBackupThatThisNodeStillHas() throws Exception {
+    byte[] first = photos(3 * MIB);
+    archives.save(repository, "album", FIRST, first);
+    agree("500m");
+    assertThat(done(copies.now())).isEqualTo(COPIED);
+    flip();
+    byte[] second = new byte[MIB];
+    new Random(25).nextBytes(second);
+    archives.save(repository, "album", SECOND, second);
+    assertThat(done(copies.now())).isEqualTo(COPIED);
+
+    assertThatThrownBy(() -> done(copies.check("cellar")))
+        .hasMessageContaining("they were replaced")
+        .hasMessageNotContaining("lost");
+
+    assertThat(albums()).isEqualTo(2);
+    isWhole("cellar", "album", second);
+    assertThat(done(copies.fetch("cellar", "album", "2025-06-01"))).startsWith("It is here.");
+    assertThat(archives.fetched()).isEqualTo(first);
   }
 
   @Test
