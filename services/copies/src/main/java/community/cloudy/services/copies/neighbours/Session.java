@@ -287,15 +287,15 @@ public final class Session implements Copies {
       // Else restic might say that it was copied, and look no further.
       run(restic -> restic.run("tag", "--add=again", host, tag));
     }
-    List<String> former = isThere ? idsOf(id) : List.of();
     run(restic -> restic.send(backup.place(), "copy", "--no-lock", backup.snapshot()));
-    if (!former.isEmpty() && idsOf(id).size() > former.size()) {
-      for (String superseded : former) {
-        stock().remove("snapshots", superseded);
-      }
-    }
     String marks = "--set=" + id + "," + Snapshot.mark(arrival);
     run(restic -> restic.run("tag", "--no-lock", marks, host, tag));
+    if (isThere) {
+      // By now they have the same content and marks.
+      for (String twin : idsOf(id).stream().skip(1).toList()) {
+        stock().remove("snapshots", twin);
+      }
+    }
   }
 
   private List<String> idsOf(String backup) throws IOException {
