@@ -168,7 +168,7 @@ final class DebIT {
       ok("dash", "-n", "debian/" + script);
     }
     for (String script :
-        List.of("build", "../release", "../sign", "../site/build", "../install-test")) {
+        List.of("build", "../publish/released", "../sign", "../site/build", "../install-test")) {
       ok("dash", "-n", script);
     }
     ok("dash", "-n", "../install-test.d/steps");
