@@ -48,7 +48,7 @@ def serve(home: Home, repository: Path) -> str:
 
 
 def upgrade(box: Box, url: str, version: str) -> None:
-    until("the repository answers", lambda: box.sh(f"curl -fsSO {url}install"))
+    until("the repository answers", lambda: box.sh(f"curl -fsS {url}install | tee install"))
     box.sh(f"sh install {url}")
     assert box.sh("dpkg-query -Wf '${Version}' cloudy") == version
     assert box.sh("cloudy version").split() == ["cloudy", version]
