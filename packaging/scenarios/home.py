@@ -10,8 +10,9 @@ from pathlib import Path
 from typing import Any
 
 from lab import Failure, Host, Lab, disk, link, until
-from lab.box import Box, installed
+from lab.box import PROJECT, Box, installed
 from lab.browser import Browser, Device
+from lab.commands import run
 from lab.engine import Layer, Registry
 from lab.router import forward, live_behind, make_router
 
@@ -97,7 +98,12 @@ class Home:
             make_router(box.router, self.street, next(self.addresses))
             for port in FORWARDED:
                 forward(box.router, port, BEHIND_ROUTER)
+        if self.software.released:  # An upgrade may need more of Debian's packages.
+            mirror = Path(run(PROJECT / "packaging/install-bare", "bookworm").strip(), "mirror")
+            box.mounts["/media/debian"] = mirror
         box.power_on()
+        if self.software.released:
+            box.sh("echo 'deb [trusted=yes] file:/media/debian ./' >/etc/apt/sources.list")
         return box
 
     def connect(self, box: Box) -> None:

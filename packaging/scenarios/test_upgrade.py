@@ -67,7 +67,8 @@ def test_the_last_release_upgrades_from_the_repository_and_keeps_everything(
 ) -> None:
     released = software.released or last_release()
     version = run("dpkg-deb", "--field", software.package, "Version").strip()
-    home = Home(lab, replace(software, package=released), Plan.parse("flat+private+tenant,sso"))
+    older = replace(software, package=released, released=released)
+    home = Home(lab, older, Plan.parse("flat+private+tenant,sso"))
     with closing(Story(home)) as story:
         story.tell("install")
         story.secure_off_site()
