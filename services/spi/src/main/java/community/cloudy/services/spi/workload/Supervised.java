@@ -110,6 +110,9 @@ final class Supervised implements Workload {
     if (wishes.state().phase() != Phase.STOPPED) {
       body.find().ifPresent(Body.Life::stop);
     }
+    // Whoever starts it again does not wait for the failures before the stop.
+    badEnds = 0;
+    nextStart = clock.instant();
     show(Phase.STOPPED, new Health(Health.State.UNKNOWN, Message.of("part-stopped")));
   }
 

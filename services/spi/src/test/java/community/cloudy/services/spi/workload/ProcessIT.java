@@ -116,6 +116,22 @@ final class ProcessIT {
   }
 
   @Test
+  void aStartAfterAStopDoesNotWaitForEarlierFailures() {
+    // This clock never reaches the end of a wait.
+    InstantSource still = InstantSource.fixed(InstantSource.system().instant());
+    workloads = new Workloads("test", folder.resolve("run"), OFTEN, still);
+    try (Workload failing = program("exit(1)", connects())) {
+      failing.start();
+      await().atMost(Duration.ofSeconds(25)).until(() -> failing.state().restarts() == 1);
+      failing.stop();
+
+      failing.start();
+
+      await().atMost(Duration.ofSeconds(25)).until(() -> failing.state().restarts() == 2);
+    }
+  }
+
+  @Test
   void isRestartedWhenALibraryWasReplacedAlsoUnderAnEarlierAgent() throws IOException {
     Path python =
         Files.copy(Path.of("/usr/bin/python3"), folder.resolve("python3"), COPY_ATTRIBUTES);
