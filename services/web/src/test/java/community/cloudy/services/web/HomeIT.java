@@ -226,6 +226,36 @@ final class HomeIT {
     assertThat(new Device(2).as("maria").open(wiki)).contains("Path: /");
   }
 
+  @Test
+  void aCaddyThatKeepsFailingIsNotTakenForAnotherProgram() throws Exception {
+    // As on a slow box: its second attempt has one port open while the new file is checked.
+    Path slow =
+        Files.writeString(
+            folder.resolve("slow-caddy"),
+            """
+            #!/bin/sh
+            [ "$1" != validate ] || timeout 5 sh -c "until [ -s $0.open ]; do sleep 0.1; done"
+            if [ "$1" = run ] && grep -q ':%d"' "$3" && ! mkdir "$0.tried"; then
+              exec python3 -um http.server --bind 127.0.0.1 %d >"$0.open"
+            fi
+            exec caddy "$@"
+            """
+                .formatted(URI.create(wiki).getPort(), URI.create(photos).getPort()));
+    assertThat(slow.toFile().setExecutable(true)).isTrue();
+    web.stop();
+
+    try (ServerSocket taken = take(wiki)) {
+      web = bed.start(RULES + HOME + ", 'program': '" + slow + "'");
+
+      assertThat(web.homeUrl("photos")).contains(photos);
+      assertThat(web.homeUrl("wiki").orElseThrow()).doesNotContain(":" + taken.getLocalPort());
+    } finally {
+      web.stop();
+      web = bed.start(RULES + HOME);
+      wiki = web.homeUrl("wiki").orElseThrow();
+    }
+  }
+
   private static ServerSocket take(String url) {
     return await()
         .atMost(Duration.ofMinutes(1))
