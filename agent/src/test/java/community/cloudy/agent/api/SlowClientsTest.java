@@ -48,6 +48,12 @@ final class SlowClientsTest {
     }
   }
 
+  /** Waits for the answer, not for the count: a closed connection's bytes no longer count. */
+  private static String finish(Socket socket, String text) throws IOException {
+    socket.getOutputStream().write(text.getBytes(StandardCharsets.US_ASCII));
+    return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+  }
+
   @Test
   void areCutOffWhileTheySendTheHead() throws IOException {
     try (Socket socket = connect()) {
@@ -65,10 +71,8 @@ final class SlowClientsTest {
     try (Socket socket = connect()) {
       send(socket, "GET /healthz HTTP/1.1\r\nHost: loc");
       rig.server().beat();
-      send(socket, "alhost\r\nConnection: close\r\n\r\n");
-      String answer = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
-      assertThat(answer).startsWith("HTTP/1.1 200");
+      assertThat(finish(socket, "alhost\r\nConnection: close\r\n\r\n")).startsWith("HTTP/1.1 200");
     }
   }
 
@@ -86,10 +90,8 @@ final class SlowClientsTest {
         send(socket, blanks);
         rig.server().beat();
       }
-      send(socket, body);
-      String answer = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
-      assertThat(answer).startsWith("HTTP/1.1 401");
+      assertThat(finish(socket, body)).startsWith("HTTP/1.1 401");
     }
   }
 
@@ -109,10 +111,8 @@ final class SlowClientsTest {
         rig.server().beat();
         assertThat(rig.server().bytesIn()).as("it is still connected").isPositive();
       }
-      send(socket, body);
-      String answer = new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
-      assertThat(answer).startsWith("HTTP/1.1 401");
+      assertThat(finish(socket, body)).startsWith("HTTP/1.1 401");
     }
   }
 
