@@ -112,7 +112,10 @@ final class NightsIT {
   void backupsGoOnlyForALackOfSpaceThatTheirDeletionEnds() throws Exception {
     String small = night();
     fill("pics", 1, 20 * MIB);
+    // For a moment restic has a pack twice on the disk, which the guard of free space may see.
+    Exec.run("mount", "-o", "remount,size=170m", disk.toString());
     String large = night();
+    Exec.run("mount", "-o", "remount,size=150m", disk.toString());
     String quiet = night();
     assertThat(ids()).as("after a quiet day").containsExactly(quiet, large, small);
 
