@@ -20,6 +20,7 @@ from .link import make_switch, plug
 HERE = Path(__file__).resolve().parent
 PROJECT = HERE.parents[1]
 KEPT_IMAGES = 4
+MIRROR = "/media/debian"
 # Servers that the install test's root has for other purposes, and what needs hardware.
 MASKED = """serf.service named.service ssh.service getty.target systemd-udevd.service systemd-logind.service
 systemd-binfmt.service e2scrub_reap.service""".split()
@@ -36,6 +37,7 @@ class Box(Host):
         super().__init__(name, folder)
         self.image, self.connect = self.folder / "system.img", connect
         self.mounts: dict[str, Path] = {}  # More disk images, and folders of this machine, by mount point.
+        self.mirror: Path | None = None  # A folder of Debian's packages: apt's only source at each boot.
         self.group: ControlGroup | None = None
         self.core_seconds = 0.0
 
@@ -43,11 +45,14 @@ class Box(Host):
         return {"/": self.image} | {place: it for place, it in self.mounts.items() if it.is_file()}
 
     def power_on(self) -> None:
-        self.unshare(HERE / "boot", self.folder, *(f"{it}:{place}" for place, it in self.mounts.items()))
+        mounts = self.mounts | ({MIRROR: self.mirror} if self.mirror else {})
+        self.unshare(HERE / "boot", self.folder, *(f"{it}:{place}" for place, it in mounts.items()))
         self.group = ControlGroup(f"cloudy-lab-{self.pid}", self.pid)
         self.sh(f"""echo {self.name} >/etc/hostname; echo 127.0.0.1 localhost {self.name} >/etc/hosts
             echo nameserver 127.0.0.1 >/etc/resolv.conf
             for unit in {' '.join(MASKED)}; do ln -sf /dev/null /etc/systemd/system/$unit; done""")
+        if self.mirror:
+            self.sh(f"echo 'deb [trusted=yes] file:{MIRROR} ./' >/etc/apt/sources.list")
         self.connect(self)
         self.sh("echo >/run/go")
         has_booted = "systemctl is-system-running --wait | grep -E 'running|degraded'"
@@ -88,6 +93,13 @@ class Box(Host):
 
 
 @cache
+def debian_mirror(suite: str = "bookworm", *more: str) -> Path:
+    """Returns an apt repository with what a complete box needs, and those packages."""
+    bare = run(PROJECT / "packaging/install-bare", suite, *more).strip()
+    return Path(bare, "mirror-more" if more else "mirror")
+
+
+@cache
 def installed(package: Path, suite: str = "bookworm") -> Path:
     """Returns the disk of a box with that package, to be cloned. The last few are kept in target/lab."""
     root = Path(run(PROJECT / "packaging/install-root", suite).strip())
@@ -98,8 +110,7 @@ def installed(package: Path, suite: str = "bookworm") -> Path:
     with open(image.with_name("lock"), "w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
         if not image.exists():
-            mirror = Path(run(PROJECT / "packaging/install-bare", suite).strip(), "mirror")
-            _install(package, root, mirror, image)
+            _install(package, root, debian_mirror(suite), image)
         image.touch()
         for old in sorted(image.parent.glob("*.img"), key=os.path.getmtime)[:-KEPT_IMAGES]:
             old.unlink()
@@ -112,10 +123,9 @@ def _install(package: Path, root: Path, mirror: Path, image: Path) -> None:
         make_switch(switch, "10.138.0.254")
         box = lab.add(Box("debian", lab.folder, lambda it: plug(it, switch, "10.138.0.1")))
         disk.create(box.image, "5g", root)
-        box.mounts["/media/debian"] = mirror
+        box.mirror = mirror
         box.power_on()
-        box.sh("""echo 'deb [trusted=yes] file:/media/debian ./' >/etc/apt/sources.list
-            echo force-unsafe-io >/etc/dpkg/dpkg.cfg.d/lab""")
+        box.sh("echo force-unsafe-io >/etc/dpkg/dpkg.cfg.d/lab")
         box.install(package)
         box.sh(FORGET_IDENTITY + ": >/etc/apt/sources.list; apt-get clean; sync -f /; fstrim / || true")
         box.shut_down()

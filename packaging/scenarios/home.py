@@ -10,9 +10,8 @@ from pathlib import Path
 from typing import Any
 
 from lab import Failure, Host, Lab, disk, link, until
-from lab.box import PROJECT, Box, installed
+from lab.box import Box, debian_mirror, installed
 from lab.browser import Browser, Device
-from lab.commands import run
 from lab.engine import Layer, Registry
 from lab.router import forward, live_behind, make_router
 
@@ -99,11 +98,8 @@ class Home:
             for port in FORWARDED:
                 forward(box.router, port, BEHIND_ROUTER)
         if self.software.released:  # An upgrade may need more of Debian's packages.
-            mirror = Path(run(PROJECT / "packaging/install-bare", "bookworm").strip(), "mirror")
-            box.mounts["/media/debian"] = mirror
+            box.mirror = debian_mirror()
         box.power_on()
-        if self.software.released:
-            box.sh("echo 'deb [trusted=yes] file:/media/debian ./' >/etc/apt/sources.list")
         return box
 
     def connect(self, box: Box) -> None:

@@ -4,11 +4,9 @@ from __future__ import annotations
 import json
 import re
 from functools import cached_property
-from pathlib import Path
 
 from lab import Lab, disk, link, until
-from lab.box import PROJECT, Box, installed
-from lab.commands import run
+from lab.box import Box, debian_mirror, installed
 from lab.engine import REGISTRY, Registry
 
 from .home import NETWORK, Json, Software
@@ -20,7 +18,6 @@ IMAGE = f"{REGISTRY}/site:1"
 class Street:
     def __init__(self, lab: Lab, software: Software, suite: str) -> None:
         self.lab, self.software, self.suite = lab, software, suite
-        self.mirror = Path(run(PROJECT / "packaging/install-bare", suite, *PACKAGES).strip(), "mirror-more")
         self.switch = lab.host("street")
         link.make_switch(self.switch, f"{NETWORK}.254")
         serve = "mkdir -p /www; echo ${WORD:-hello} >/www/index.html; exec httpd -f -h /www"
@@ -42,9 +39,9 @@ class Street:
 
         box = self.lab.add(Box(name, self.lab.folder, connect))
         disk.clone(installed(self.software.package, self.suite), box.image)
-        box.mounts["/media/debian"] = self.mirror
+        box.mirror = debian_mirror(self.suite, *PACKAGES)
         box.power_on()
-        box.sh(f"""echo 'deb [trusted=yes] file:/media/debian ./' >/etc/apt/sources.list; apt-get update -qq
+        box.sh(f"""apt-get update -qq
             echo 'APT::Get::Assume-Yes true; APT::Install-Recommends false;' >/etc/apt/apt.conf.d/lab
             cloudy setup --yes --name {name} {community}""")
         return box
