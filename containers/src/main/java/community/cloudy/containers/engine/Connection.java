@@ -183,7 +183,7 @@ final class Connection implements AutoCloseable {
     }
     if (!Files.exists(config.socket())) {
       throw new EngineException(
-          Code.UNAVAILABLE, Failures.sentence(action, Failures.Reason.ABSENT));
+          Code.UNAVAILABLE, Failures.sentence(action, Failures.withoutSocket(config.socket())));
     }
     Opened fresh = negotiate(action);
     synchronized (this) {

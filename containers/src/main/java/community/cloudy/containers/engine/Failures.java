@@ -4,6 +4,9 @@ import com.github.dockerjava.api.exception.DockerException;
 import community.cloudy.base.Message;
 import community.cloudy.containers.engine.EngineException.Code;
 import java.nio.channels.ClosedByInterruptException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeoutException;
 import java.util.regex.Matcher;
@@ -17,6 +20,13 @@ final class Failures {
   private static final Pattern MESSAGE =
       Pattern.compile(
           "\\{\\s*\"message\"\\s*:\\s*\"(?<text>(?:[^\"\\\\]|\\\\.)*+)\"", Pattern.DOTALL);
+
+  /** Where Debian, Docker's own packages and its archives put the daemon. */
+  private static final List<Path> DAEMONS =
+      List.of(
+          Path.of("/usr/sbin/dockerd"),
+          Path.of("/usr/bin/dockerd"),
+          Path.of("/usr/local/bin/dockerd"));
 
   private Failures() {}
 
@@ -89,6 +99,15 @@ final class Failures {
             Code.UNAVAILABLE,
             sentence(action, root instanceof TimeoutException ? Reason.SILENT : gone(said)),
             failure);
+  }
+
+  /** Returns why a socket is missing: an engine that is stopped may have removed it. */
+  static Reason withoutSocket(Path socket) {
+    return withoutSocket(socket, DAEMONS);
+  }
+
+  static Reason withoutSocket(Path socket, List<Path> daemons) {
+    return daemons.stream().anyMatch(Files::exists) ? gone(socket.toString()) : Reason.ABSENT;
   }
 
   private static Reason gone(String said) {

@@ -6,9 +6,14 @@ import com.github.dockerjava.api.exception.InternalServerErrorException;
 import com.github.dockerjava.api.exception.NotFoundException;
 import community.cloudy.base.Message;
 import community.cloudy.containers.engine.EngineException.Code;
+import java.io.IOException;
 import java.net.SocketException;
 import java.nio.channels.ClosedByInterruptException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class FailuresTest {
   @Test
@@ -21,6 +26,20 @@ class FailuresTest {
     assertThat(failure)
         .hasMessageStartingWith(
             "Could not list the containers: the engine's socket is not for this user. Add");
+  }
+
+  @Test
+  void advisesInstallingDockerOnlyIfItIsNotInstalled(@TempDir Path folder) throws IOException {
+    Path socket = folder.resolve("docker.sock");
+    List<Path> daemons = List.of(folder.resolve("elsewhere"), folder.resolve("dockerd"));
+    Message action = Message.uncoded("list the containers");
+    assertThat(Failures.sentence(action, Failures.withoutSocket(socket, daemons)).toString())
+        .startsWith("Could not list the containers: there is no engine. Install");
+
+    Files.createFile(daemons.get(1));
+    assertThat(Failures.sentence(action, Failures.withoutSocket(socket, daemons)).toString())
+        .endsWith(
+            "does not answer (" + socket + "). Start it, such as with: systemctl start docker.");
   }
 
   @Test

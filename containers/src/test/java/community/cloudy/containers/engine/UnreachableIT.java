@@ -36,15 +36,16 @@ class UnreachableIT {
 
   @Test
   void saysThatThereIsNone() {
+    // It depends on whether this machine has Docker.
+    String reason = Failures.withoutSocket(socket()).reason().toString();
     try (Engine engine = engine(Duration.ofSeconds(5))) {
       assertThatThrownBy(() -> engine.containers().list(Map.of()))
           .isInstanceOfSatisfying(
               EngineException.class, e -> assertThat(e.code()).isEqualTo(Code.UNAVAILABLE))
-          .hasMessageStartingWith("Could not list the containers: there is no engine. Install");
+          .hasMessageStartingWith("Could not list the containers: " + reason);
       assertThat(engine.status())
           .isInstanceOfSatisfying(
-              EngineStatus.Unknown.class,
-              status -> assertThat(status.reason()).contains("there is no engine"));
+              EngineStatus.Unknown.class, status -> assertThat(status.reason()).contains(reason));
     }
   }
 
