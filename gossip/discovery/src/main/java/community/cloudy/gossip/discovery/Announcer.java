@@ -9,7 +9,6 @@ import community.cloudy.gossip.discovery.health.Probe;
 import community.cloudy.gossip.discovery.health.Report;
 import community.cloudy.gossip.discovery.witness.CheckNote;
 import community.cloudy.gossip.serf.Serf;
-import java.security.SecureRandom;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +16,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.random.RandomGenerator;
 
 /** Stores, checks and announces this node's own services. */
 final class Announcer {
@@ -41,14 +41,15 @@ final class Announcer {
       Dads dads,
       Witnessing witnessing,
       LegacyMirror mirror,
-      Probe probe) {
+      Probe probe,
+      RandomGenerator random) {
     this.serf = serf;
     this.loop = loop;
     this.files = files;
     this.dads = dads;
     this.witnessing = witnessing;
     this.mirror = mirror;
-    monitor = new HealthMonitor(serf.scheduler(), new SecureRandom(), probe, this::healthChanged);
+    monitor = new HealthMonitor(serf.scheduler(), random, probe, this::healthChanged);
   }
 
   /** Announces what was stored; on the event loop. */

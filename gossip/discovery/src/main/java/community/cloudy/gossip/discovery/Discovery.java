@@ -88,7 +88,7 @@ public final class Discovery implements AutoCloseable {
     witnessing =
         new Witnessing(
             config, dads, scheduler, clock, files, worker, probe, listener::onListingChange);
-    announcer = new Announcer(serf, loop, files, dads, witnessing, mirror, probe);
+    announcer = new Announcer(serf, loop, files, dads, witnessing, mirror, probe, random);
     statements = new OwnStatements(config.node(), loop, dads);
     checkpoints = new Checkpoints(config, scheduler, worker, files, dads);
   }
