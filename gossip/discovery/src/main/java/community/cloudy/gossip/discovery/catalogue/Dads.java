@@ -177,8 +177,10 @@ public final class Dads {
     laggards =
         new Laggards(
             config, scheduler, parts.random, catalogue, pins, antiEntropy, retention, lookup);
-    ownTag = new OwnTag(parts, own);
-    rounds = new ExchangeRounds(config, scheduler, parts.random, members::size, this::askAnybody);
+    ownTag = new OwnTag(parts, own, () -> stopped);
+    rounds =
+        new ExchangeRounds(
+            config, scheduler, parts.random, members::size, this::askAnybody, () -> stopped);
     saved = new SavedRecords(catalogue, scheduler, ownKey, own);
   }
 
@@ -207,8 +209,6 @@ public final class Dads {
   /** Stops all timers. */
   public void stop() {
     stopped = true;
-    ownTag.stop();
-    rounds.stop();
   }
 
   private void askAnybody() {

@@ -3,6 +3,7 @@ package community.cloudy.gossip.discovery.catalogue;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import community.cloudy.gossip.serf.transport.Scheduler;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.random.RandomGenerator;
 
@@ -17,21 +18,23 @@ final class ExchangeRounds {
   private final RandomGenerator random;
   private final IntSupplier members;
   private final Runnable exchange;
+  private final BooleanSupplier stopped;
 
   private boolean welcomed;
-  private boolean stopped;
 
   ExchangeRounds(
       Dads.Settings config,
       Scheduler scheduler,
       RandomGenerator random,
       IntSupplier members,
-      Runnable exchange) {
+      Runnable exchange,
+      BooleanSupplier stopped) {
     this.config = config;
     this.scheduler = scheduler;
     this.random = random;
     this.members = members;
     this.exchange = exchange;
+    this.stopped = stopped;
   }
 
   void start() {
@@ -57,13 +60,9 @@ final class ExchangeRounds {
   }
 
   private void round() {
-    if (!stopped) {
+    if (!stopped.getAsBoolean()) {
       scheduler.schedule(interval(), this::round);
       exchange.run();
     }
-  }
-
-  void stop() {
-    stopped = true;
   }
 }

@@ -2,6 +2,8 @@ package community.cloudy.gossip.discovery.catalogue;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
+import java.util.function.BooleanSupplier;
+
 /**
  * Tells the community the state of this node's announcements. The tag rides in membership's own
  * messages, so several changes make one.
@@ -11,15 +13,16 @@ final class OwnTag {
 
   private final Dads.Parts parts;
   private final OwnServices own;
+  private final BooleanSupplier stopped;
   private String last = "";
   private boolean isDue;
   private boolean isWitness;
   private boolean started;
-  private boolean stopped;
 
-  OwnTag(Dads.Parts parts, OwnServices own) {
+  OwnTag(Dads.Parts parts, OwnServices own, BooleanSupplier stopped) {
     this.parts = parts;
     this.own = own;
+    this.stopped = stopped;
   }
 
   void setWitness(boolean looks) {
@@ -41,13 +44,9 @@ final class OwnTag {
   private void tell() {
     isDue = false;
     String tag = own.tag().text(isWitness);
-    if (!stopped && parts.config().tag() && !tag.equals(last)) {
+    if (!stopped.getAsBoolean() && parts.config().tag() && !tag.equals(last)) {
       last = tag;
       parts.setTag().accept(tag);
     }
-  }
-
-  void stop() {
-    stopped = true;
   }
 }
