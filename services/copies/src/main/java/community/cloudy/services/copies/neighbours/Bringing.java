@@ -133,18 +133,16 @@ final class Bringing {
     if (copy.backup().isEmpty()) {
       return;
     }
-    Thing thing = new Thing(copy.what(), copy.backup().get(), copy.made(), 0, true, out -> {});
+    String id = copy.backup().get();
     errand.session().allow(errand.terms().free() / 2);
     try {
       there = listing.refresh();
-      long unused = copyPieces(thing, copy.arrival());
+      long unused = copyPieces(id, copy.arrival());
     } catch (UnreadableException | NoMoreException e) {
       if (e instanceof NoMoreException ended && !ended.isFull()) {
         throw ended;
       }
-      errand
-          .works()
-          .tell("could not repair the copy of %s: %s".formatted(thing.id(), e.getMessage()));
+      errand.works().tell("could not repair the copy of %s: %s".formatted(id, e.getMessage()));
     }
   }
 
@@ -258,14 +256,14 @@ final class Bringing {
 
   /** Returns about how many bytes it takes if nothing of it is there. */
   private long whole(Thing thing) throws IOException {
-    return thing.lent() ? lent(thing, errand.session()::size) : thing.size();
+    return thing.lent() ? lent(thing.id(), errand.session()::size) : thing.size();
   }
 
-  private <T> T lent(Thing thing, ResticBackups.Use<T> use) throws IOException {
+  private <T> T lent(String id, ResticBackups.Use<T> use) throws IOException {
     try {
       return errand
           .archives()
-          .lend(thing.id(), use)
+          .lend(id, use)
           .orElseThrow(
               () ->
                   new UnreadableException(
@@ -282,7 +280,7 @@ final class Bringing {
       listing.sendsNode(arrival, thing.made());
     }
     long before = errand.session().sent();
-    long bytes = thing.lent() ? copyPieces(thing, arrival) : copyTar(thing, arrival);
+    long bytes = thing.lent() ? copyPieces(thing.id(), arrival) : copyTar(thing, arrival);
     long sent = errand.session().sent() - before;
     Copy copy = new Copy(thing.id(), thing.made(), errand.now(), bytes, sent);
     errand.note(it -> it.with(thing.what(), copy));
@@ -293,13 +291,12 @@ final class Bringing {
                 .formatted(thing.name(), errand.node(), bytes, sent));
   }
 
-  private long copyPieces(Thing thing, long arrival) throws IOException {
-    boolean isThere =
-        there.stream().anyMatch(copy -> copy.backup().equals(Optional.of(thing.id())));
+  private long copyPieces(String id, long arrival) throws IOException {
+    boolean isThere = there.stream().anyMatch(copy -> copy.backup().equals(Optional.of(id)));
     return lent(
-        thing,
+        id,
         backup -> {
-          errand.session().bring(backup, thing.id(), arrival, isThere);
+          errand.session().bring(backup, id, arrival, isThere);
           return backup.bytes();
         });
   }
