@@ -16,6 +16,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -60,18 +61,19 @@ public final class ContainerApi {
 
   /** Returns all there is to know of one. */
   public ContainerDetail inspect(String container) {
+    return inspect(container, ContainerReader::detail);
+  }
+
+  private <T> T inspect(String container, Function<Raw, T> reader) {
     Names.container(container);
     return connection.ask(
         Message.of("action-inspect-container", container),
-        client -> ContainerReader.detail(Raw.of(client.inspectContainerCmd(container).exec())));
+        client -> reader.apply(Raw.of(client.inspectContainerCmd(container).exec())));
   }
 
   /** Returns the settings of one that do not concern the node. */
   public Configuration configuration(String container) {
-    Names.container(container);
-    return connection.ask(
-        Message.of("action-inspect-container", container),
-        client -> Configuration.read(Raw.of(client.inspectContainerCmd(container).exec())));
+    return inspect(container, Configuration::read);
   }
 
   /** Makes one, from an image that is here, and returns its id. It does not run yet. */
@@ -295,13 +297,7 @@ public final class ContainerApi {
 
   /** Runs its health check now, which the engine's own verdict ignores; false if it has none. */
   public boolean passesHealthCheck(String container, Duration atMost) {
-    Names.container(container);
-    List<String> command =
-        connection.ask(
-            Message.of("action-inspect-container", container),
-            client ->
-                ContainerReader.healthCommand(
-                    Raw.of(client.inspectContainerCmd(container).exec())));
+    List<String> command = inspect(container, ContainerReader::healthCommand);
     return !command.isEmpty() && exec(container, command, atMost, 0).exitCode() == 0;
   }
 
