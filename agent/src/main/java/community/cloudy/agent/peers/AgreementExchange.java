@@ -132,29 +132,26 @@ final class AgreementExchange {
 
   Optional<JsonNode> answer(Peer caller, JsonNode json) {
     Agreement theirs =
-        read(
-                json,
-                Agreement.incoming(
-                    word(json, "kind"),
-                    caller.name(),
-                    caller.key().fingerprint(),
-                    word(json, "subject")))
+        incoming(caller, json, word(json, "kind"), word(json, "subject"))
             .withNote(Agreement.DETAIL, word(json, "detail"));
-    return receive(withStoredKey(theirs))
-        .map(it -> write(it.withNote(Agreement.REQUEST_ID, id(theirs))));
+    return receive(withStoredKey(theirs)).map(it -> reply(theirs, it));
   }
 
   /** Answers at the first path, whose callers expect a refusal of a kind that is not known. */
   void answerPlain(Peer caller, Exchange exchange) throws IOException {
     JsonNode json = NodeCalls.read(exchange.text());
-    Agreement theirs =
-        read(
-            json,
-            Agreement.incoming(
-                json.path("kind").asText(), caller.name(), caller.key().fingerprint(), ""));
+    Agreement theirs = incoming(caller, json, json.path("kind").asText(), "");
     Agreement answer =
         isPlain(theirs) ? receive(theirs).orElse(theirs) : theirs.with(State.REFUSED);
-    NodeCalls.answer(exchange, write(answer.withNote(Agreement.REQUEST_ID, id(theirs))));
+    NodeCalls.answer(exchange, reply(theirs, answer));
+  }
+
+  private static Agreement incoming(Peer caller, JsonNode json, String kind, String subject) {
+    return read(json, Agreement.incoming(kind, caller.name(), caller.key().fingerprint(), subject));
+  }
+
+  private static JsonNode reply(Agreement theirs, Agreement answer) {
+    return write(answer.withNote(Agreement.REQUEST_ID, id(theirs)));
   }
 
   private boolean isPlain(Agreement one) {
