@@ -65,16 +65,21 @@ record AppChanges(
       Progress progress) {}
 
   InstalledApp installed(String stack) {
-    return InstalledApp.among(stacks.appliedFiles(stack).content())
+    return installed(stack, stacks.appliedFiles(stack).content());
+  }
+
+  static InstalledApp installed(String stack, Map<String, byte[]> applied) {
+    return InstalledApp.among(applied)
         .orElseThrow(() -> refusal(stack, Message.of("not-installed-as-app")));
   }
 
-  /** Returns what a stack can become of its catalogue's template. */
-  AppShelf.Offer offer(String stack, InstalledApp installed, AppShelf.Offer template) {
+  /** Returns what a stack with these applied files can become of its catalogue's template. */
+  AppShelf.Offer offer(
+      InstalledApp installed, Map<String, byte[]> applied, AppShelf.Offer template) {
     String version = installed.app().version();
     try {
       return patches.concerns(template, version)
-          ? patches.offer(template, version, images(stack))
+          ? patches.offer(template, version, installed.images(applied))
           : template;
     } catch (PolicyException e) {
       // The update names what is wrong with its Compose file; the list of stacks must not fail.

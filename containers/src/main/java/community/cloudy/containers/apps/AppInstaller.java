@@ -262,9 +262,7 @@ public final class AppInstaller {
    */
   public Optional<Standing> standing(Stack stack) {
     try {
-      return stack.managed()
-          ? installed(stack.name()).flatMap(installed -> standing(stack.name(), installed))
-          : Optional.empty();
+      return stack.managed() ? standing(stack.name()) : Optional.empty();
     } catch (StackException e) {
       // It was removed since it was listed, or is listed with its unreadable file.
       if (e.reason() == RefusedException.Code.NOT_FOUND
@@ -275,15 +273,17 @@ public final class AppInstaller {
     }
   }
 
-  private Optional<InstalledApp> installed(String stack) {
-    return InstalledApp.among(stacks.appliedFiles(stack).content());
+  private Optional<Standing> standing(String stack) {
+    Map<String, byte[]> applied = stacks.appliedFiles(stack).content();
+    return InstalledApp.among(applied).flatMap(installed -> standing(stack, installed, applied));
   }
 
-  private Optional<Standing> standing(String stack, InstalledApp installed) {
+  private Optional<Standing> standing(
+      String stack, InstalledApp installed, Map<String, byte[]> applied) {
     Optional<AppShelf.Offer> offer =
         shelf
             .find(installed.catalogue(), installed.app().id())
-            .map(it -> changes.offer(stack, installed, it));
+            .map(it -> changes.offer(installed, applied, it));
     return installed.hashes().isEmpty() && offer.isEmpty()
         ? Optional.empty()
         : Optional.of(
@@ -341,14 +341,15 @@ public final class AppInstaller {
       String by,
       Supplier<Saving> savings,
       Progress progress) {
-    InstalledApp installed = changes.installed(stack);
+    Map<String, byte[]> applied = stacks.appliedFiles(stack).content();
+    InstalledApp installed = AppChanges.installed(stack, applied);
     AppShelf.Offer template = shelf.get(installed.catalogue(), installed.app().id());
-    AppShelf.Offer offer = changes.offer(stack, installed, template);
+    AppShelf.Offer offer = changes.offer(installed, applied, template);
     // A patch that is offered may be broken, and followed by a good one.
     boolean takesPatches = !isNews(offer, installed) || AppPatches.isPatched(offer.app().version());
     if (takesPatches && values.isEmpty() && !force) {
-      changes.patches().find(changes.images(stack).values());
-      offer = changes.offer(stack, installed, template);
+      changes.patches().find(installed.images(applied).values());
+      offer = changes.offer(installed, applied, template);
     }
     AppChanges.Request request =
         new AppChanges.Request(stack, values, force, allow, by, savings, progress);

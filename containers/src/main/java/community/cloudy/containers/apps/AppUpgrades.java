@@ -136,12 +136,13 @@ public final class AppUpgrades {
 
   private String resume(String stack, Supplier<Saving> savings, Progress progress) {
     UpgradeRecord record = record(stack);
-    InstalledApp app = changes.installed(stack);
+    Map<String, byte[]> applied = changes.stacks().appliedFiles(stack).content();
+    InstalledApp app = AppChanges.installed(stack, applied);
     // Nobody has asked for another version than that.
     Optional<AppShelf.Offer> offer =
         shelf
             .find(app.catalogue(), app.app().id())
-            .map(it -> changes.offer(stack, app, it))
+            .map(it -> changes.offer(app, applied, it))
             .filter(
                 it -> it.app().version().equals(record.to()) && record.resumed() < MOST_RESUMES);
     if (offer.isEmpty()) {
