@@ -3,6 +3,7 @@ package community.cloudy.containers.apps;
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
 import community.cloudy.containers.Progress;
+import community.cloudy.containers.engine.Container;
 import community.cloudy.containers.engine.ContainerState;
 import community.cloudy.containers.stacks.ServiceState;
 import community.cloudy.containers.stacks.Stack;
@@ -211,16 +212,17 @@ public final class AppWatch {
         stack.services().orElse(List.of()).stream()
             .allMatch(
                 it -> it.state() == ServiceState.State.OK || it.state() == ServiceState.State.DONE);
+    Optional<Container> site = running.site(stack.name());
     boolean isUnreachable =
         stacks
             .access()
             .get(stack.name())
-            .filter(it -> running.isUnreachable(stack.name(), it))
+            .filter(it -> site.isPresent() && running.isUnreachable(stack.name(), site.get(), it))
             .isPresent();
     Optional<Message> problem =
         isUnreachable
             ? Optional.of(Message.of("site-unreachable"))
-            : isHealthy ? running.visit(stack.name(), app) : Optional.empty();
+            : site.filter(any -> isHealthy).flatMap(it -> running.visit(stack.name(), it, app));
     // After a boot, the proxy may start minutes later than the apps.
     int patience =
         isUnreachable && running.door().get().equals(FrontDoor.NONE) ? PROXY_GONE : CONFIRMED;

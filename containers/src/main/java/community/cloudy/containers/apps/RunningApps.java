@@ -110,11 +110,10 @@ public record RunningApps(Engine engine, Supplier<FrontDoor> door, Supplier<Stri
    * @return what a visitor would find wrong; empty also if there is no site or nothing to ask
    */
   public Optional<Message> visit(String stack, Optional<App> app) {
-    boolean hasFrontPage = app.filter(it -> it.contract().needs().contains(Need.URL)).isPresent();
-    return site(stack).flatMap(site -> visit(stack, site, hasFrontPage));
+    return site(stack).flatMap(site -> visit(stack, site, app));
   }
 
-  private Optional<Container> site(String stack) {
+  Optional<Container> site(String stack) {
     return containers(stack)
         .filter(
             it ->
@@ -124,18 +123,14 @@ public record RunningApps(Engine engine, Supplier<FrontDoor> door, Supplier<Stri
   }
 
   /** Tells whether a private site's port is closed, and the proxy has no place for a login. */
-  boolean isUnreachable(String stack, StackAccess access) {
-    return site(stack)
-        .filter(site -> access.staysClosed(site.labels().getOrDefault(ComposeLabels.SERVICE, "")))
-        .filter(
-            site ->
-                route(stack, site)
-                    .filter(
-                        it ->
-                            it.home().isPresent()
-                                || it.urls().stream().anyMatch(url -> url.startsWith("https:")))
-                    .isEmpty())
-        .isPresent();
+  boolean isUnreachable(String stack, Container site, StackAccess access) {
+    return access.staysClosed(site.labels().getOrDefault(ComposeLabels.SERVICE, ""))
+        && route(stack, site)
+            .filter(
+                it ->
+                    it.home().isPresent()
+                        || it.urls().stream().anyMatch(url -> url.startsWith("https:")))
+            .isEmpty();
   }
 
   /** Tells whether the network reaches a stack's site at a port of its own. */
@@ -160,7 +155,8 @@ public record RunningApps(Engine engine, Supplier<FrontDoor> door, Supplier<Stri
             labels.getOrDefault(LABEL + "type", ""));
   }
 
-  private Optional<Message> visit(String stack, Container site, boolean hasFrontPage) {
+  Optional<Message> visit(String stack, Container site, Optional<App> app) {
+    boolean hasFrontPage = app.filter(it -> it.contract().needs().contains(Need.URL)).isPresent();
     Map<String, String> labels = site.labels();
     Optional<FrontDoor.Route> route = route(stack, site);
     Map<String, InetSocketAddress> origins = new LinkedHashMap<>();
