@@ -38,4 +38,10 @@ record DeviceCookies(Seal seal) implements Cookies {
     String kept = value.isEmpty() ? "; Max-Age=0" : close(name, value, Hosts.address(asked.from()));
     return answer.with("Set-Cookie", plain(name) + "=" + kept + "; Path=/; HttpOnly; SameSite=Lax");
   }
+
+  /** Without HTTPS, the dashboard's cookie can be neither read nor deleted from here. */
+  @Override
+  public void logOut(People people, String session) {
+    people.leaveDevice(session);
+  }
 }

@@ -195,8 +195,7 @@ final class Forms {
       String form = token(asked);
       return cookies.set(asked, Pages.of(asked).logout(asked.host(), form), FORM, form);
     }
-    // Without HTTPS, the dashboard's cookie can be neither read nor deleted from here.
-    session(asked).ifPresent(cookies.equals(Cookies.SECURE) ? people::leave : people::leaveDevice);
+    session(asked).ifPresent(it -> cookies.logOut(people, it));
     return cookies.set(
         asked, Pages.of(asked).leads(200, "/.cloudy/login", "out"), People.COOKIE, "");
   }
