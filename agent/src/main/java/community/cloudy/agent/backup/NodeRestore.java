@@ -32,8 +32,6 @@ import java.util.Set;
  */
 public final class NodeRestore {
   private static final int MOST_NAMED = 20;
-  private static final List<String> ACCESS =
-      List.of("auth", "stacks/.state/.access", "services/agreements.json");
 
   private final Path file;
   private final Path config;
@@ -208,7 +206,7 @@ public final class NodeRestore {
   private void noteOlderAccess(Set<Path> files, Path before) {
     List<String> changed =
         files.stream()
-            .filter(it -> ACCESS.stream().anyMatch(it::startsWith) && !isSame(it, before))
+            .filter(it -> Inventory.grantsAccess(it) && !isSame(it, before))
             .map(Path::toString)
             .limit(MOST_NAMED)
             .toList();

@@ -29,6 +29,9 @@ public record Inventory(Path root, List<StateEntry> entries) {
   public static final String PINS = "discovery/pins.txt";
 
   static final String LOCK = "agent.lock";
+  static final String AGREEMENTS = "services/agreements.json";
+  static final String SITE_RULES = "stacks/.state/.access";
+  private static final String AUTH = "auth";
 
   /** Has temporary files, and is in no backup. */
   public static final String WORK = "stacks/.state/.work";
@@ -44,7 +47,7 @@ public record Inventory(Path root, List<StateEntry> entries) {
   /** Returns that of a state folder with these modules. */
   public static Inventory of(Path root, Plugins plugins) {
     List<StateEntry> all = new ArrayList<>(CoreState.NODE);
-    CoreState.ACCOUNTS.forEach(it -> all.add(it.in("auth")));
+    CoreState.ACCOUNTS.forEach(it -> all.add(it.in(AUTH)));
     all.addAll(CoreState.CONTAINERS);
     CoreState.EACH_STACK.forEach(it -> all.add(it.in("stacks/.state/*")));
     for (ServiceModule<?, ?> module : plugins.modules().values()) {
@@ -92,6 +95,11 @@ public record Inventory(Path root, List<StateEntry> entries) {
   public List<Path> keptByRestore() {
     List<Path> outdated = Stream.of(LOCK, WORK, GoodCopies.FOLDER).map(root::resolve).toList();
     return notSaved().stream().filter(it -> !outdated.contains(it)).toList();
+  }
+
+  /** Tells whether a file, by its path within the state folder, says who may use what. */
+  public static boolean grantsAccess(Path name) {
+    return Stream.of(AUTH, SITE_RULES, AGREEMENTS).anyMatch(name::startsWith);
   }
 
   /** Returns the files below {@code folder} whose form can be checked, by relative path. */
