@@ -22,8 +22,18 @@ ZONE = r"[A-Z][A-Za-z0-9_+-]{0,31}(/[A-Za-z0-9_+-]{1,32}){0,2}"
 # `cloudy restore` would also take a folder or an rclone remote.
 HOST_AND_PORT = r"(?!rclone:)([A-Za-z0-9.-]{1,253}|\[[0-9a-fA-F:]{2,45}\]):[0-9]{1,5}"
 
-# All that root does on request. An argument is a text that matches its pattern, or a bool.
-ACTIONS: dict[str, tuple[Callable[..., Deferred | None], dict[str, str | type[bool]]]] = {
+# An argument is a text that matches its pattern, or a bool.
+Actions = dict[str, tuple[Callable[..., Deferred | None], dict[str, str | type[bool]]]]
+# These have a lock of their own: an app's start must not wait for an installation.
+TENANT_ACTIONS: Actions = {
+    "tenant-check": (tenants.check, {}),
+    "tenant-mount": (tenants.mount, {"tenant": NUMBER, "mebibytes": NUMBER}),
+    "tenant-grow": (tenants.grow, {"tenant": NUMBER, "mebibytes": NUMBER}),
+    "tenant-confine": (tenants.confine, {"tenant": NUMBER, "container": r"[0-9a-f]{64}"}),
+    "tenant-remove": (tenants.remove, {"tenant": NUMBER}),
+}
+# All that root does on request.
+ACTIONS: Actions = {
     "install": (packages.install, {"module": NAME}),
     "grant-docker": (packages.grant_docker, {}),
     "restart-docker": (packages.restart_docker, {}),
@@ -42,11 +52,7 @@ ACTIONS: dict[str, tuple[Callable[..., Deferred | None], dict[str, str | type[bo
     "restore": (restore.from_neighbour, {"neighbour": r"[A-Za-z0-9][A-Za-z0-9_.-]{0,62}",
                                          "at": HOST_AND_PORT,
                                          "key": r"[A-Za-z0-9 -]{24,80}"}),
-    "tenant-check": (tenants.check, {}),
-    "tenant-mount": (tenants.mount, {"tenant": NUMBER, "mebibytes": NUMBER}),
-    "tenant-grow": (tenants.grow, {"tenant": NUMBER, "mebibytes": NUMBER}),
-    "tenant-confine": (tenants.confine, {"tenant": NUMBER, "container": r"[0-9a-f]{64}"}),
-    "tenant-remove": (tenants.remove, {"tenant": NUMBER}),
+    **TENANT_ACTIONS,
 }
 # The agent repeats these every minute, so only their failures go to the journal.
 ROUTINE = ("tenant-check", "tenant-mount")
@@ -136,8 +142,8 @@ def serve(connection: socket.socket) -> None:
             answer(connection, {"updates": packages.status(), "disks": disks.status(),
                                 "network": address.status()})
             return
-        if action.startswith("tenant-"):
-            with locked("tenants.lock"):  # An app's start must not wait for an installation.
+        if action in TENANT_ACTIONS:
+            with locked("tenants.lock"):
                 ACTIONS[action][0](*arguments)
             answer(connection, {})
         else:
