@@ -189,8 +189,11 @@ public record StackRuntime(String name, StackStore store, AppliedStacks applied,
   /** Tells whether its ports are to be on other addresses than at its last start. */
   boolean hasMoved() {
     Journal journal = store.journal(name);
-    return !DerivedAddresses.of(allowed(journal, journal.applied(), Progress.NONE))
-        .equals(DerivedAddresses.of(applied.run(name, journal)));
+    return hasMoved(journal, allowed(journal, journal.applied(), Progress.NONE));
+  }
+
+  private boolean hasMoved(Journal journal, Yaml.Fields run) {
+    return !DerivedAddresses.of(run).equals(DerivedAddresses.of(applied.run(name, journal)));
   }
 
   /** Brings the applied version up unless it is; tells whether it had to. */
@@ -203,7 +206,7 @@ public record StackRuntime(String name, StackStore store, AppliedStacks applied,
       policies().running();
       return false;
     }
-    if (hasMoved()) {
+    if (hasMoved(journal, run)) {
       keepLayerData(progress);
     }
     bringUp(journal.applied(), false, starting, progress);
