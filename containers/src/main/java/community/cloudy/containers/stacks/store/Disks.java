@@ -89,7 +89,7 @@ public final class Disks {
       log.warn("Could not write {}: {}", store.disks(name), FileTrouble.of(e));
     }
     for (Path disk : disks.values()) {
-      Optional.of(devicesAt(disk, mounted.get()))
+      Optional.of(devicesAt(disk, now))
           .filter(at -> !at.isEmpty())
           .ifPresent(at -> known(name).putIfAbsent(disk, at));
     }
