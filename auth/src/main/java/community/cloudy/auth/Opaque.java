@@ -1,15 +1,13 @@
 package community.cloudy.auth;
 
+import community.cloudy.base.Hmac;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.InvalidKeyException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Locale;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /** Random texts that mean nothing, and what is kept of them. */
 final class Opaque {
@@ -58,14 +56,6 @@ final class Opaque {
 
   /** Returns HMAC-SHA-256 of {@code text} under {@code key}. */
   static byte[] mac(byte[] key, String text) {
-    try {
-      Mac mac = Mac.getInstance("HmacSHA256");
-      mac.init(new SecretKeySpec(key, "HmacSHA256"));
-      return mac.doFinal(text.getBytes(StandardCharsets.UTF_8));
-    } catch (InvalidKeyException e) {
-      throw new IllegalArgumentException("the key is not usable", e);
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("this Java lacks HMAC-SHA-256", e);
-    }
+    return Hmac.sha256(key, text.getBytes(StandardCharsets.UTF_8));
   }
 }

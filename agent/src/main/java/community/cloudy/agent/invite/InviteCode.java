@@ -1,6 +1,7 @@
 package community.cloudy.agent.invite;
 
 import community.cloudy.auth.Secret;
+import community.cloudy.base.Hmac;
 import community.cloudy.settings.HostPort;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -13,7 +14,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.crypto.Cipher;
-import javax.crypto.Mac;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -93,13 +93,7 @@ public record InviteCode(List<HostPort> doors, Secret secret) {
 
   /** Returns what shows, for one purpose, that somebody has the code. */
   byte[] proof(String purpose) {
-    try {
-      Mac mac = Mac.getInstance("HmacSHA256");
-      mac.init(new SecretKeySpec(secret.reveal(), "HmacSHA256"));
-      return mac.doFinal(purpose.getBytes(StandardCharsets.US_ASCII));
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException(e);
-    }
+    return Hmac.sha256(secret.reveal(), purpose.getBytes(StandardCharsets.US_ASCII));
   }
 
   /** Encrypts for who has the code. */

@@ -3,16 +3,14 @@ package community.cloudy.agent.revocation;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import community.cloudy.base.Hmac;
 import community.cloudy.gossip.discovery.NodeKey;
 import community.cloudy.gossip.serf.wire.Bytes;
 import community.cloudy.services.spi.ModuleSignature;
 import community.cloudy.services.spi.json.Json;
-import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.MessageDigest;
 import java.util.HexFormat;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * A text signed with a node key. Its sender can be authenticated before the text is parsed.
@@ -60,14 +58,9 @@ record SignedText(NodeKey signer, String signature, String proof, String body) {
 
   /** Returns what shows that {@code holder} has a gossip key. It is of no use to another node. */
   static String proof(Bytes gossipKey, NodeKey holder) {
-    try {
-      Mac mac = Mac.getInstance("HmacSHA256");
-      mac.init(new SecretKeySpec(gossipKey.array(), "HmacSHA256"));
-      return HexFormat.of()
-          .formatHex(mac.doFinal(("cloudy member " + hex(holder)).getBytes(UTF_8)));
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("this Java has no HMAC", e);
-    }
+    return HexFormat.of()
+        .formatHex(
+            Hmac.sha256(gossipKey.array(), ("cloudy member " + hex(holder)).getBytes(UTF_8)));
   }
 
   static String hex(NodeKey key) {

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import community.cloudy.base.Hmac;
 import community.cloudy.base.Mappers;
 import community.cloudy.containers.access.ReadRules;
 import community.cloudy.containers.backup.Parcel;
@@ -16,14 +17,11 @@ import community.cloudy.services.spi.carry.Doorway;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * What two nodes ask each other by HTTP. All of it is fetched and nothing is sent, so that each
@@ -109,13 +107,11 @@ final class Wire {
 
   /** Returns what only those can make of a text who have the password of the app's copies. */
   static String mac(Terms terms, String text) {
-    try {
-      Mac mac = Mac.getInstance("HmacSHA256");
-      mac.init(new SecretKeySpec(terms.password().getBytes(StandardCharsets.UTF_8), "HmacSHA256"));
-      return HexFormat.of().formatHex(mac.doFinal(text.getBytes(StandardCharsets.UTF_8)));
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("this Java has no HMAC", e);
-    }
+    return HexFormat.of()
+        .formatHex(
+            Hmac.sha256(
+                terms.password().getBytes(StandardCharsets.UTF_8),
+                text.getBytes(StandardCharsets.UTF_8)));
   }
 
   /** Returns what the other node shows to be given pieces, which are encrypted anyway. */

@@ -1,16 +1,14 @@
 package community.cloudy.services.copies.keys;
 
+import community.cloudy.base.Hmac;
 import community.cloudy.base.InvalidValueException;
 import community.cloudy.base.Message;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.random.RandomGenerator;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * What reads a node's copies again when the node is gone. All secrets that copies need follow from
@@ -84,13 +82,7 @@ public final class RecoveryKey {
   }
 
   private byte[] derived(String what) {
-    try {
-      Mac mac = Mac.getInstance("HmacSHA256");
-      mac.init(new SecretKeySpec(secret, "HmacSHA256"));
-      return mac.doFinal(what.getBytes(StandardCharsets.US_ASCII));
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("this Java lacks HMAC", e);
-    }
+    return Hmac.sha256(secret, what.getBytes(StandardCharsets.US_ASCII));
   }
 
   /** Returns it for people: groups of letters and digits. A secret. */

@@ -1,0 +1,17 @@
+package community.cloudy.base;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.HexFormat;
+import org.junit.jupiter.api.Test;
+
+class HmacTest {
+  @Test
+  void agreesWithOtherImplementations() {
+    byte[] mac =
+        Hmac.sha256("Jefe".getBytes(UTF_8), "what do ya want for nothing?".getBytes(UTF_8));
+    assertThat(HexFormat.of().formatHex(mac))
+        .isEqualTo("5bdcc146bf60754e6a042426089575c75a003f089d2739839dec58b964ec3843");
+  }
+}
