@@ -19,6 +19,7 @@ import community.cloudy.base.SafeFile;
 import community.cloudy.base.TaskQueue;
 import community.cloudy.base.state.ClosedFiles;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
+import community.cloudy.gossip.serf.DaemonThreads;
 import community.cloudy.services.spi.Archives;
 import community.cloudy.services.spi.Messenger;
 import community.cloudy.services.spi.Resource;
@@ -567,12 +568,8 @@ public final class ModuleHost implements AutoCloseable {
         log.warn("Module did not close cleanly module={}", module.id(), e);
       }
     }
-    try {
-      // A look that is under way still writes what is announced.
-      boolean unused = timer.awaitTermination(1, TimeUnit.SECONDS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    // A look that is under way still writes what is announced.
+    DaemonThreads.awaitEnd(timer, 1, () -> {});
   }
 
   /**

@@ -65,10 +65,6 @@ public final class Blocking implements AutoCloseable {
   @Override
   public void close() {
     threads.shutdownNow();
-    try {
-      boolean unused = threads.awaitTermination(ENDS_WITHIN_SECONDS, TimeUnit.SECONDS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    DaemonThreads.awaitEnd(threads, ENDS_WITHIN_SECONDS, () -> {});
   }
 }

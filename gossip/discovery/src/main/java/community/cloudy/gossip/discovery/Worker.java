@@ -51,12 +51,7 @@ final class Worker implements Executor, AutoCloseable {
   @Override
   public void close() {
     thread.shutdownNow();
-    try {
-      if (!thread.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS)) {
-        log.warn("Work did not end in {} s", CLOSE_SECONDS);
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    DaemonThreads.awaitEnd(
+        thread, CLOSE_SECONDS, () -> log.warn("Work did not end in {} s", CLOSE_SECONDS));
   }
 }

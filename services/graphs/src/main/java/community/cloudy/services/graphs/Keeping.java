@@ -1,6 +1,7 @@
 package community.cloudy.services.graphs;
 
 import community.cloudy.base.TaskQueue;
+import community.cloudy.gossip.serf.DaemonThreads;
 import community.cloudy.services.graphs.model.Sample;
 import community.cloudy.services.graphs.store.Store;
 import community.cloudy.services.graphs.store.Written;
@@ -91,12 +92,7 @@ final class Keeping implements AutoCloseable {
   public void close() {
     thread.execute(this::write);
     thread.shutdown();
-    try {
-      if (!thread.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS)) {
-        log.warn("What was measured last may not have been kept");
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    DaemonThreads.awaitEnd(
+        thread, STOP_SECONDS, () -> log.warn("What was measured last may not have been kept"));
   }
 }

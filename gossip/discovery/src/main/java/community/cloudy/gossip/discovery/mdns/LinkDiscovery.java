@@ -201,13 +201,10 @@ public final class LinkDiscovery implements AutoCloseable {
     work.getQueue().clear();
     work.execute(this::closeLinks);
     work.shutdown();
-    try {
-      if (!work.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS)) {
-        log.warn("mdns closing took too long, it goes on in the background");
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    DaemonThreads.awaitEnd(
+        work,
+        CLOSE_SECONDS,
+        () -> log.warn("mdns closing took too long, it goes on in the background"));
   }
 
   private void submit(Runnable task) {

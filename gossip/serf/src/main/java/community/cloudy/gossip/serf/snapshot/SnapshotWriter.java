@@ -1,5 +1,6 @@
 package community.cloudy.gossip.serf.snapshot;
 
+import community.cloudy.gossip.serf.DaemonThreads;
 import community.cloudy.gossip.serf.snapshot.SnapshotState.Clocks;
 import community.cloudy.gossip.serf.transport.Endpoint;
 import community.cloudy.gossip.serf.wire.Bytes;
@@ -167,13 +168,8 @@ final class SnapshotWriter implements AutoCloseable {
     }
     thread.execute(this::finish);
     thread.shutdown();
-    try {
-      if (!thread.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS)) {
-        log.error("snapshot not finished, the disk does not answer");
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    DaemonThreads.awaitEnd(
+        thread, CLOSE_SECONDS, () -> log.error("snapshot not finished, the disk does not answer"));
   }
 
   private void changed(Bytes name, Optional<Endpoint> endpoint) {

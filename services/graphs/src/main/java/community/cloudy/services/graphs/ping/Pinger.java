@@ -1,6 +1,7 @@
 package community.cloudy.services.graphs.ping;
 
 import community.cloudy.base.TaskQueue;
+import community.cloudy.gossip.serf.DaemonThreads;
 import community.cloudy.services.graphs.model.Device;
 import community.cloudy.services.graphs.model.Sample;
 import community.cloudy.services.graphs.settings.PingSettings;
@@ -162,12 +163,6 @@ public final class Pinger implements AutoCloseable {
   @Override
   public void close() {
     thread.shutdownNow();
-    try {
-      if (!thread.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS)) {
-        LOG.warn("event=ping_goes_on");
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    DaemonThreads.awaitEnd(thread, STOP_SECONDS, () -> LOG.warn("event=ping_goes_on"));
   }
 }
