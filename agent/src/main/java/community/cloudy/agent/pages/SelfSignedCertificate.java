@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.util.Collection;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -145,8 +144,7 @@ public record SelfSignedCertificate(Path folder) {
   /** Returns its SHA-256 as browsers show it. */
   String fingerprint() throws IOException {
     try {
-      byte[] hash = Sha256.begin().digest(load().getCertificate(ALIAS).getEncoded());
-      return HexFormat.ofDelimiter(":").withUpperCase().formatHex(hash);
+      return Sha256.fingerprint(load().getCertificate(ALIAS));
     } catch (GeneralSecurityException e) {
       throw new IOException("could not read the certificate in " + folder, e);
     }

@@ -6,6 +6,8 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateEncodingException;
 import java.util.HexFormat;
 import java.util.Optional;
 
@@ -39,6 +41,13 @@ public final class Sha256 {
   public static String of(Path file) throws IOException {
     Optional<String> quick = Files.size(file) < LARGE ? Optional.empty() : by(OPENSSL, file);
     return quick.isPresent() ? quick.get() : byJava(file);
+  }
+
+  /** Returns the hash of a certificate as browsers show it: upper-case pairs between colons. */
+  public static String fingerprint(Certificate certificate) throws CertificateEncodingException {
+    return HexFormat.ofDelimiter(":")
+        .withUpperCase()
+        .formatHex(begin().digest(certificate.getEncoded()));
   }
 
   /**

@@ -18,7 +18,6 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Date;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -189,8 +188,7 @@ public record NodeChain(List<X509Certificate> certificates) {
   /** Returns by what people compare certificates: SHA-256, in pairs of digits. */
   public static String fingerprint(X509Certificate certificate) {
     try {
-      byte[] hash = Sha256.begin().digest(certificate.getEncoded());
-      return HexFormat.ofDelimiter(":").withUpperCase().formatHex(hash);
+      return Sha256.fingerprint(certificate);
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException(e);
     }
