@@ -78,6 +78,24 @@ final class Routes {
       }
       return made;
     }
+
+    /** Finds the route of a method, and adds other methods of that path to {@code allowed}. */
+    Optional<Found> find(String method, List<String> segments, Set<String> allowed) {
+      for (Route route : routes()) {
+        Optional<Map<String, String>> values = route.path().match(segments);
+        if (values.isEmpty()) {
+          continue;
+        }
+        if (route.method().equals(method)) {
+          return Optional.of(new Found(route, values.get()));
+        }
+        allowed.add(route.method());
+        if (!route.changes()) {
+          allowed.add("HEAD");
+        }
+      }
+      return Optional.empty();
+    }
   }
 
   /**
@@ -169,17 +187,10 @@ final class Routes {
     List<String> segments = PathTemplate.split(path);
     Set<String> allowed = new TreeSet<>();
     for (Part part : parts) {
-      for (Route route : path.startsWith(part.prefix) ? part.routes() : List.<Route>of()) {
-        Optional<Map<String, String>> values = route.path().match(segments);
-        if (values.isPresent()) {
-          if (route.method().equals(wanted)) {
-            return new Found(route, values.get());
-          }
-          allowed.add(route.method());
-          if (!route.changes()) {
-            allowed.add("HEAD");
-          }
-        }
+      Optional<Found> found =
+          path.startsWith(part.prefix) ? part.find(wanted, segments, allowed) : Optional.empty();
+      if (found.isPresent()) {
+        return found.get();
       }
     }
     if (allowed.isEmpty()) {
