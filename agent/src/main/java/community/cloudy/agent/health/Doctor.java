@@ -336,7 +336,7 @@ public final class Doctor {
 
   private Finding release() {
     Optional<Release> newer = Release.newerThan(node.version(), node.community().members());
-    Trial trial = node.updates().ofCloudy(newer.map(Release::version).orElse(""));
+    Trial trial = newer.map(it -> node.updates().ofCloudy(it.version())).orElse(new Trial(0, 0, 0));
     Diagnosis old =
         trial.well() + trial.failed() > 0 ? Diagnosis.RELEASE_TRIED : Diagnosis.RELEASE_OLD;
     return new Finding(
