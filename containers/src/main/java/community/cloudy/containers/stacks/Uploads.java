@@ -73,7 +73,9 @@ public final class Uploads {
       file.setLength(offset);
       file.seek(offset);
       file.write(piece);
-      sweep(Files.getLastModifiedTime(zip).toInstant().minus(ABANDONED));
+      if (offset == 0) {
+        sweep(Files.getLastModifiedTime(zip).toInstant().minus(ABANDONED));
+      }
       return file.length();
     } catch (IOException e) {
       throw StackStore.failed(Message.of("action-write"), zip, e);
