@@ -158,7 +158,8 @@ public record ArchiveImport(Engine engine, Stacks stacks, DiskFloor floor) {
     Optional<Tenant> tenant = stacks.tenancy().owner(stack);
     tenant.ifPresent(it -> checkContent(it, archive.manifest()));
     archive.verify(progress);
-    Restoring restoring = new Restoring(engine, stacks, floor, archive, stack, true, progress);
+    Restoring restoring =
+        new Restoring(engine, stacks, floor, archive, stack, true, /* takeOver= */ false, progress);
     if (tenant.isPresent()) {
       Optional<StackFiles> template = adaptation.template().apply(archive.files());
       if (template.isPresent() && !archive.manifest().composeFile().equals(StackFiles.COMPOSE)) {

@@ -167,7 +167,8 @@ public final class Trials {
 
   private void start(Opened archive, Progress progress) {
     sweep();
-    Restoring restoring = new Restoring(engine, stacks, floor, archive, NAME, true, progress);
+    Restoring restoring =
+        new Restoring(engine, stacks, floor, archive, NAME, true, /* takeOver= */ false, progress);
     RUNNING.set(true);
     try {
       stacks.alone(

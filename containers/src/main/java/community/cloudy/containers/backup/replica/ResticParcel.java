@@ -315,7 +315,15 @@ public final class ResticParcel implements Parcel {
       }
       new ImagePins(engine, stacks).get(copy, opened, stack, progress);
       Restoring restoring =
-          new Restoring(engine, stacks, floor, opened, stack, !stacks.keeps(stack), progress);
+          new Restoring(
+              engine,
+              stacks,
+              floor,
+              opened,
+              stack,
+              !stacks.keeps(stack),
+              /* takeOver= */ false,
+              progress);
       return stacks.alone(
           stack,
           () -> {

@@ -65,17 +65,6 @@ public final class Restoring {
   private Optional<RestoreTargets> targets = Optional.empty();
   private OwnImages.Loaded loaded = OwnImages.Loaded.NONE;
 
-  public Restoring(
-      Engine engine,
-      Stacks stacks,
-      DiskFloor floor,
-      Opened archive,
-      String stack,
-      boolean copy,
-      Progress progress) {
-    this(engine, stacks, floor, archive, stack, copy, false, progress);
-  }
-
   /** With {@code takeOver}, a tenant's backup becomes a stack of the node's own. */
   public Restoring(
       Engine engine,

@@ -128,7 +128,8 @@ public final class UpdateUndo implements UpdateBackups {
   }
 
   private Restoring restoring(String stack, Opened backup, Progress progress) {
-    return new Restoring(engine, stacks, ALL_SPACE, backup, stack, false, progress);
+    return new Restoring(
+        engine, stacks, ALL_SPACE, backup, stack, false, /* takeOver= */ false, progress);
   }
 
   private RestoreTargets targets(String stack, Restoring restoring) {
