@@ -149,7 +149,7 @@ final class StackFileOptions {
       String called = compose.size() == 1 || file.equals("-") ? COMPOSE : own;
       files.put(
           files.containsKey(called) ? files.size() + "-" + path.getFileName() : called,
-          file.equals("-") ? StackSource.bytes(in) : StackSource.file(path));
+          file.equals("-") ? StackSource.bytes("the input", in) : StackSource.file(path));
     }
     return List.copyOf(files.keySet());
   }

@@ -158,7 +158,7 @@ final class StackSource {
 
   private void take(Set<String> names) {
     try {
-      tree.read(names, (name, in) -> files.put(name, bytes(in)));
+      tree.read(names, (name, in) -> files.put(name, bytes(name, in)));
       rest.removeAll(names);
     } catch (IOException e) {
       throw failed(source, reason(e));
@@ -204,18 +204,20 @@ final class StackSource {
   /** Reads one file. */
   static byte[] file(Path file) {
     try (InputStream in = Files.newInputStream(file)) {
-      return bytes(in);
+      return bytes(file.toString(), in);
     } catch (IOException e) {
       throw failed(file, reason(e));
     }
   }
 
   /** Reads all that comes, if it is no more than a file of a stack may have. */
-  static byte[] bytes(InputStream in) {
+  static byte[] bytes(String name, InputStream in) {
     try {
       byte[] bytes = in.readNBytes(MAX_FILE + 1);
       if (bytes.length > MAX_FILE) {
-        throw new CliException(Cloudy.FAILED, "A file of a stack has at most 512 kB. Shorten it.");
+        throw new CliException(
+            Cloudy.FAILED,
+            "A file of a stack has at most 512 kB. Shorten " + Printable.of(name) + ".");
       }
       return bytes;
     } catch (IOException e) {

@@ -60,6 +60,14 @@ final class StackSourceTest {
   }
 
   @Test
+  void namesAFileThatIsTooLarge() throws IOException {
+    write("compose.yaml", "#".repeat(512 * 1024 + 1));
+
+    assertThatThrownBy(() -> read(folder))
+        .hasMessage("A file of a stack has at most 512 kB. Shorten compose.yaml.");
+  }
+
+  @Test
   void takesAFolder() throws IOException {
     for (Map.Entry<String, String> file : FILES.entrySet()) {
       Path path = folder.resolve(file.getKey());
