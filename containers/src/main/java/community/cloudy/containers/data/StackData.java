@@ -6,6 +6,7 @@ import community.cloudy.containers.engine.Container;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.engine.EngineException;
 import community.cloudy.containers.engine.Mount;
+import community.cloudy.containers.engine.Volume;
 import community.cloudy.containers.policy.Yaml;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -98,17 +99,21 @@ public record StackData(List<Place> own, List<Place> others) {
         throw notRemoved(folders, e);
       }
     }
-    for (Place place : own) {
-      if (place.kind() == Place.Kind.VOLUME) {
-        Optional<Path> moved = engine.volumes().find(place.source()).flatMap(Moved::folder);
-        Sizes.removeVolume(engine, place.source());
-        try {
-          if (moved.isPresent()) {
-            Moved.delete(engine, moved.get());
-          }
-        } catch (IOException e) {
-          throw notRemoved(List.of(place), e);
+    List<Place> volumes = own.stream().filter(place -> place.kind() == Place.Kind.VOLUME).toList();
+    List<Volume> all = volumes.isEmpty() ? List.of() : engine.volumes().list();
+    for (Place place : volumes) {
+      Optional<Path> moved =
+          all.stream()
+              .filter(it -> it.name().equals(place.source()))
+              .findFirst()
+              .flatMap(Moved::folder);
+      Sizes.removeVolume(engine, place.source());
+      try {
+        if (moved.isPresent()) {
+          Moved.delete(engine, moved.get());
         }
+      } catch (IOException e) {
+        throw notRemoved(List.of(place), e);
       }
     }
   }
