@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 
 /**
  * Makes this box the node of a backup. All of it is read, checked and written beside first; what
@@ -193,10 +194,11 @@ public final class NodeRestore {
       keepData(stacks, stack, older);
     }
     StateCheck check = new StateCheck(inventory);
+    SortedMap<Path, StateEntry> files = check.files();
     check
-        .damaged()
+        .damaged(files)
         .forEach(name -> notes.add(Message.of("node-backup-had-damage", name, check.remedy(name))));
-    older.stream().findFirst().ifPresent(before -> noteOlderAccess(check.files().keySet(), before));
+    older.stream().findFirst().ifPresent(before -> noteOlderAccess(files.keySet(), before));
     noteSkipped();
     unpacked
         .unknownOwners()

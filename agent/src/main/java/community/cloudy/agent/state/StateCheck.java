@@ -40,7 +40,8 @@ public record StateCheck(Inventory inventory) {
     return damaged(files());
   }
 
-  SortedSet<Path> damaged(SortedMap<Path, StateEntry> files) {
+  /** Does the same with {@link #files} that were listed already. */
+  public SortedSet<Path> damaged(SortedMap<Path, StateEntry> files) {
     SortedSet<Path> names = new TreeSet<>();
     files.forEach(
         (name, entry) -> {
