@@ -88,7 +88,7 @@ def apps(home: Household) -> None:
             step(home, app)
     form = home.phone.get("https://cellar.cloudy.internal/.cloudy/login")
     found("\n403 ", home.phone.submit(form, login="maria", password=PASSWORD))
-    home.power_attic()
+    home.power_on(home.attic)
     if asked := [app for app in real_apps.ALL if come_home(home, app)]:
         raise Failure(f"nobody wrote at home, but the owner had to choose for: {', '.join(asked)}")
 

@@ -7,8 +7,7 @@ from typing import Any
 from features import COMPOSE, PUSH
 from household import becomes, found, standing
 from lab import Host, Lab, until
-from lab.engine import Registry, start_docker
-from lab.link import plug
+from lab.engine import Registry
 from street import Street
 
 APP_OF = {"attic": "garden", "cellar": "orchard"}
@@ -51,13 +50,6 @@ class Pair(Street):
         for box in self.homes:
             for app in APP_OF.values():
                 becomes(box, app, "ready")
-
-    def power_on(self, box: Host) -> None:
-        box.power_on()
-        plug(box, self.visitor, box.ip)
-        box.sh(f"echo {self.visitor.ip} registry.test alerts.test >>/etc/hosts")
-        start_docker(box)
-        box.start_agent()
 
     def fail_over_and_back(self, home: Host, standby: Host, word: str, upgrade: bool = False) -> None:
         """With an upgrade, the home node comes back with today's build."""

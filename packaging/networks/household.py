@@ -12,7 +12,7 @@ from typing import Any
 from urllib.parse import urlencode, urljoin
 
 from lab import Failure, Host, Lab, until
-from lab.engine import Registry, start_docker
+from lab.engine import Registry
 from lab.router import live_behind
 from street import Street, agree
 
@@ -139,10 +139,3 @@ class Household(Street):
 
         until(f"{app} takes changes", answers)
         print(f"{time.monotonic() - begun:5.0f} s  from the take-over to the first page of {app}", flush=True)
-
-    def power_attic(self) -> None:
-        self.attic.power_on()
-        live_behind(self.attic, self.router, self.attic.ip)
-        self.attic.sh(f"echo {self.visitor.ip} registry.test alerts.test >>/etc/hosts")
-        start_docker(self.attic)
-        self.attic.start_agent()

@@ -90,6 +90,17 @@ class Street:
         box.sh(f"echo {self.visitor.ip} registry.test alerts.test >>/etc/hosts")
         return box
 
+    def power_on(self, box: Host) -> None:
+        """Brings a home back after a power cut."""
+        box.power_on()
+        if box.router:
+            live_behind(box, box.router, box.ip)
+        else:
+            plug(box, self.visitor, box.ip)
+        box.sh(f"echo {self.visitor.ip} registry.test alerts.test >>/etc/hosts")
+        start_docker(box)
+        box.start_agent()
+
     def services(self, box: Host) -> dict[str, dict[str, Any]]:
         bind = {"recursion": False}
         if not self.modules:
