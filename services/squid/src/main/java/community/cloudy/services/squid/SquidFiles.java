@@ -87,6 +87,9 @@ final class SquidFiles {
       @Override
       public void check(Path folder) {
         program.check(folder.resolve(SquidConf.FILE));
+        if (settings.needsLogin()) {
+          around.user().ifPresent(user -> program.checkHelper(user, around.classes()));
+        }
         if (!usedPort.equals(OptionalInt.of(settings.port()))) {
           checkFree(settings);
         }

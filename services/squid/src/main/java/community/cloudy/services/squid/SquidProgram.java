@@ -4,6 +4,7 @@ import community.cloudy.base.Message;
 import community.cloudy.containers.process.Command;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
+import community.cloudy.services.spi.workload.Account;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,6 +44,20 @@ record SquidProgram(Path program, String name, Path folder) {
         "parse",
         "-f",
         file.toString());
+  }
+
+  /** Refuses a login helper that Squid's user cannot read: Squid would run, and admit nobody. */
+  void checkHelper(String user, Path classes) {
+    List<String> argv = new ArrayList<>(Account.of(user).prefix(List.of()));
+    argv.addAll(List.of("test", "-r", classes.toString()));
+    try {
+      if (!Command.run(argv, ENVIRONMENT, folder, PATIENCE, OUTPUT).succeeded()) {
+        throw new ServiceException(
+            Code.FAILED, Message.of("squid-helper-unreadable", user, classes));
+      }
+    } catch (IOException e) {
+      throw new ServiceException(Code.FAILED, Message.from(e), e);
+    }
   }
 
   /** Makes the folders of the disk cache that are missing. */

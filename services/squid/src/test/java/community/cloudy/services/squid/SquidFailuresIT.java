@@ -80,6 +80,16 @@ final class SquidFailuresIT {
   }
 
   @Test
+  void refusesALoginHelperThatItsUserCannotRead(@TempDir Path closed) throws IOException {
+    assumeTrue(System.getProperty("user.name").equals("root"), "needs root");
+    Path jar = Files.createFile(closed.resolve("squid.jar"));
+    SquidProgram program = new SquidProgram(Path.of("/usr/sbin/squid"), "test", temporary);
+
+    assertThatThrownBy(() -> program.checkHelper("proxy", jar))
+        .hasMessageContaining("proxy, who cannot read its login helper " + jar);
+  }
+
+  @Test
   void refusesAPortThatSomebodyElseHas() throws IOException {
     try (ServerSocket other = new ServerSocket(0)) {
       SquidSettings taken = settings(other.getLocalPort(), "");
