@@ -49,13 +49,18 @@ final class NewBox {
   NewBox engine() {
     Optional<Path> engine = config.containers().engine();
     if (engine.isPresent() && !Files.exists(engine.get())) {
-      lacks.add(
-          "There is no container engine at %s. Install it: apt install docker.io docker-compose"
-              .formatted(engine.get()));
+      lacks.add(noEngine(engine.get()));
     } else if (engine.isPresent() && COMPOSE.stream().noneMatch(Files::isExecutable)) {
       lacks.add("There is no Compose. Install it: apt install docker-compose");
     }
     return this;
+  }
+
+  /** Says what to do about a missing socket, which a stopped Docker may have removed. */
+  static String noEngine(Path socket) {
+    return "There is no container engine at "
+        + socket
+        + ". Start it (systemctl start docker), or install it: apt install docker.io docker-compose";
   }
 
   /**

@@ -55,10 +55,7 @@ final class SetupEnd {
   /** Changes the container engine alone; {@code isService} says whether systemd runs that node. */
   int changeEngine(Path main, Optional<Path> socket, boolean isService) {
     if (socket.filter(Files::notExists).isPresent()) {
-      throw new CliException(
-          Cloudy.FAILED,
-          "There is no container engine at %s. Install it: apt install docker.io docker-compose"
-              .formatted(socket.get()));
+      throw new CliException(Cloudy.FAILED, NewBox.noEngine(socket.get()));
     }
     try {
       if (!new EngineSetting(new ConfigFiles(Optional.of(main), List.of())).set(socket)) {

@@ -286,7 +286,7 @@ final class SetupCommandTest {
     AgentConfig before = written();
     Path socket = folder.resolve("docker.sock");
     assertThat(setup("--yes", "--engine", socket.toString())).isEqualTo(1);
-    assertThat(shell.err()).contains("apt install docker.io");
+    assertThat(shell.err()).contains("systemctl start docker", "apt install docker.io");
     Files.createFile(socket);
 
     assertThat(setup("--yes", "--engine", socket.toString())).as(shell.err()).isZero();
