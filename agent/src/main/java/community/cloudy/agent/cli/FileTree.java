@@ -1,6 +1,7 @@
 package community.cloudy.agent.cli;
 
 import community.cloudy.containers.BoundedTar;
+import community.cloudy.services.spi.cli.CliException;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -8,6 +9,7 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.Set;
@@ -41,6 +43,12 @@ final class FileTree {
     this.source = source;
     if (Files.isDirectory(source)) {
       countFolder();
+    } else if (Files.readAttributes(source, BasicFileAttributes.class).isOther()) {
+      // An archive is read several times.
+      throw new CliException(
+          Cloudy.FAILED,
+          "Could not read %s: it is a pipe or a device. Save the archive as a file, and name that."
+              .formatted(source));
     } else {
       countArchive();
     }

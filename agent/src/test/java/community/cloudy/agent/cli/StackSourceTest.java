@@ -92,6 +92,17 @@ final class StackSourceTest {
   }
 
   @Test
+  void saysToSaveAPipedArchiveFirst() throws Exception {
+    Path pipe = folder.resolve("pipe");
+    Exec.run("mkfifo", pipe.toString());
+    // Opening a pipe without a writer would block.
+    try (RandomAccessFile writer = new RandomAccessFile(pipe.toFile(), "rw")) {
+      writer.write(new byte[100]);
+      assertThatThrownBy(() -> read(pipe)).hasMessageContaining("Save the archive as a file");
+    }
+  }
+
+  @Test
   void takesACompressedTar() throws IOException {
     Path tar = folder.resolve("notes.tgz");
     try (OutputStream file = Files.newOutputStream(tar);
