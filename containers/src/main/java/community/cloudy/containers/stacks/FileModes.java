@@ -44,4 +44,12 @@ final class FileModes {
       set(folder, FOLDER);
     }
   }
+
+  /** As {@link #createFolders}, for a caller that syncs the file system afterwards. */
+  static void createUnsyncedFolders(Path folder) throws IOException {
+    if (!Files.isDirectory(folder)) {
+      createUnsyncedFolders(folder.resolveSibling(""));
+      set(Files.createDirectory(folder), FOLDER);
+    }
+  }
 }

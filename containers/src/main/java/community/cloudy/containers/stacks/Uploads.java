@@ -140,7 +140,7 @@ public final class Uploads {
   }
 
   private static long write(InputStream in, String name, Path file, long room) throws IOException {
-    FileModes.createFolders(file.resolveSibling(""));
+    FileModes.createUnsyncedFolders(file.resolveSibling(""));
     byte[] bytes = in.readNBytes(FileModes.HEAD);
     long size = 0;
     try (OutputStream out = Files.newOutputStream(file)) {
