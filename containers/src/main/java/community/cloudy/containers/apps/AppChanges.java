@@ -6,6 +6,7 @@ import community.cloudy.containers.Progress;
 import community.cloudy.containers.engine.Availability;
 import community.cloudy.containers.policy.Grant;
 import community.cloudy.containers.policy.PolicyException;
+import community.cloudy.containers.stacks.CheckedSaving;
 import community.cloudy.containers.stacks.Saving;
 import community.cloudy.containers.stacks.StackException;
 import community.cloudy.containers.stacks.StackFiles;

@@ -5,6 +5,7 @@ import community.cloudy.base.RefusedException.Code;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.access.AccessRule;
 import community.cloudy.containers.apps.AppInstaller.Order;
+import community.cloudy.containers.stacks.CheckedSaving;
 import community.cloudy.containers.stacks.StackException;
 import community.cloudy.containers.stacks.Stacks;
 import java.util.List;

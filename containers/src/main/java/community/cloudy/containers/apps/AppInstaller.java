@@ -5,6 +5,7 @@ import community.cloudy.base.RefusedException;
 import community.cloudy.base.RefusedException.Code;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.policy.Grant;
+import community.cloudy.containers.stacks.CheckedSaving;
 import community.cloudy.containers.stacks.Saving;
 import community.cloudy.containers.stacks.Stack;
 import community.cloudy.containers.stacks.StackException;

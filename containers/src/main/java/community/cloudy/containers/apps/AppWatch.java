@@ -5,6 +5,7 @@ import community.cloudy.base.RefusedException;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.engine.Container;
 import community.cloudy.containers.engine.ContainerState;
+import community.cloudy.containers.stacks.CheckedSaving;
 import community.cloudy.containers.stacks.ServiceState;
 import community.cloudy.containers.stacks.Stack;
 import community.cloudy.containers.stacks.StackFiles;

@@ -12,6 +12,7 @@ import community.cloudy.containers.lifecycle.StackRecord;
 import community.cloudy.containers.policy.Policy;
 import community.cloudy.containers.policy.PolicyException;
 import community.cloudy.containers.policy.Yaml;
+import community.cloudy.containers.stacks.CheckedSaving;
 import community.cloudy.containers.stacks.ImagePin;
 import community.cloudy.containers.stacks.Obstacle;
 import community.cloudy.containers.stacks.ProjectFolder;
@@ -265,8 +266,13 @@ public final class Updates {
     }
     Set<String> mounted = stacks.volumes().inUse(name);
     boolean updates = operation.kind() == Operation.Kind.UPDATE && journal.applied() != 0;
-    Runnable keep = () -> keepLateWrites(name, journal.applied(), version, given, progress);
-    controllers.of(name).run(operation, updates ? new AfterBackup(saving, keep) : saving, progress);
+    Saving keeping =
+        new CheckedSaving(
+            saving,
+            saving.keepsImages(),
+            backup -> keepLateWrites(name, journal.applied(), version, given, progress),
+            () -> {});
+    controllers.of(name).run(operation, updates ? keeping : saving, progress);
     if (staysStopped) {
       controllers.of(name).upAfterHold();
       progress.note(Message.of("tenant-restored-stopped", name).toString());

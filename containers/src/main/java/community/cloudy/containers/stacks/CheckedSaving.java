@@ -1,7 +1,6 @@
-package community.cloudy.containers.apps;
+package community.cloudy.containers.stacks;
 
 import community.cloudy.containers.policy.Yaml;
-import community.cloudy.containers.stacks.Saving;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -9,11 +8,11 @@ import java.util.function.Consumer;
  * A {@link Saving} that also tells {@code saved} of its backup, and takes a change back if {@code
  * check} throws.
  */
-record CheckedSaving(
+public record CheckedSaving(
     Saving saving, boolean keepsImages, Consumer<Optional<String>> saved, Runnable check)
     implements Saving {
   /** For a change of settings alone: the version before can go on with the data as they are. */
-  static final Saving SAME_DATA =
+  public static final Saving SAME_DATA =
       new Saving() {
         @Override
         public void before() {}
@@ -35,7 +34,7 @@ record CheckedSaving(
       };
 
   /** Returns {@code saving} for a change that is not to bring another program. */
-  static Saving sameImages(Saving saving) {
+  public static Saving sameImages(Saving saving) {
     return new CheckedSaving(saving, true, backup -> {}, () -> {});
   }
 
@@ -53,6 +52,11 @@ record CheckedSaving(
   @Override
   public boolean builds() {
     return saving.builds();
+  }
+
+  @Override
+  public boolean isUrgent() {
+    return saving.isUrgent();
   }
 
   @Override
