@@ -49,7 +49,9 @@ record Stopper(Engine engine, String project, Yaml.Fields run) {
           for (Container container : all) {
             unlessGone(() -> engine.containers().remove(container.id(), true, false));
           }
-          engine.networks().list().stream().filter(this::isOwn).forEach(this::remove);
+          engine.networks().list().stream()
+              .filter(it -> isOwn(it, project, run))
+              .forEach(this::remove);
         });
   }
 
@@ -101,7 +103,7 @@ record Stopper(Engine engine, String project, Yaml.Fields run) {
   }
 
   /** One that it made, and has since been told to take as it finds it, is no longer its own. */
-  private boolean isOwn(Network network) {
+  static boolean isOwn(Network network, String project, Yaml.Fields run) {
     Yaml.Fields declared = run.object("networks");
     return project.equals(network.labels().get(ComposeLabels.PROJECT))
         && declared.fields().keySet().stream()
