@@ -142,12 +142,13 @@ def serve(connection: socket.socket) -> None:
             answer(connection, {"updates": packages.status(), "disks": disks.status(),
                                 "network": address.status()})
             return
+        if action not in ROUTINE:
+            audit("asked", **facts)
         if action in TENANT_ACTIONS:
             with locked("tenants.lock"):
                 ACTIONS[action][0](*arguments)
             answer(connection, {})
         else:
-            audit("asked", **facts)
             with locked():
                 perform(connection, action, arguments)
         if action not in ROUTINE:
