@@ -270,10 +270,15 @@ public final class NodeRestore {
     for (Path one : older) {
       StackFolders before = new StackFolders(one);
       if (before.hasData(stack)) {
+        Path old = before.root().resolve(stack);
         moveBack(
-            before.root().resolve(stack),
+            old,
             stacks.root().resolve(stack),
-            () -> stacks.takeBack(stack, before));
+            () -> {
+              if (stacks.takeBack(stack, before)) {
+                notes.add(Message.of("node-backup-data-kept", stack, old));
+              }
+            });
         break;
       }
     }

@@ -83,8 +83,10 @@ record StackFolders(Path state) {
    * Takes a stack's folder back from an earlier state, and puts the restored files into it. The
    * folder itself moves, because running containers may have it mounted. Whatever the restored
    * files replace stays in {@code before}.
+   *
+   * @return whether data of an old backup stay there too, because the box has its own
    */
-  void takeBack(String stack, StackFolders before) throws IOException {
+  boolean takeBack(String stack, StackFolders before) throws IOException {
     Path folder = root().resolve(stack);
     Path old = before.root().resolve(stack);
     Path swap = before.root().resolve("." + stack + ".restored");
@@ -96,15 +98,25 @@ record StackFolders(Path state) {
       throw e;
     }
     move(swap, old);
-    exchange(old, folder, versioned(folder));
+    return exchange(old, folder, versioned(folder));
   }
 
-  /** A data folder of an old backup is exchanged whole: two databases must never be mixed. */
-  private static void exchange(Path restored, Path folder, Set<Path> versioned) throws IOException {
+  /**
+   * The data in an old backup only fill what the box lacks. Two databases must never be mixed, so a
+   * data folder is taken whole or not at all, and so are the data files of one folder.
+   */
+  private static boolean exchange(Path restored, Path folder, Set<Path> versioned)
+      throws IOException {
+    boolean hasDataFiles =
+        list(folder).stream().anyMatch(it -> !versioned.contains(it) && !isPlainFolder(it));
+    boolean isAnyLeft = false;
     for (Path from : list(restored)) {
       Path to = folder.resolve(from.getFileName());
       if (versioned.contains(to) && isPlainFolder(from) && isPlainFolder(to)) {
-        exchange(from, to, versioned);
+        isAnyLeft |= exchange(from, to, versioned);
+      } else if (!versioned.contains(to)
+          && (isFilled(to) || (hasDataFiles && !isPlainFolder(from)))) {
+        isAnyLeft = true;
       } else if (Files.exists(to, LinkOption.NOFOLLOW_LINKS)) {
         Path swap = Files.createTempDirectory(restored, ".replaced").resolve(to.getFileName());
         move(to, swap);
@@ -115,6 +127,14 @@ record StackFolders(Path state) {
         move(from, to);
       }
     }
+    return isAnyLeft;
+  }
+
+  /** Docker makes an empty folder for a mount that is missing. */
+  private static boolean isFilled(Path path) throws IOException {
+    return isPlainFolder(path)
+        ? !list(path).isEmpty()
+        : Files.exists(path, LinkOption.NOFOLLOW_LINKS);
   }
 
   /** Returns the names of the stacks that have a folder. */

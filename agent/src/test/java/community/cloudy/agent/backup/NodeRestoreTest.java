@@ -119,17 +119,44 @@ final class NodeRestoreTest {
   }
 
   @Test
-  void theDataInAnOldBackupAreNotMixedWithThoseOfTheBoxWhichAreKept() throws IOException {
-    put(node.shop("db/rows"), "old");
+  void theDataInAnOldBackupNeitherReplaceThoseOfTheBoxNorMixWithThem() throws IOException {
+    List<String> changed = List.of("db/rows", "conf/app.db");
+    List<String> deleted = List.of("db/journal", "conf/app.db-wal");
+    for (int i = 0; i < 2; i++) {
+      put(node.shop(changed.get(i)), "old");
+      put(node.shop(deleted.get(i)), "old");
+    }
     node.saveAsReleased();
-    put(node.shop("db/rows"), "new");
-    put(node.shop("db/journal"), "new");
+    for (int i = 0; i < 2; i++) {
+      put(node.shop(changed.get(i)), "new");
+      Files.delete(node.shop(deleted.get(i)));
+    }
+    put(node.shop("conf/shop.ini"), "changed since");
+    Path aside = folder.resolve("box/state.before-restore/stacks/shop");
 
-    node.restore();
+    assertThat(node.restore()).singleElement().asString().contains(aside.toString());
 
-    assertThat(node.shop("db/rows")).hasContent("old");
-    assertThat(node.shop("db/journal")).doesNotExist();
-    assertThat(folder.resolve("box/state.before-restore/stacks/shop/db/rows")).hasContent("new");
+    changed.forEach(it -> assertThat(node.shop(it)).hasContent("new"));
+    changed.forEach(it -> assertThat(aside.resolve(it)).hasContent("old"));
+    deleted.forEach(it -> assertThat(node.shop(it)).doesNotExist());
+    assertThat(node.shop("conf/shop.ini")).hasContent("as saved");
+  }
+
+  @Test
+  void anOldBackupBringsTheDataThatTheBoxHasLost() throws IOException {
+    List<String> lost = List.of("db/rows", "library/photo", "app.db", "app.db-wal");
+    for (String name : lost) {
+      put(node.shop(name), "old");
+    }
+    node.saveAsReleased();
+    for (String name : lost) {
+      Files.delete(node.shop(name));
+    }
+    Files.delete(node.shop("library"));
+
+    assertThat(node.restore()).isEmpty();
+
+    lost.forEach(it -> assertThat(node.shop(it)).hasContent("old"));
   }
 
   @Test
