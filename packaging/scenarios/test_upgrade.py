@@ -92,3 +92,13 @@ def test_two_boxes_with_the_package_alone_find_each_others_service(street: Stree
     for box, other in (boxes, boxes[::-1]):
         name = f"page-of-{other.name}"
         until(f"{box.name} finds {name}", lambda: name in box.sh("cloudy services"))
+
+
+def test_an_agent_that_an_upgrade_leaves_running_says_so(street: Street) -> None:
+    box = street.attic
+    shutil.copy(street.software.package, box.path("/root/cloudy.deb"))
+    box.sh("""echo 'gosip: {}' >/etc/cloudy/conf.d/typo.yaml; dpkg --install cloudy.deb
+        rm /etc/cloudy/conf.d/typo.yaml""")
+    assert "box-agent-outdated" in str(box.api("/v1/issues"))
+    box.sh("systemctl restart cloudy")
+    assert "box-agent-outdated" not in str(box.api("/v1/issues"))

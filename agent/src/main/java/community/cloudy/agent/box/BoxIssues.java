@@ -31,6 +31,11 @@ public record BoxIssues(RootService service, Path data) {
     // The package mounts USB disks also without box care.
     service.unmounted().forEach((device, note) -> all.add(ofUnmounted(device, note, now)));
     service.cloned().forEach((device, note) -> all.add(ofCloned(device, note, now)));
+    if (service.needsAgentRestart()) {
+      all.add(
+          Issue.warning("release", Message.of("box-agent-outdated"), now)
+              .withFix(Message.of("box-agent-outdated-fix")));
+    }
     if (!service.isOn()) {
       return all;
     }

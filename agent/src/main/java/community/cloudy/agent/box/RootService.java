@@ -56,6 +56,17 @@ public record RootService(Path root) {
     return Files.exists(root.resolve("run/reboot-required"));
   }
 
+  /** Tells whether an update of Cloudy or Java has left this agent running. */
+  boolean needsAgentRestart() {
+    try {
+      return Arrays.equals(
+          SafeFile.read(root.resolve("run/cloudy-agent-outdated"), MAX_ANSWER),
+          (ProcessHandle.current().pid() + "\n").getBytes(StandardCharsets.US_ASCII));
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
   /** Tells whether the Docker that runs is older than the one that is installed. */
   boolean needsDockerRestart() {
     try {

@@ -42,6 +42,15 @@ final class BoxIssuesTest {
   }
 
   @Test
+  void warnsOnlyTheAgentThatAnUpgradeLeftRunning() throws IOException {
+    long own = ProcessHandle.current().pid();
+    write("run/cloudy-agent-outdated", own + "\n");
+    assertThat(codes("203.0.113.7")).containsExactly("box-agent-outdated");
+    write("run/cloudy-agent-outdated", own + "0\n");
+    assertThat(codes("203.0.113.7")).isEmpty();
+  }
+
+  @Test
   void tellsHeatAndADiskThatIsGoneFromWear() throws IOException {
     write("run/cloudy-box.sock", "");
     write(
