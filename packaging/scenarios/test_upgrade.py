@@ -102,3 +102,18 @@ def test_an_agent_that_an_upgrade_leaves_running_says_so(street: Street) -> None
     assert "box-agent-outdated" in str(box.api("/v1/issues"))
     box.sh("systemctl restart cloudy")
     assert "box-agent-outdated" not in str(box.api("/v1/issues"))
+
+
+def test_an_upgrade_is_finished_after_a_power_cut(street: Street) -> None:
+    box = street.attic
+    shutil.copy(street.software.package, box.path("/root/cloudy.deb"))
+    # The first command of the package's script hangs, once.
+    hang = '#!/bin/sh\nrm "$0"; sync -f /; touch /run/hangs; exec sleep infinity\n'
+    box.sh("install /dev/stdin /usr/local/sbin/systemd-sysusers", hang)
+    box.sh("systemd-run dpkg --install /root/cloudy.deb")
+    status = "dpkg-query -Wf '${db:Status-Status}' cloudy"
+    until("the upgrade hangs", lambda: box.sh(f"test -e /run/hangs; {status}") == "half-configured")
+    box.cut_power()
+    box.power_on()
+    until("it is finished", lambda: box.sh(status) == "installed")
+    until("the agent answers", lambda: box.api("/v1/members"))

@@ -36,6 +36,7 @@ def complete() -> None:
 
 
 def check() -> None:
+    packages.check_interrupted()
     packages.check_docker()
     disks.check_health(asked=False)
 

@@ -9,6 +9,7 @@ from .system import STATE, Deferred, Json, Refused, read, run, unit_property, wr
 DECLARED = Path("/usr/share/cloudy/packages")
 SOURCE = Path("/etc/apt/sources.list.d/cloudy.list")
 PERIODIC = Path("/etc/apt/apt.conf.d/21cloudy-updates")
+DPKG_JOURNAL = Path("/var/lib/dpkg/updates")
 # Has the id of a daemon that runs from replaced files.
 OUTDATED_DOCKER = Path("/run/cloudy-docker-outdated")
 # An NTP server replaces it. Nothing else is ever removed to make way.
@@ -42,6 +43,12 @@ def apt(*arguments: str) -> str:
 def finish_interrupted() -> None:
     """After a power cut apt refuses to work until this is done, and the owner has no terminal."""
     run("dpkg", "--force-confdef", "--force-confold", "--configure", "--pending", check=False, seconds=None)
+
+
+def check_interrupted() -> None:
+    """dpkg's journal has entries only after an interruption, or while dpkg runs and holds its lock."""
+    if any(DPKG_JOURNAL.glob("[0-9]*")):
+        finish_interrupted()
 
 
 def install(*modules: str) -> None:
