@@ -113,6 +113,7 @@
                 <argument>${pages}</argument>
                 <argument>${project.build.directory}/sbom.json</argument>
                 <argument>${project.basedir}/../../agent/dashboard</argument>
+                <argument>${project.basedir}/../../agent/target/cloudy/lib</argument>
               </arguments>
             </configuration>
           </execution>

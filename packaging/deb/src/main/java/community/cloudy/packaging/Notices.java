@@ -9,9 +9,13 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 
 /**
  * What of others is in the package, and by which licence: {@code sbom.cdx.json} (CycloneDX 1.6) and
@@ -45,7 +49,7 @@ public final class Notices {
    * Writes both.
    *
    * @param args the folder; what Maven has put into the package (CycloneDX); the dashboard's
-   *     folder, with npm's lock file and packages
+   *     folder, with npm's lock file and packages; the folder of the jars
    * @throws IllegalStateException if something may not be in the package
    */
   public static void main(String[] args) throws IOException {
@@ -62,8 +66,16 @@ public final class Notices {
                     .replace("0.1.0-SNAPSHOT", Main.version())
                     .getBytes(StandardCharsets.UTF_8)));
     for (JsonNode component : notices.sbom.path("components")) {
-      if (!component.path("group").asText().equals(OURS)) {
+      if (component.path("group").asText().equals(OURS)) {
+        // They are of the jars before the package puts its version into them.
+        ((ObjectNode) component).remove("hashes");
+      } else {
         notices.add(component);
+      }
+    }
+    try (Stream<Path> files = Files.list(Path.of(args[3]))) {
+      for (Path jar : files.filter(it -> it.toString().endsWith(".jar")).sorted().toList()) {
+        notices.shaded(jar);
       }
     }
     notices.npm(Path.of(args[2]));
@@ -89,6 +101,36 @@ public final class Notices {
     lines.put(name, component.path("version").asText() + "  " + String.join(" or ", licences));
   }
 
+  /** Adds the libraries that a jar has within it, which Maven does not see and a scanner must. */
+  private void shaded(Path jar) throws IOException {
+    try (ZipFile zip = new ZipFile(jar.toFile())) {
+      for (ZipEntry entry :
+          zip.stream().filter(it -> it.getName().endsWith("/pom.properties")).toList()) {
+        Properties pom = new Properties();
+        pom.load(zip.getInputStream(entry));
+        String group = pom.getProperty("groupId", "");
+        String name = pom.getProperty("artifactId", "");
+        String version = pom.getProperty("version", "");
+        String purl = "pkg:maven/%s/%s@%s?type=jar".formatted(group, name, version);
+        if (!group.equals(OURS) && !sbom.findValuesAsText("purl").contains(purl)) {
+          library(name, version, purl).put("group", group);
+          lines.put(group + ":" + name + "  " + version, "within " + jar.getFileName());
+        }
+      }
+    }
+  }
+
+  private ObjectNode library(String name, String version, String purl) {
+    ArrayNode components = sbom.withArray("components");
+    return components
+        .addObject()
+        .put("type", "library")
+        .put("bom-ref", purl)
+        .put("name", name)
+        .put("version", version)
+        .put("purl", purl);
+  }
+
   /** Adds what is packed into the dashboard's script, where no licence file would be left. */
   private void npm(Path dashboard) throws IOException {
     JsonNode lock = Json.read(Files.readAllBytes(dashboard.resolve("package-lock.json")));
@@ -100,15 +142,7 @@ public final class Notices {
       Path folder = dashboard.resolve(entry.getKey());
       String name = entry.getKey().substring("node_modules/".length());
       String version = found.path("version").asText();
-      ArrayNode components = sbom.withArray("components");
-      ObjectNode component =
-          components
-              .addObject()
-              .put("type", "library")
-              .put("bom-ref", "pkg:npm/" + name + "@" + version)
-              .put("name", name)
-              .put("version", version)
-              .put("purl", "pkg:npm/" + name + "@" + version);
+      ObjectNode component = library(name, version, "pkg:npm/" + name + "@" + version);
       component
           .putArray("licenses")
           .addObject()
@@ -128,7 +162,7 @@ public final class Notices {
         new StringBuilder(
             "Cloudy comes with these works of others, unchanged, by their licences.\n\n");
     lines.forEach((name, rest) -> text.append(name).append("  ").append(rest).append('\n'));
-    text.append("\nJars hold their own licence texts and notices, below META-INF.\n")
+    text.append("\nA jar's licence text is in the jar, or else in the file copyright.\n")
         .append("What is packed into the dashboard's script:")
         .append(texts)
         .append('\n');

@@ -112,7 +112,13 @@ final class DebIT {
     assertThat(ok("gzip", "-dc", documents.resolve("sbom.cdx.json.gz").toString()))
         .contains("\"bomFormat\" : \"CycloneDX\"")
         .contains("pkg:npm/uplot@")
-        .contains("pkg:maven/com.unboundid/unboundid-ldapsdk@");
+        .contains("pkg:maven/com.unboundid/unboundid-ldapsdk@")
+        .as("also what another jar has within it")
+        .contains("pkg:maven/org.apache.httpcomponents.client5/httpclient5@");
+    String sums = "jq -r '.components[].hashes[]? | select(.alg == \"SHA-256\").content'";
+    String listed = ok("sh", "-c", "gzip -dc " + documents + "/sbom.cdx.json.gz | " + sums);
+    assertThat(ok("sh", "-c", "sha256sum " + folder + "/usr/share/cloudy/lib/*.jar"))
+        .contains(listed.lines().toList());
   }
 
   @Test
