@@ -115,7 +115,10 @@ final class DebIT {
         .contains("pkg:maven/com.unboundid/unboundid-ldapsdk@")
         .as("also what another jar has within it")
         .contains("pkg:maven/org.apache.httpcomponents.client5/httpclient5@");
-    String sums = "jq -r '.components[].hashes[]? | select(.alg == \"SHA-256\").content'";
+    // Of Bouncy Castle's jar only parts are shipped, within ours.
+    String sums =
+        "jq -r '.components[] | select(.group != \"org.bouncycastle\").hashes[]?"
+            + " | select(.alg == \"SHA-256\").content'";
     String listed = ok("sh", "-c", "gzip -dc " + documents + "/sbom.cdx.json.gz | " + sums);
     assertThat(ok("sh", "-c", "sha256sum " + folder + "/usr/share/cloudy/lib/*.jar"))
         .contains(listed.lines().toList());
