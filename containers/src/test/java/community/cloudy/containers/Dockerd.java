@@ -85,7 +85,8 @@ public final class Dockerd implements AutoCloseable {
   /**
    * Starts both, with {@link #BUSYBOX} in the engine and in the registry.
    *
-   * @param folder empty; must not be in memory, the engine mounts layers over each other there
+   * @param folder must not be in memory, the engine mounts layers over each other there; programs
+   *     in its {@code bin} come first on the engine's path
    * @param options further ones for dockerd, such as {@code --live-restore}
    */
   public static Dockerd start(Path folder, String... options) throws Exception {
@@ -243,7 +244,9 @@ public final class Dockerd implements AutoCloseable {
   private Process spawn(String log, List<String> command) throws IOException {
     List<String> inside = new ArrayList<>(List.of("nsenter", "--net=/run/netns/" + namespace));
     inside.addAll(command);
-    return new ProcessBuilder(inside)
+    ProcessBuilder builder = new ProcessBuilder(inside);
+    builder.environment().put("PATH", folder.resolve("bin") + ":" + System.getenv("PATH"));
+    return builder
         .redirectErrorStream(true)
         .redirectOutput(ProcessBuilder.Redirect.appendTo(folder.resolve(log).toFile()))
         .start();

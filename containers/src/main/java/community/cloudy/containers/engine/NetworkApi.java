@@ -87,11 +87,10 @@ public final class NetworkApi {
     List<String> used = list().stream().flatMap(it -> it.subnets().stream()).toList();
     Optional<Ipam> ipam =
         pool.flatMap(it -> it.free(prefix, used))
-            .map(
-                it ->
-                    new Ipam()
-                        .withDriver("default")
-                        .withConfig(new Ipam.Config().withSubnet(it.cidr())));
+            // Without a named gateway, Docker 20.10 panics at every start after a power cut during
+            // the network's removal (moby/moby#45057).
+            .map(it -> new Ipam.Config().withSubnet(it.cidr()).withGateway(SubnetPool.gateway(it)))
+            .map(it -> new Ipam().withDriver("default").withConfig(it));
     ipam.ifPresent(
         subnet ->
             connection.change(

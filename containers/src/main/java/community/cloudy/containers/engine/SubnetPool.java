@@ -72,8 +72,13 @@ public record SubnetPool(Network range, Supplier<List<InetAddress>> reserved) {
   public List<String> firstGateways() {
     int first = ByteBuffer.wrap(range.base().getAddress()).getInt();
     return IntStream.range(0, Math.min(32, 1 << (SMALLEST - range.length())))
-        .mapToObj(i -> network(first + (i << (32 - SMALLEST)) + 1, 32).toString())
+        .mapToObj(i -> gateway(network(first + (i << (32 - SMALLEST)), SMALLEST)))
         .toList();
+  }
+
+  /** Returns the first address of a subnet, which Docker would choose too. */
+  static String gateway(Network subnet) {
+    return network(ByteBuffer.wrap(subnet.base().getAddress()).getInt() + 1, 32).toString();
   }
 
   private static List<Network> routes() {

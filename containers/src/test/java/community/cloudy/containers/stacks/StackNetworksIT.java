@@ -2,15 +2,21 @@ package community.cloudy.containers.stacks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import community.cloudy.containers.Dockerd;
 import community.cloudy.containers.Progress;
+import community.cloudy.containers.engine.NetworkApi;
 import community.cloudy.containers.engine.SubnetPool;
 import community.cloudy.settings.Hosts;
 import community.cloudy.settings.Network;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -92,6 +98,40 @@ final class StackNetworksIT {
 
     update("shop", "{ipam: {config: [{subnet: 172.28.5.0/24}]}}");
     assertThat(subnets("shop")).containsExactly("172.28.5.0/24");
+  }
+
+  @Test
+  void dockerStartsAgainAfterItWasKilledWhileRemovingANetwork(@TempDir Path folder)
+      throws Exception {
+    // Docker removes the firewall rules after it has stored the network without its addresses.
+    Path armed = folder.resolve("armed");
+    Path iptables = Files.createDirectory(folder.resolve("bin")).resolve("iptables");
+    Files.writeString(
+        iptables,
+        """
+        #!/bin/sh
+        [ -e %1$s ] || exec /usr/sbin/iptables "$@"
+        rm %1$s
+        exec tail -f /dev/null --pid $PPID
+        """
+            .formatted(armed));
+    assertThat(iptables.toFile().setExecutable(true)).isTrue();
+    try (Dockerd own = Dockerd.start(folder);
+        StacksRig box = new StacksRig(own.socket(), folder.resolve("stacks"))) {
+      NetworkApi networks = box.engine.networks();
+      networks.usePool(new SubnetPool(SubnetPool.DEFAULT, List::of));
+      assertThat(networks.createInPool("trial", 26, false, Map.of(), Map.of())).isTrue();
+      Files.createFile(armed);
+      CompletableFuture<Void> removal = CompletableFuture.runAsync(() -> networks.remove("trial"));
+      await().atMost(Duration.ofMinutes(2)).until(() -> Files.notExists(armed));
+      own.killEngine();
+      assertThat(removal).failsWithin(Duration.ofMinutes(2));
+
+      own.startEngine();
+
+      assertThat(own.docker("network", "ls")).contains("bridge").doesNotContain("trial");
+      assertThat(networks.createInPool("trial", 26, false, Map.of(), Map.of())).isTrue();
+    }
   }
 
   @Test
