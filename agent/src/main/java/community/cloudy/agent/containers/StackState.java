@@ -25,6 +25,9 @@ public enum StackState {
     if (!stack.up()) {
       return Set.of(ServiceState.State.ABSENT).containsAll(states) ? DOWN : STOPPED;
     }
+    if (states.isEmpty() && stack.creating() && stack.problem().isEmpty()) {
+      return STARTING;
+    }
     boolean failing =
         states.isEmpty()
             || !stack.siteProblem().isEmpty()

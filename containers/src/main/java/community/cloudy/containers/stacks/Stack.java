@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param swarm whether the Swarm runs it that this node manages
  * @param services what the engine has of it; empty while the engine does not answer
  * @param siteProblem why visitors cannot open its site although it runs; empty if nothing is known
+ * @param creating whether its first version is being applied
  */
 public record Stack(
     String name,
@@ -31,10 +32,41 @@ public record Stack(
     boolean saving,
     boolean swarm,
     Optional<List<ServiceState>> services,
-    String siteProblem) {
+    String siteProblem,
+    boolean creating) {
   /** Copies the list. */
   public Stack {
     services = services.map(List::copyOf);
+  }
+
+  /** Describes one that is not being created. */
+  public Stack(
+      String name,
+      boolean managed,
+      Optional<Path> folder,
+      boolean up,
+      int applied,
+      String hash,
+      boolean changed,
+      String problem,
+      boolean saving,
+      boolean swarm,
+      Optional<List<ServiceState>> services,
+      String siteProblem) {
+    this(
+        name,
+        managed,
+        folder,
+        up,
+        applied,
+        hash,
+        changed,
+        problem,
+        saving,
+        swarm,
+        services,
+        siteProblem,
+        false);
   }
 
   /** Describes one whose site has no known problem. */

@@ -19,6 +19,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -55,6 +56,22 @@ final class StacksIT {
   void close() {
     rig.removeAll();
     rig.close();
+  }
+
+  @Test
+  void aStackThatIsUpWithoutContainersDuringItsCreationSaysSo() {
+    List<Stack> seen = new CopyOnWriteArrayList<>();
+    rig.stacks.create(
+        "pad",
+        StacksRig.sleeper("pad", ""),
+        "ana",
+        (step, done, total) -> seen.addAll(rig.stacks.list()));
+
+    assertThat(seen)
+        .filteredOn(it -> it.up() && it.services().orElseThrow().isEmpty())
+        .isNotEmpty()
+        .allMatch(Stack::creating);
+    assertThat(rig.stacks.get("pad").creating()).isFalse();
   }
 
   private static final String SITE =

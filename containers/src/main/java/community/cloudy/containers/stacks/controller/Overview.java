@@ -153,7 +153,8 @@ public final class Overview {
         controllers.isQuiesced(name),
         journal.swarm(),
         services,
-        store.hooks().siteProblem(name));
+        store.hooks().siteProblem(name),
+        version == 0 && journal.state().intended() != 0);
   }
 
   private Optional<List<ServiceState>> services(
