@@ -110,9 +110,7 @@ final class Supervised implements Workload {
     if (wishes.state().phase() != Phase.STOPPED) {
       body.find().ifPresent(Body.Life::stop);
     }
-    // Whoever starts it again does not wait for the failures before the stop.
-    badEnds = 0;
-    nextStart = clock.instant();
+    resetBackoff();
     show(Phase.STOPPED, new Health(Health.State.UNKNOWN, Message.of("part-stopped")));
   }
 
@@ -146,9 +144,14 @@ final class Supervised implements Workload {
     show(Phase.STOPPING, new Health(Health.State.UNKNOWN, Message.of("being-stopped")));
     life.ifPresent(Body.Life::stop);
     life = Optional.empty();
+    resetBackoff();
+    log.info("Workload stopped name={}", name);
+  }
+
+  /** Whoever starts it again does not wait for the failures before the stop. */
+  private void resetBackoff() {
     badEnds = 0;
     nextStart = clock.instant();
-    log.info("Workload stopped name={}", name);
   }
 
   private void look() throws InterruptedException {
