@@ -8,9 +8,8 @@ from typing import TypeVar
 
 T = TypeVar("T")
 R = TypeVar("R")
-# A task that has just begun must show in what is seen, and a short lull must not: one too many
-# stays for minutes, and makes all others poll for longer.
-WATCH = 15.0
+# A task that has just begun must show in what is seen, and a short lull must not.
+WATCH = 4.0
 IDLE = 0.15
 
 
