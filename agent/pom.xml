@@ -208,7 +208,7 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <executable>${project.basedir}/../packaging/version</executable>
+              <executable>${project.basedir}/../packaging/publish/version</executable>
               <arguments>
                 <argument>${project.build.outputDirectory}/community/cloudy/agent/version</argument>
               </arguments>

@@ -14,7 +14,7 @@
   <name>Cloudy: services</name>
   <description>The modules that come with Cloudy.</description>
 
-  <!-- From here on packaging/list-modules writes this file. -->
+  <!-- From here on packaging/setup/list-modules writes this file. -->
   <modules>
     <module>bind</module>
     <module>copies</module>

@@ -1,4 +1,4 @@
-// The recommended rules; packaging/lint says for which files.
+// The recommended rules; packaging/pool/lint says for which files.
 import eslint from '@eslint/js';
 import { config, configs } from 'typescript-eslint';
 

@@ -115,7 +115,7 @@ def run(state: State, engine: Engine, check: bool) -> int:
     nodes = parts[0].nodes
     greet(nodes[0], nodes[1:])
     if missing := sorted({package for part in parts for package in part.missing()}):
-        subprocess.run([HERE.parent / "install-needs", *missing], check=False)
+        subprocess.run([HERE.parent / "setup/install-needs", *missing], check=False)
     errors = each(parts, start)
     if not check:
         print(f"\nSettings and logs are in {state.folder}. Stop everything with Ctrl-C.", flush=True)

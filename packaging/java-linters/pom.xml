@@ -11,7 +11,7 @@
 
   <artifactId>cloudy-java-linters</artifactId>
   <packaging>pom</packaging>
-  <name>Cloudy: what packaging/lint-java and lint-api run</name>
+  <name>Cloudy: what packaging/pool/lint-java and lint-api run</name>
 
   <properties>
     <!-- They disagree on the versions of what they need; nothing of it is shipped. -->
@@ -54,7 +54,7 @@
                 <configuration>
                   <executable>${project.basedir}/../test-pool</executable>
                   <arguments>
-                    <argument>packaging/lint*</argument>
+                    <argument>packaging/pool/lint*</argument>
                   </arguments>
                 </configuration>
               </execution>

@@ -95,14 +95,14 @@ class Box(Host):
 @cache
 def debian_mirror(suite: str = "bookworm", *more: str) -> Path:
     """Returns an apt repository with what a complete box needs, and those packages."""
-    bare = run(PROJECT / "packaging/install-bare", suite, *more).strip()
+    bare = run(PROJECT / "packaging/lab/install-bare", suite, *more).strip()
     return Path(bare, "mirror-more" if more else "mirror")
 
 
 @cache
 def installed(package: Path, suite: str = "bookworm") -> Path:
     """Returns the disk of a box with that package, to be cloned. The last few are kept in target/lab."""
-    root = Path(run(PROJECT / "packaging/install-root", suite).strip())
+    root = Path(run(PROJECT / "packaging/lab/install-root", suite).strip())
     inputs = (package, root / "var/lib/dpkg/status", PROJECT / "install", Path(__file__))
     key = hashlib.sha256(b"".join(it.read_bytes() for it in inputs)).hexdigest()[:16]
     image = PROJECT / f"target/lab/{key}.img"

@@ -24,7 +24,7 @@ SECOND = 10**9
 def postgres() -> Path:
     found = sorted(Path("/usr/lib/postgresql").glob("*/bin/postgres"))
     if not found:
-        raise Failure("there is no PostgreSQL: packaging/install-needs postgresql")
+        raise Failure("there is no PostgreSQL: packaging/setup/install-needs postgresql")
     return found[-1].parents[1]
 
 

@@ -31,7 +31,7 @@ def repository(software: Software, pytestconfig: pytest.Config) -> Iterator[Path
         shutil.copy(software.package, folder)
         gpg = ("env", f"GNUPGHOME={keys}")
         run(*gpg, "gpg", "-q", "--batch", "--passphrase", "", "--quick-gen-key", "lab@cloudy.test", "ed25519")
-        run(*gpg, PROJECT / "packaging/apt-repository", folder)
+        run(*gpg, PROJECT / "packaging/publish/apt-repository", folder)
         run(*gpg, "gpgconf", "--kill", "all")
         yield Path(folder)
 

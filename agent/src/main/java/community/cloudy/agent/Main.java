@@ -16,7 +16,7 @@ public final class Main {
     System.exit(Cloudy.run(version, new Foreground(version), args));
   }
 
-  /** Returns the version of this build, as {@code packaging/version} has told it. */
+  /** Returns the version of this build, as {@code packaging/publish/version} has told it. */
   public static String version() {
     try (InputStream in = Main.class.getResourceAsStream("version")) {
       return in == null

@@ -135,7 +135,7 @@ final class DebIT {
         gpg + "gpg -q --batch --passphrase '' --quick-gen-key release@cloudy.test ed25519");
     Path release = Files.createDirectory(folder.resolve("release"));
     Files.copy(built(), release.resolve("cloudy.deb"));
-    ok("sh", "-c", gpg + "../sign " + release + " release@cloudy.test");
+    ok("sh", "-c", gpg + "../publish/sign " + release + " release@cloudy.test");
     String check =
         gpg + "cd " + release + " && gpg --verify SHA256SUMS.asc && sha256sum -c SHA256SUMS";
 
@@ -177,7 +177,7 @@ final class DebIT {
       ok("dash", "-n", "debian/" + script);
     }
     for (String script :
-        List.of("build", "../publish/released", "../sign", "../site/build", "../install-test")) {
+        List.of("build", "../publish/released", "../publish/sign", "../site/build", "../install-test")) {
       ok("dash", "-n", script);
     }
     ok("dash", "-n", "../install-test.d/steps");

@@ -33,7 +33,7 @@ class VerdictTest(unittest.TestCase):
         self.assertEqual(str(self.verdict), "1 passed, 2 failed, 1 skipped")
 
     def test_a_script_that_cannot_run_is_a_skip(self) -> None:
-        self.verdict.add("packaging/lint", CANNOT, self.folder)
+        self.verdict.add("packaging/pool/lint", CANNOT, self.folder)
         self.assertEqual(len(self.verdict.forbid_skips({})), 1)
 
     def test_a_crash_fails_though_all_reported_tests_passed(self) -> None:

@@ -1,13 +1,9 @@
 #!/usr/bin/env python3
 """The generated tables of the page on performance."""
 import json
-import sys
 import unittest
-from pathlib import Path
 
-sys.path.insert(0, str(Path(__file__).parent / "bench"))
-
-import figures  # noqa: E402
+import figures
 
 
 class FiguresTest(unittest.TestCase):

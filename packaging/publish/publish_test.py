@@ -12,11 +12,12 @@ from pathlib import Path
 from zipfile import ZipFile
 
 sys.dont_write_bytecode = True
+PACKAGING = Path(__file__).resolve().parents[1]
+sys.path.insert(0, str(PACKAGING))
 
 from publish import changelog  # noqa: E402
 from publish.stages import Run, Stage  # noqa: E402
 
-PACKAGING = Path(__file__).resolve().parent
 ADVISORIES = PACKAGING / "publish/advisories"
 HAS_SCANNER = not subprocess.check_output([ADVISORIES])
 

@@ -83,7 +83,7 @@ class ChangesTest(unittest.TestCase):
         self.assertEqual(self.differing(), ["base/src", "garden/src"])
 
     def test_tags_name_this_projects_modules_and_leave_none_out(self) -> None:
-        project = Path(__file__).resolve().parent.parent
+        project = Path(__file__).resolve().parents[2]
         tags = {tag for test in project.glob("agent/src/test/**/*IT.java") for tag in tagged(test)}
         self.assertEqual(tags, {pom.parent.name for pom in project.glob("services/*/pom.xml")} - {"spi"})
 

@@ -8,7 +8,7 @@ import unittest
 from pathlib import Path
 
 sys.dont_write_bytecode = True
-sys.path.insert(0, str(Path(__file__).parent / "deb/root/usr/lib/cloudy"))
+sys.path.insert(0, str(Path(__file__).parent / "root/usr/lib/cloudy"))
 acl, paths, service = (importlib.import_module(f"cloudy_box.{name}") for name in ("acl", "paths", "service"))
 AGENT, OTHER = 54321, 54322
 

@@ -10,7 +10,7 @@ from typing import Any
 from unittest import mock
 
 sys.dont_write_bytecode = True
-sys.path.insert(0, str(Path(__file__).parent / "deb/root/usr/lib/cloudy"))
+sys.path.insert(0, str(Path(__file__).parent / "root/usr/lib/cloudy"))
 service, disks, address, managers = (importlib.import_module(f"cloudy_box.{name}")
                                      for name in ("service", "disks", "address", "network_managers"))
 GOOD = {"tenant": "1", "mebibytes": "64", "container": "a" * 64,

@@ -10,7 +10,7 @@ from typing import Any
 from unittest import mock
 
 sys.dont_write_bytecode = True
-sys.path.insert(0, str(Path(__file__).parent / "deb/root/usr/lib/cloudy"))
+sys.path.insert(0, str(Path(__file__).parent / "root/usr/lib/cloudy"))
 disks, mounts, smart = (importlib.import_module(f"cloudy_box.{it}") for it in ("disks", "mounts", "smart"))
 Json = dict[str, Any]
 FAILED = {"smart_status": {"passed": False}}

@@ -7,8 +7,8 @@ import time
 import unittest
 from pathlib import Path
 
-ROOT = Path(__file__).resolve().parents[1]
-RELEASES = list(csv.DictReader((ROOT / "packaging/releases.tsv").read_text().splitlines(), delimiter="\t"))
+ROOT = Path(__file__).resolve().parents[2]
+RELEASES = list(csv.DictReader((ROOT / "packaging/publish/releases.tsv").read_text().splitlines(), delimiter="\t"))
 
 
 class ReleasesTest(unittest.TestCase):
@@ -23,7 +23,7 @@ class ReleasesTest(unittest.TestCase):
             if seconds:  # A shallow clone lacks it.
                 self.assertEqual(time.strftime("%Y.%m.%d.%H%M", time.gmtime(int(seconds))), it["version"])
         versions = [it["version"] for it in RELEASES]
-        versions.append(subprocess.check_output([ROOT / "packaging/version"], text=True).strip())
+        versions.append(subprocess.check_output([ROOT / "packaging/publish/version"], text=True).strip())
         self.assertEqual(versions, sorted(versions))
 
     def test_the_changelog_has_a_section_for_each_upgrade_the_newest_first(self) -> None:
