@@ -55,6 +55,25 @@ public interface Workload extends AutoCloseable {
   /** Wants it not to run, and returns once it does not. */
   void stop();
 
+  /**
+   * Runs a change that checks whether ports are free. A workload that keeps crashing is stopped
+   * meanwhile, because each attempt holds its ports for a moment; it is wanted again afterwards,
+   * also if the change throws.
+   */
+  default void withoutCrashLoop(Runnable change) {
+    State now = state();
+    if (now.restarts() == 0 || (now.phase() != Phase.WAITING && now.phase() != Phase.STARTING)) {
+      change.run();
+      return;
+    }
+    try {
+      stop();
+      change.run();
+    } finally {
+      start();
+    }
+  }
+
   /** Returns the last lines, at most {@code lines}, that it has logged, the oldest first. */
   List<String> log(int lines);
 

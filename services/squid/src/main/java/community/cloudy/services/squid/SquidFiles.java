@@ -70,12 +70,13 @@ final class SquidFiles {
   void apply(SquidSettings settings, Surroundings around, OptionalInt usedPort, Runnable onSwitch) {
     try {
       String conf = SquidConf.of(settings, around);
-      boolean changed =
-          files.apply(
-              folder -> Map.of(SquidConf.FILE, conf), steps(settings, around, usedPort, onSwitch));
-      if (!changed) {
-        workload.start();
-      }
+      Steps steps = steps(settings, around, usedPort, onSwitch);
+      workload.withoutCrashLoop(
+          () -> {
+            if (!files.apply(folder -> Map.of(SquidConf.FILE, conf), steps)) {
+              workload.start();
+            }
+          });
     } catch (IllegalArgumentException e) {
       throw new ServiceException(Code.INVALID, Message.of("squid-settings-not-written", e), e);
     }

@@ -54,6 +54,10 @@ record WebFiles(
 
   /** Goes over to another door; the one before is back if that fails. */
   void apply(Door door, Page page) {
+    workload.withoutCrashLoop(() -> replace(door, page));
+  }
+
+  private void replace(Door door, Page page) {
     boolean works = workload.state().health().state() == Health.State.OK;
     List<Integer> used = works ? Trial.ports(inUse()) : List.of();
     boolean changed =

@@ -165,14 +165,11 @@ public final class WebInstance
         workload.awaitReady(FOUND_WITHIN);
       } catch (ServiceException e) {
         log.info("Caddy does not answer yet reason={}", e.getMessage());
-        if (workload.state().restarts() > 0) {
-          // Each attempt opens some ports for a moment, which would count as another program's.
-          workload.stop();
-        }
       }
     }
     try {
-      applied.apply(applied.settings());
+      // The first plan checks the sites' home ports, too.
+      workload.withoutCrashLoop(this::renew);
     } catch (ServiceException e) {
       if (!works()) {
         throw e;

@@ -102,6 +102,38 @@ final class ProcessIT {
   }
 
   @Test
+  void aCrashLoopPausesForAChangeAndGoesOnIfThatFails() {
+    try (Workload crashing = program("exit(1)", connects())) {
+      crashing.start();
+      await().atMost(Duration.ofMinutes(1)).until(() -> crashing.state().restarts() > 0);
+      Runnable refused =
+          () -> {
+            throw new IllegalStateException(crashing.state().phase().name());
+          };
+
+      assertThatThrownBy(() -> crashing.withoutCrashLoop(refused)).hasMessage("STOPPED");
+
+      int before = crashing.state().restarts();
+      await().atMost(Duration.ofMinutes(1)).until(() -> crashing.state().restarts() > before);
+    }
+  }
+
+  @Test
+  void whatRunsAgainAfterACrashIsNotStoppedForAChange() {
+    try (Workload sleeper = program("import signal; signal.pause()", ProcessIT::fine)) {
+      sleeper.start();
+      sleeper.awaitReady(Duration.ofMinutes(1));
+      ProcessHandle.of(pid(sleeper)).orElseThrow().destroyForcibly();
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .until(sleeper::state, it -> it.restarts() > 0 && it.phase() == Phase.RUNNING);
+      long second = pid(sleeper);
+
+      sleeper.withoutCrashLoop(() -> assertThat(pid(sleeper)).isEqualTo(second));
+    }
+  }
+
+  @Test
   void isStartedAgainAfterItWasKilled() {
     try (Workload web = workloads.process(server(), connects())) {
       web.start();
