@@ -50,6 +50,7 @@ public final class SquidInstance implements ServiceInstance<SquidSettings> {
   private final Workload workload;
   private final SquidFiles files;
   private final LoginDoor door;
+  private final HelperWatch helper = new HelperWatch();
   private final AccessLog accessLog;
   private final Vicinity vicinity;
   private final Browsers browsers;
@@ -249,6 +250,10 @@ public final class SquidInstance implements ServiceInstance<SquidSettings> {
     browsers.follow();
     refreshBlocklists();
     lookFromOutside();
+    boolean needsHelper = ours && works() && settings.needsLogin();
+    if (helper.note(needsHelper && !door.hasHelper(), context.clock().instant())) {
+      context.changed();
+    }
     countNow();
     if (!told.equals(accessLog.all())) {
       told = accessLog.all();
@@ -334,7 +339,14 @@ public final class SquidInstance implements ServiceInstance<SquidSettings> {
   @Override
   public Status status() {
     return new StatusOf(
-            settings, around, workload.state(), facts, door, accessLog.all(), browsers.told())
+            settings,
+            around,
+            workload.state(),
+            facts,
+            door,
+            helper.isLost(),
+            accessLog.all(),
+            browsers.told())
         .status(settings.entrance(context.address()));
   }
 

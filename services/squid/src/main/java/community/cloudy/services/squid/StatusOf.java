@@ -27,6 +27,7 @@ record StatusOf(
     Workload.State state,
     Facts facts,
     LoginDoor door,
+    boolean lacksHelper,
     Traffic traffic,
     String pac) {
   private static final long LITTLE_ROOM = 8 << 20;
@@ -52,6 +53,8 @@ record StatusOf(
     if (state.phase() == Workload.Phase.WAITING && !facts.ended().isEmpty()) {
       return new Health(
           seen.state(), Message.of("squid-has-ended", Message.uncoded(facts.ended())));
+    } else if (lacksHelper) {
+      return new Health(Health.State.FAILING, Message.of("squid-helper-missing"));
     } else if (hasLittleRoom()) {
       return new Health(seen.state(), Message.of("proxy-disk-full", seen.message()));
     }

@@ -19,7 +19,10 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -87,6 +90,33 @@ final class SquidFailuresIT {
 
     assertThatThrownBy(() -> program.checkHelper("proxy", jar))
         .hasMessageContaining("proxy, who cannot read its login helper " + jar);
+  }
+
+  @Test
+  void failsWhileItsLoginHelperCannotReachTheAgent() throws IOException {
+    AtomicLong ahead = new AtomicLong();
+    context.clock(() -> Instant.now().plusSeconds(ahead.get()));
+    String login = "{'who':{'networks':['127.0.0.0/8'],'login':'required'}}";
+    squid = new SquidModule().start(SquidFixture.settings(port, login), context);
+    Path socket = context.folder().resolve("door/login.sock");
+    Path away = Files.move(socket, socket.resolveSibling("away"));
+
+    // Squid starts a new helper for each configuration.
+    squid.reload(SquidFixture.settings(Ports.free(), login));
+
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .untilAsserted(
+            () -> {
+              ahead.addAndGet(60);
+              Health health = squid.status().health();
+              assertThat(health.state()).isEqualTo(Health.State.FAILING);
+              assertThat(health.message().toString()).contains("Nobody can log in");
+            });
+    Files.move(away, socket);
+    await()
+        .atMost(Duration.ofMinutes(1))
+        .until(() -> squid.status().health().state() == Health.State.OK);
   }
 
   @Test

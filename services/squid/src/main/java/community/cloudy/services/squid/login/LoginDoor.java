@@ -70,6 +70,11 @@ public final class LoginDoor implements AutoCloseable {
     DaemonThreads.start("squid-door", this::accept);
   }
 
+  /** Tells whether a helper is connected; each is, for as long as it runs. */
+  public boolean hasHelper() {
+    return !connections.isEmpty();
+  }
+
   /** Returns how many logins have been asked about. */
   public long asked() {
     return asked.get();
