@@ -16,7 +16,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -58,23 +57,23 @@ public record RootService(Path root) {
 
   /** Tells whether an update of Cloudy or Java has left this agent running. */
   boolean needsAgentRestart() {
-    try {
-      return Arrays.equals(
-          SafeFile.read(root.resolve("run/cloudy-agent-outdated"), MAX_ANSWER),
-          (ProcessHandle.current().pid() + "\n").getBytes(StandardCharsets.US_ASCII));
-    } catch (IOException e) {
-      return false;
-    }
+    return pidIn("run/cloudy-agent-outdated")
+        .filter(String.valueOf(ProcessHandle.current().pid())::equals)
+        .isPresent();
   }
 
   /** Tells whether the Docker that runs is older than the one that is installed. */
   boolean needsDockerRestart() {
+    Optional<String> outdated = pidIn("run/cloudy-docker-outdated");
+    return outdated.isPresent() && outdated.equals(pidIn("run/docker.pid"));
+  }
+
+  private Optional<String> pidIn(String file) {
     try {
-      return Arrays.equals(
-          SafeFile.read(root.resolve("run/cloudy-docker-outdated"), MAX_ANSWER),
-          SafeFile.read(root.resolve("run/docker.pid"), MAX_ANSWER));
+      byte[] content = SafeFile.read(root.resolve(file), MAX_ANSWER);
+      return Optional.of(new String(content, StandardCharsets.US_ASCII).strip());
     } catch (IOException e) {
-      return false;
+      return Optional.empty();
     }
   }
 
