@@ -213,12 +213,11 @@ public final class AppWatch {
         stack.services().orElse(List.of()).stream()
             .allMatch(
                 it -> it.state() == ServiceState.State.OK || it.state() == ServiceState.State.DONE);
-    Optional<Container> site = running.site(stack.name());
+    var rule = stacks.access().get(stack.name());
+    Optional<Container> site =
+        isHealthy || rule.isPresent() ? running.site(stack.name()) : Optional.empty();
     boolean isUnreachable =
-        stacks
-            .access()
-            .get(stack.name())
-            .filter(it -> site.isPresent() && running.isUnreachable(stack.name(), site.get(), it))
+        rule.filter(it -> site.isPresent() && running.isUnreachable(stack.name(), site.get(), it))
             .isPresent();
     Optional<Message> problem =
         isUnreachable
