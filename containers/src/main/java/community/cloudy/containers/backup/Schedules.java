@@ -2,7 +2,6 @@ package community.cloudy.containers.backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import community.cloudy.base.Mappers;
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
 import community.cloudy.base.SafeFile;
@@ -29,9 +28,7 @@ import java.time.InstantSource;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -137,7 +134,8 @@ public final class Schedules {
     this.zone = zone;
     this.random = random;
     saver = new Saver(backups, room, clock, zone);
-    for (Stored one : this.file.readOrClose(Schedules::parse).orElse(List.of())) {
+    for (ScheduleFormat.Stored one :
+        this.file.readOrClose(ScheduleFormat::parse).orElse(List.of())) {
       entries.put(one.entry().schedule().stack(), one.entry());
       attempts.put(one.entry().schedule().stack(), one.attempts());
     }
@@ -555,60 +553,12 @@ public final class Schedules {
   }
 
   private void write() {
-    ObjectNode root = Mappers.STRICT.createObjectNode();
-    entries.forEach(
-        (stack, entry) -> {
-          Schedule schedule = entry.schedule();
-          ObjectNode node = root.putObject(stack).put("at", schedule.at().toString());
-          schedule.day().ifPresent(day -> node.put("day", day.name().toLowerCase(Locale.ROOT)));
-          node.put("since", schedule.since().toString());
-          entry.last().ifPresent(last -> node.put("last", last.toString()));
-          node.put("problem", entry.problem());
-          node.put("daily", schedule.retention().daily());
-          node.put("weekly", schedule.retention().weekly());
-          node.put("monthly", schedule.retention().monthly());
-          node.put("by_itself", entry.byItself());
-          if (attempts.containsKey(stack)) {
-            node.put("attempts", attempts.get(stack));
-          }
-        });
     try {
       SafeFile.createFolder(file.path().toAbsolutePath().resolveSibling(".").normalize());
-      file.write(root);
+      file.write(ScheduleFormat.json(entries, attempts));
     } catch (IOException e) {
       throw failed(Message.of("action-write"), file.path(), e);
     }
-  }
-
-  private record Stored(Entry entry, int attempts) {}
-
-  private static List<Stored> parse(JsonNode root) {
-    List<Stored> all = new ArrayList<>();
-    for (Map.Entry<String, JsonNode> field : root.properties()) {
-      JsonNode node = field.getValue();
-      Schedule schedule =
-          new Schedule(
-              field.getKey(),
-              text(node, "day").map(day -> DayOfWeek.valueOf(day.toUpperCase(Locale.ROOT))),
-              LocalTime.parse(node.path("at").asText()),
-              Instant.parse(node.path("since").asText()),
-              new Retention(
-                  node.path("daily").asInt(),
-                  node.path("weekly").asInt(),
-                  node.path("monthly").asInt()));
-      Entry entry =
-          new Entry(
-              schedule,
-              text(node, "last").map(Instant::parse),
-              node.path("problem").asText(),
-              node.path("by_itself").asBoolean());
-      all.add(new Stored(entry, node.path("attempts").asInt()));
-    }
-    return all;
-  }
-
-  private static Optional<String> text(JsonNode node, String key) {
-    return Optional.ofNullable(node.get(key)).map(JsonNode::asText);
   }
 
   private static BackupException failed(Message verb, Path file, Exception e) {
