@@ -51,12 +51,6 @@
   </dependencies>
 
   <build>
-    <testResources>
-      <testResource>
-        <directory>src/test/resources</directory>
-        <filtering>true</filtering>
-      </testResource>
-    </testResources>
     <plugins>
       <!-- What is in the package; before the pages, which make the list of licences of it. -->
       <plugin>
@@ -97,7 +91,6 @@
               <mainClass>community.cloudy.packaging.Pages</mainClass>
               <arguments>
                 <argument>${pages}</argument>
-                <argument>${project.build.outputTimestamp}</argument>
               </arguments>
             </configuration>
           </execution>
@@ -128,7 +121,6 @@
               <arguments>
                 <argument>${project.basedir}/../../agent/target/cloudy</argument>
                 <argument>${pages}</argument>
-                <argument>${project.build.outputTimestamp}</argument>
                 <argument>${project.build.directory}</argument>
               </arguments>
             </configuration>

@@ -41,12 +41,13 @@ public final class Pages {
   /**
    * Writes them.
    *
-   * @param args the folder, and the time of the build (ISO 8601)
+   * @param args the folder
    */
   public static void main(String[] args) throws IOException {
     Path folder = Files.createDirectories(Path.of(args[0]));
     CommandLine cloudy = commands();
-    Manual manual = new Manual(Main.version(), args[1].substring(0, "2026-11-23".length()));
+    String day = Main.version().substring(0, "YYYY.MM.DD".length()).replace('.', '-');
+    Manual manual = new Manual(Main.version(), day);
     Files.writeString(folder.resolve("cloudy.1"), manual.of(cloudy));
     for (CommandLine command : cloudy.getSubcommands().values()) {
       if (!command.getCommandSpec().usageMessage().hidden()) {

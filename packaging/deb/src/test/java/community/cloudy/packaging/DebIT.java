@@ -2,11 +2,9 @@ package community.cloudy.packaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Properties;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -33,22 +31,23 @@ final class DebIT {
 
   @Test
   void isTheSameBytesWhenBuiltAgain() throws Exception {
-    Properties build = new Properties();
-    try (InputStream properties = DebIT.class.getResourceAsStream("/build.properties")) {
-      build.load(properties);
-    }
     Path tree = folder.resolve("tree");
     ok("cp", "-R", "../../agent/target/cloudy", tree.toString());
     ok("chmod", "-R", "go-rwx", tree.toString());
     String again =
-        ok(
-            "./build",
-            tree.toString(),
-            TARGET.resolve("pages").toString(),
-            build.getProperty("time"),
-            folder.toString());
+        ok("./build", tree.toString(), TARGET.resolve("pages").toString(), folder.toString());
 
     assertThat(Files.mismatch(built(), Path.of(again.strip()))).isEqualTo(-1);
+  }
+
+  @Test
+  void changelogHasTheDateOfTheVersion() throws Exception {
+    ok("dpkg-deb", "--extract", built().toString(), folder.toString());
+    String changelog = ok("zcat", folder.resolve("usr/share/doc/cloudy/changelog.gz").toString());
+    String date = changelog.substring(changelog.lastIndexOf('>') + 1).strip();
+
+    assertThat(ok("date", "-u", "-d", date, "+%Y.%m.%d.%H%M"))
+        .isEqualTo(ok("dpkg-deb", "--field", built().toString(), "Version"));
   }
 
   @Test
@@ -177,7 +176,12 @@ final class DebIT {
       ok("dash", "-n", "debian/" + script);
     }
     for (String script :
-        List.of("build", "../publish/released", "../publish/sign", "../site/build", "../install-test")) {
+        List.of(
+            "build",
+            "../publish/released",
+            "../publish/sign",
+            "../site/build",
+            "../install-test")) {
       ok("dash", "-n", script);
     }
     ok("dash", "-n", "../install-test.d/steps");

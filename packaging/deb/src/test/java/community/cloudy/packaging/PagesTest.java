@@ -14,7 +14,7 @@ final class PagesTest {
   @TempDir private Path folder;
 
   private String page(String name) throws Exception {
-    Pages.main(new String[] {folder.toString(), "2026-11-23T00:00:00Z"});
+    Pages.main(new String[] {folder.toString()});
     return Files.readString(folder.resolve(name));
   }
 
@@ -22,7 +22,9 @@ final class PagesTest {
   void writesAManualForEachCommand() throws Exception {
     assertThat(page("cloudy.1"))
         .startsWith(
-            ".TH CLOUDY 1 2026-11-23 \"cloudy "
+            ".TH CLOUDY 1 "
+                + Main.version().replaceAll("(....).(..).(..).*", "$1-$2-$3")
+                + " \"cloudy "
                 + Main.version()
                 + "\" \"Cloudy\"\n.SH NAME\ncloudy \\- ")
         .contains(".SH OPTIONS", "\\fB\\-o\\fR, \\fB\\-\\-output\\fR", "\\fBcloudy\\-members\\fR")
