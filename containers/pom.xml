@@ -72,6 +72,12 @@
     </dependency>
 
     <dependency>
+      <groupId>community.cloudy</groupId>
+      <artifactId>cloudy-serf</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>com.networknt</groupId>
       <artifactId>json-schema-validator</artifactId>
       <scope>test</scope>

@@ -62,7 +62,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- The simulated network, for the tests of what stands on this library. -->
+        <!-- The simulated network and the host package, for the tests of what stands on this library. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>

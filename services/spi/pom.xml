@@ -53,6 +53,12 @@
 
     <dependency>
       <groupId>community.cloudy</groupId>
+      <artifactId>cloudy-serf</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>community.cloudy</groupId>
       <artifactId>cloudy-containers</artifactId>
       <type>test-jar</type>
       <scope>test</scope>

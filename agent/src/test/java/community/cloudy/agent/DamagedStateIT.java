@@ -19,7 +19,7 @@ import community.cloudy.auth.Secret;
 import community.cloudy.base.Mappers;
 import community.cloudy.base.SafeFile;
 import community.cloudy.base.state.StateEntry;
-import community.cloudy.containers.Exec;
+import community.cloudy.gossip.serf.host.Exec;
 import community.cloudy.services.spi.Ports;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -6,9 +6,9 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import community.cloudy.agent.cli.Shell;
-import community.cloudy.containers.Exec;
 import community.cloudy.containers.apps.AppId;
 import community.cloudy.containers.apps.ShippedApps;
+import community.cloudy.gossip.serf.host.Exec;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -2,9 +2,9 @@ package community.cloudy.agent;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import community.cloudy.containers.Exec;
 import community.cloudy.containers.apps.AppFolder;
 import community.cloudy.containers.apps.AppInstaller;
+import community.cloudy.gossip.serf.host.Exec;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import community.cloudy.agent.cli.Shell;
 import community.cloudy.base.SafeFile;
 import community.cloudy.containers.Dockerd;
-import community.cloudy.containers.Exec;
+import community.cloudy.gossip.serf.host.Exec;
 import community.cloudy.services.spi.Ports;
 import java.io.File;
 import java.io.IOException;

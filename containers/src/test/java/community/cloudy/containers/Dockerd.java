@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import community.cloudy.base.SafeFile;
 import community.cloudy.containers.stacks.Compose;
+import community.cloudy.gossip.serf.host.Exec;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;

@@ -2,6 +2,7 @@ package community.cloudy.containers;
 
 import static org.awaitility.Awaitility.await;
 
+import community.cloudy.gossip.serf.host.Exec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

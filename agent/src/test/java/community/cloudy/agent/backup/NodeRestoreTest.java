@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import community.cloudy.agent.config.ConfigFiles;
 import community.cloudy.base.SafeFile;
-import community.cloudy.containers.Exec;
+import community.cloudy.gossip.serf.host.Exec;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package community.cloudy.agent.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import community.cloudy.containers.Exec;
+import community.cloudy.gossip.serf.host.Exec;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.RandomAccessFile;

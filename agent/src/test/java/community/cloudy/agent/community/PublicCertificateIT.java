@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import community.cloudy.agent.RunningAgent;
 import community.cloudy.agent.cli.Cloudy;
-import community.cloudy.containers.Exec;
 import community.cloudy.containers.Privileges;
+import community.cloudy.gossip.serf.host.Exec;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -11,7 +11,7 @@ import community.cloudy.agent.identity.Identity;
 import community.cloudy.agent.identity.StateFolder;
 import community.cloudy.agent.pages.SelfSignedCertificate;
 import community.cloudy.agent.setup.FirstConfig;
-import community.cloudy.containers.Exec;
+import community.cloudy.gossip.serf.host.Exec;
 import community.cloudy.services.copies.keys.RecoveryKey;
 import community.cloudy.services.copies.keys.Sheet;
 import community.cloudy.services.copies.neighbours.Session;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import community.cloudy.agent.RunningAgent;
-import community.cloudy.containers.Exec;
 import community.cloudy.gossip.discovery.catalogue.Dads;
+import community.cloudy.gossip.serf.host.Exec;
 import community.cloudy.services.spi.Ports;
 import java.io.IOException;
 import java.net.DatagramPacket;

@@ -12,7 +12,7 @@ import community.cloudy.auth.Person;
 import community.cloudy.auth.Role;
 import community.cloudy.auth.Secret;
 import community.cloudy.auth.Tokens;
-import community.cloudy.containers.Exec;
+import community.cloudy.gossip.serf.host.Exec;
 import community.cloudy.services.spi.People.Challenged;
 import community.cloudy.services.spi.People.Entered;
 import community.cloudy.services.spi.People.Refused;

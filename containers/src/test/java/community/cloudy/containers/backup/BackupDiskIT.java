@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import community.cloudy.containers.Dockerd;
-import community.cloudy.containers.Exec;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.stacks.StackFiles;
+import community.cloudy.gossip.serf.host.Exec;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;

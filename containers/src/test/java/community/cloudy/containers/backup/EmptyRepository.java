@@ -1,9 +1,9 @@
 package community.cloudy.containers.backup;
 
 import community.cloudy.base.SafeFile;
-import community.cloudy.containers.Exec;
 import community.cloudy.containers.backup.repository.Origin;
 import community.cloudy.containers.backup.repository.Repository;
+import community.cloudy.gossip.serf.host.Exec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import community.cloudy.base.RefusedException;
 import community.cloudy.containers.Dockerd;
-import community.cloudy.containers.Exec;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.engine.Container;
 import community.cloudy.containers.stacks.ContainerCommand;
 import community.cloudy.containers.stacks.StackException;
 import community.cloudy.containers.stacks.StackFiles;
+import community.cloudy.gossip.serf.host.Exec;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

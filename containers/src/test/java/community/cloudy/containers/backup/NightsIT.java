@@ -3,8 +3,8 @@ package community.cloudy.containers.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import community.cloudy.containers.Exec;
 import community.cloudy.containers.Progress;
+import community.cloudy.gossip.serf.host.Exec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

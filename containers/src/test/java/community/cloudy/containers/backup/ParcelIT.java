@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import community.cloudy.base.Message;
-import community.cloudy.containers.Exec;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.backup.Parcel.Copy;
 import community.cloudy.containers.backup.Parcel.Piece;
@@ -16,6 +15,7 @@ import community.cloudy.containers.policy.PolicyException;
 import community.cloudy.containers.stacks.Obstacle;
 import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.Stacks;
+import community.cloudy.gossip.serf.host.Exec;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import community.cloudy.containers.Dockerd;
-import community.cloudy.containers.Exec;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.containers.images.UnusedImages;
@@ -14,6 +13,7 @@ import community.cloudy.containers.stacks.ImagePin;
 import community.cloudy.containers.stacks.Saving;
 import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.Stacks;
+import community.cloudy.gossip.serf.host.Exec;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

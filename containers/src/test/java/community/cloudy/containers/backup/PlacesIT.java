@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import community.cloudy.base.SafeFile;
-import community.cloudy.containers.Exec;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.data.Moved;
 import community.cloudy.containers.policy.Grant;
 import community.cloudy.containers.policy.PolicyException;
+import community.cloudy.gossip.serf.host.Exec;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import community.cloudy.containers.Dockerd;
-import community.cloudy.containers.Exec;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.data.Carrier;
 import community.cloudy.containers.engine.Engine;
@@ -18,6 +17,7 @@ import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.StackKeeper;
 import community.cloudy.containers.stacks.StackStorage;
 import community.cloudy.containers.stacks.Stacks;
+import community.cloudy.gossip.serf.host.Exec;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

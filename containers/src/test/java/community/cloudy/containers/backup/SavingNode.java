@@ -3,7 +3,6 @@ package community.cloudy.containers.backup;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import community.cloudy.containers.Dockerd;
-import community.cloudy.containers.Exec;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.engine.EngineConfig;
@@ -12,6 +11,7 @@ import community.cloudy.containers.policy.Settings;
 import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.Stacks;
 import community.cloudy.containers.stacks.Times;
+import community.cloudy.gossip.serf.host.Exec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

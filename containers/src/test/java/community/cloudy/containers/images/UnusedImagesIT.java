@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import community.cloudy.containers.Dockerd;
-import community.cloudy.containers.Exec;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.engine.EngineConfig;
@@ -14,6 +13,7 @@ import community.cloudy.containers.policy.Settings;
 import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.Stacks;
 import community.cloudy.containers.stacks.Times;
+import community.cloudy.gossip.serf.host.Exec;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

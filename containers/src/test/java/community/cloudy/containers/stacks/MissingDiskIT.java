@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import community.cloudy.containers.Dockerd;
-import community.cloudy.containers.Exec;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.engine.Container;
 import community.cloudy.containers.policy.Grant;
+import community.cloudy.gossip.serf.host.Exec;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

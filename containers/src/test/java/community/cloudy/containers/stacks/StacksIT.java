@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import community.cloudy.containers.Dockerd;
-import community.cloudy.containers.Exec;
 import community.cloudy.containers.Noting;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.policy.Grant;
 import community.cloudy.containers.policy.PolicyException;
+import community.cloudy.gossip.serf.host.Exec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

@@ -12,6 +12,7 @@ import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.engine.EngineConfig;
 import community.cloudy.containers.policy.Policy;
 import community.cloudy.containers.policy.Settings;
+import community.cloudy.gossip.serf.host.Exec;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -387,7 +388,7 @@ final class TruthIT {
     java.nio.file.Files.writeString(
         theirs.resolve("compose.yaml"),
         "services:\n" + service("db", SERVER + "\n    volumes: [/data]"));
-    community.cloudy.containers.Exec.run(
+    Exec.run(
         "env",
         "-C",
         theirs.toString(),

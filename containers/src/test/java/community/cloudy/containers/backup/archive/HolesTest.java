@@ -2,7 +2,7 @@ package community.cloudy.containers.backup.archive;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import community.cloudy.containers.Exec;
+import community.cloudy.gossip.serf.host.Exec;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.FilterInputStream;

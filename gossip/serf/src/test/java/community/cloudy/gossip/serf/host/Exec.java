@@ -1,4 +1,4 @@
-package community.cloudy.containers;
+package community.cloudy.gossip.serf.host;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
