@@ -48,7 +48,12 @@ final class AppNode implements AutoCloseable {
     shell.run("catalogue", "key", folder + "/signer.pem");
     key = shell.out().strip();
     engine = Dockerd.start(Files.createDirectory(folder.resolve("engine")), engineOptions);
-    spawn("mail", "nsenter", "--net=" + engine.netns(), "python3", RESOURCES + "/mail_server.py");
+    spawn(
+        "mail",
+        "nsenter",
+        "--net=" + engine.namespace().file(),
+        "python3",
+        RESOURCES + "/mail_server.py");
   }
 
   Process spawn(String log, String... command) throws IOException {

@@ -16,12 +16,12 @@ import community.cloudy.auth.Person;
 import community.cloudy.auth.Role;
 import community.cloudy.auth.Secret;
 import community.cloudy.auth.Tokens.Token;
-import community.cloudy.containers.Privileges;
 import community.cloudy.containers.process.Command;
 import community.cloudy.gossip.discovery.Discovery;
 import community.cloudy.gossip.discovery.DiscoveryException;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.gossip.discovery.ServiceSpec;
+import community.cloudy.gossip.serf.host.Namespaces;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -90,7 +90,7 @@ final class BadDaysIT {
 
   @BeforeEach
   void mount() throws IOException {
-    Privileges.needNamespaces();
+    Namespaces.needed();
     state = Files.createDirectory(folder.resolve("state"));
     ballast = state.resolve("ballast");
     Command.Result mounted = shell("mount -t tmpfs -o size=8m tmpfs state");

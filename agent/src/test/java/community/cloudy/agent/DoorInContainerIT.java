@@ -67,7 +67,7 @@ final class DoorInContainerIT {
       String curl =
           "nsenter --net=%s curl -sSi --cacert c.pem -b jar -c jar -H 'Accept: text/html' --resolve"
               + " '*:443:127.0.0.1' ";
-      String get = curl.formatted(engine.netns());
+      String get = curl.formatted(engine.namespace().file());
       String first;
       try (RunningAgent node = agent(engine)) {
         node.run("announce", "--type", "website", "--name", "Shop", "--port=8080");

@@ -5,7 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import community.cloudy.agent.cli.Shell;
 import community.cloudy.agent.setup.FirstConfig;
-import community.cloudy.containers.Privileges;
+import community.cloudy.gossip.serf.host.Namespaces;
+import community.cloudy.gossip.serf.host.Namespaces.Namespace;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,20 +29,15 @@ final class FirstStartIT {
 
   @TempDir private Path folder;
   private final List<Process> agents = new ArrayList<>();
-  private final String link = "fs" + ProcessHandle.current().pid() % 100_000;
+  private final Namespaces namespaces = new Namespaces();
+  private Map<String, Namespace> boxes;
 
   @BeforeEach
   void connect() throws Exception {
-    Privileges.needNamespaces();
+    boxes = Map.of("a", namespaces.add(), "b", namespaces.add());
+    boxes.get("a").link("eth0", boxes.get("b"), "eth0");
     for (String box : List.of("a", "b")) {
-      run("ip", "netns", "add", link + box);
-      run("ip", "-n", link + box, "link", "set", "lo", "up");
-    }
-    String cable = "ip link add eth0 netns %1$sa type veth peer name eth0 netns %1$sb";
-    run(cable.formatted(link).split(" ", -1));
-    for (String box : List.of("a", "b")) {
-      run("ip", "-n", link + box, "addr", "add", address(box) + "/24", "dev", "eth0");
-      run("ip", "-n", link + box, "link", "set", "eth0", "up");
+      boxes.get(box).up("eth0", address(box) + "/24");
     }
   }
 
@@ -51,9 +48,7 @@ final class FirstStartIT {
       agent.waitFor(20, TimeUnit.SECONDS);
       agent.destroyForcibly().waitFor();
     }
-    for (String box : List.of("a", "b")) {
-      run("ip", "netns", "del", link + box);
-    }
+    namespaces.close();
   }
 
   private static String address(String box) {
@@ -69,8 +64,7 @@ final class FirstStartIT {
 
   /** Asks as a browser in the box's own network would. */
   private String get(String box, String... options) throws Exception {
-    List<String> command =
-        new ArrayList<>(List.of("ip", "netns", "exec", link + box, "curl", "-sk", "-m", "30"));
+    List<String> command = new ArrayList<>(boxes.get(box).isolate("curl", "-sk", "-m", "30"));
     command.addAll(List.of(options));
     return run(command.toArray(String[]::new));
   }
@@ -78,20 +72,19 @@ final class FirstStartIT {
   private Path launch(String box, String name, String yaml) throws IOException {
     Path own = Files.createDirectories(folder.resolve(name));
     Path config = Files.writeString(own.resolve("cloudy.yaml"), yaml);
+    Namespace space = boxes.get(box);
+    List<String> command =
+        space.isolate(
+            CLOUDY,
+            "agent",
+            "--config",
+            config.toString(),
+            "--set",
+            "node.data=" + own.resolve("state"),
+            "--set",
+            "api.socket=" + own.resolve("sock"));
     agents.add(
-        new ProcessBuilder(
-                "ip",
-                "netns",
-                "exec",
-                link + box,
-                CLOUDY,
-                "agent",
-                "--config",
-                config.toString(),
-                "--set",
-                "node.data=" + own.resolve("state"),
-                "--set",
-                "api.socket=" + own.resolve("sock"))
+        new ProcessBuilder(command)
             .redirectErrorStream(true)
             .redirectOutput(own.resolve("log").toFile())
             .start());

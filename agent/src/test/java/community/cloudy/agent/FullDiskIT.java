@@ -11,8 +11,8 @@ import community.cloudy.auth.AuthException;
 import community.cloudy.auth.Person;
 import community.cloudy.auth.Role;
 import community.cloudy.auth.Secret;
-import community.cloudy.containers.Privileges;
 import community.cloudy.containers.process.Command;
+import community.cloudy.gossip.serf.host.Namespaces;
 import community.cloudy.services.spi.Ports;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -36,7 +36,7 @@ final class FullDiskIT {
 
   @BeforeEach
   void mount() throws IOException {
-    Privileges.needNamespaces();
+    Namespaces.needed();
     state = Files.createDirectory(folder.resolve("state"));
     Command.Result mounted = shell("mount", "-t", "tmpfs", "-o", "size=1m", "tmpfs", "state");
     assumeTrue(mounted.succeeded(), "needs tmpfs: " + mounted.errors());

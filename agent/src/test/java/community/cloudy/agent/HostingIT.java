@@ -12,6 +12,9 @@ import community.cloudy.containers.engine.EngineConfig;
 import community.cloudy.containers.engine.Image;
 import community.cloudy.containers.stacks.deploy.StackImages;
 import community.cloudy.containers.tenants.TenantImages;
+import community.cloudy.gossip.serf.host.MountNamespace;
+import community.cloudy.gossip.serf.host.Namespaces;
+import community.cloudy.gossip.serf.host.Namespaces.Namespace;
 import community.cloudy.services.spi.json.Json;
 import java.io.IOException;
 import java.net.http.HttpClient;
@@ -76,6 +79,7 @@ final class HostingIT {
           .formatted(IMAGE);
 
   private final HttpClient http = HttpClient.newHttpClient();
+  private final Namespaces namespaces = new Namespaces();
   private Path folder;
   private Slapd slapd;
   private HostingNode host;
@@ -102,6 +106,7 @@ final class HostingIT {
     if (host != null) {
       host.close();
     }
+    namespaces.close();
   }
 
   @Test
@@ -304,31 +309,14 @@ final class HostingIT {
   @Test
   @Order(5)
   void aTenantReachesTheInternetButNotTheLanTheNodeOrOthers() throws Exception {
-    long lan =
-        node.spawn(
-                "lan",
-                "unshare",
-                "--net",
-                "busybox",
-                "httpd",
-                "-f",
-                "-p",
-                "80",
-                "-h",
-                folder + "/films")
-            .pid();
-    eventually(
-        () ->
-            assertThat(Files.readString(Path.of("/proc/" + lan + "/comm"))).startsWith("busybox"));
-    node.engine.inside(
-        "sh",
-        "-ec",
-        """
-        ip link add lan type veth peer name eth0 netns $0
-        ip addr add 192.168.77.1/24 dev lan; ip link set lan up; ip route add 203.0.113.9 via 192.168.77.2
-        nsenter -n -t $0 sh -ec 'ip addr add 192.168.77.2/24 dev eth0; ip addr add 203.0.113.9 dev eth0; ip link set eth0 up'
-        """,
-        "" + lan);
+    Namespace box = node.engine.namespace();
+    Namespace lan = namespaces.add();
+    box.link("lan", lan, "eth0");
+    box.up("lan", "192.168.77.1/24");
+    lan.up("eth0", "192.168.77.2/24", "203.0.113.9/32");
+    box.run("ip route add 203.0.113.9 via 192.168.77.2");
+    List<String> server = lan.enter("busybox", "httpd", "-f", "-p", "80", "-h", folder + "/films");
+    node.spawn("lan", server.toArray(String[]::new));
     String wiki =
         node.engine.docker(
                 "inspect",
@@ -390,14 +378,12 @@ final class HostingIT {
     joan.cloudy("hosting download joan-site " + folder + "/site.zip");
     joan.cloudy("stack rm joan-dokuwiki --data");
     assertThat(node.tries("hosting quota joan --disk 1g").output()).contains("Raise the total");
-    Process monitor =
-        new ProcessBuilder("unshare", "--mount", "sh", "-c", "echo; exec cat").start();
+    MountNamespace monitor = MountNamespace.after("true");
     try {
-      assertThat(monitor.getInputStream().read()).isPositive();
       assertThat(node.tries("hosting quota joan --disk 160m").output()).contains("has it mounted");
       assertThat(node.folder.resolve("var/lib/cloudy-tenants/2/layers")).isDirectory();
     } finally {
-      monitor.destroy();
+      monitor.close();
     }
     node.cloudy("hosting quota joan --disk 160m");
     List<String> saved =

@@ -19,7 +19,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * A node that can host: the real root service, names, HTTPS and an LDAP directory whose people are
@@ -61,7 +60,7 @@ final class HostingNode implements AutoCloseable {
         "python3",
         SCRIPTS + "/relay.py",
         "" + URI.create(node.agent().url()).getPort(),
-        node.engine.netns().toString());
+        node.engine.namespace().file().toString());
   }
 
   void startRootService() throws IOException {
@@ -100,10 +99,7 @@ final class HostingNode implements AutoCloseable {
   }
 
   Process spawnInside(String log, String... command) throws IOException {
-    return node.spawn(
-        log,
-        Stream.concat(Stream.of("nsenter", "--net=" + node.engine.netns()), Stream.of(command))
-            .toArray(String[]::new));
+    return node.spawn(log, node.engine.namespace().enter(command).toArray(String[]::new));
   }
 
   /** Runs a step of {@code e2e/hosting.mjs}. */

@@ -3,7 +3,7 @@ package community.cloudy.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import community.cloudy.containers.Privileges;
+import community.cloudy.gossip.serf.host.Namespaces;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -20,7 +20,7 @@ final class ImagesIT {
 
   @Test
   void anImageCrossesTheUplinkOnceAndComesUpElsewhereWhenThatIsCut() throws Exception {
-    Privileges.needNamespaces();
+    Namespaces.needed();
     for (String program : new String[] {"/usr/sbin/dockerd", "/usr/bin/docker-registry"}) {
       assumeTrue(Files.isExecutable(Path.of(program)), "needs " + program);
     }

@@ -49,7 +49,7 @@ final class OutagesIT {
     engine = Dockerd.start(Files.createDirectory(folder.resolve("engine")));
     started.push(engine);
     connect();
-    String network = "--net=" + engine.netns();
+    String network = "--net=" + engine.namespace().file();
     Process webhook =
         new ProcessBuilder(
                 "nsenter",

@@ -3,7 +3,7 @@ package community.cloudy.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import community.cloudy.containers.Privileges;
+import community.cloudy.gossip.serf.host.Namespaces;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -25,7 +25,7 @@ final class PackagesIT {
 
   @Test
   void debianFindsTheCacheOfANodeByTheCommunitysNames() throws Exception {
-    Privileges.needNamespaces();
+    Namespaces.needed();
     for (String program : new String[] {"/usr/sbin/apt-cacher-ng", "/usr/sbin/named"}) {
       assumeTrue(Files.isExecutable(Path.of(program)), "needs " + program);
     }

@@ -360,7 +360,7 @@ final class PrivateStackIT {
     return new Bash(folder)
         .said(
             "nsenter --net=%s curl -sS --cacert c.pem --resolve '*:443:127.0.0.1' %s || :"
-                .formatted(engine.netns(), arguments));
+                .formatted(engine.namespace().file(), arguments));
   }
 
   /** Waits until those people read the site, and fails at once if anybody else does. */

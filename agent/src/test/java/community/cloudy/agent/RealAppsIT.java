@@ -84,7 +84,7 @@ final class RealAppsIT {
             "--configure",
             "--disable-host-loopback",
             "--netns-type=path",
-            node.engine.netns().toString(),
+            node.engine.namespace().file().toString(),
             "tap0");
         eventually(() -> assertThat(node.engine.inside("ip", "route")).contains("default"));
       }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import community.cloudy.containers.Privileges;
+import community.cloudy.gossip.serf.host.Namespaces;
 import community.cloudy.services.spi.Ports;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +23,7 @@ final class ResolverChangeIT {
   @Test
   void theProxyTakesANewNameServer() throws Exception {
     assumeTrue(Files.isExecutable(Path.of("/usr/sbin/squid")), "needs squid");
-    Privileges.needNamespaces();
+    Namespaces.needed();
     Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
     Path file = Files.writeString(folder.resolve("resolv.conf"), "nameserver 127.0.5.1\n");
     List<String> within =

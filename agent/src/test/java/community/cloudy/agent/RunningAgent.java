@@ -153,8 +153,7 @@ public final class RunningAgent implements AutoCloseable {
       throws Exception {
     engine.inside("ip", "addr", "replace", address + "/32", "dev", "lo");
     return start(
-        List.of(
-            "nsenter", "--net=" + engine.netns(), "env", busy("-Dcloudy.tenants.root=" + folder)),
+        engine.namespace().enter("env", busy("-Dcloudy.tenants.root=" + folder)),
         "engine: '" + engine.host() + "', " + containers,
         "attic",
         Ports.free(),

@@ -7,6 +7,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import community.cloudy.base.SafeFile;
 import community.cloudy.containers.stacks.Compose;
 import community.cloudy.gossip.serf.host.Exec;
+import community.cloudy.gossip.serf.host.MountNamespace;
+import community.cloudy.gossip.serf.host.Namespaces;
+import community.cloudy.gossip.serf.host.Namespaces.Namespace;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
@@ -51,17 +54,18 @@ public final class Dockerd implements AutoCloseable {
       """;
 
   private final Path folder;
-  private final String namespace;
+  private final Namespaces namespaces = new Namespaces();
+  private final Namespace namespace;
   private final List<String> options;
-  private final Optional<OtherDebian> other;
+  private final Optional<MountNamespace> other;
   private final Supplier<Optional<Compose>> compose;
   private Process registry;
   private Process engine;
 
-  private Dockerd(
-      Path folder, String namespace, List<String> options, Optional<OtherDebian> other) {
+  private Dockerd(Path folder, List<String> options, Optional<MountNamespace> other)
+      throws IOException, InterruptedException {
     this.folder = folder;
-    this.namespace = namespace;
+    namespace = namespaces.add();
     this.options = options;
     this.other = other;
     compose = Compose.finder(socket(), Path.of(System.getProperty("compose.home", "" + folder)));
@@ -69,7 +73,7 @@ public final class Dockerd implements AutoCloseable {
 
   /** Skips the test where no engine can be started. */
   public static void needed() {
-    Privileges.needNamespaces();
+    Namespaces.needed();
     for (Path program : List.of(REGISTRY, BUSYBOX_PROGRAM)) {
       assumeTrue(Files.isExecutable(program), "needs " + program);
     }
@@ -92,14 +96,14 @@ public final class Dockerd implements AutoCloseable {
    */
   public static Dockerd start(Path folder, String... options) throws Exception {
     needed();
-    // Short, for a path of a unix socket is.
-    String namespace = "cl" + Long.toString(ProcessHandle.current().pid() * 1000L + next(), 36);
-    Optional<OtherDebian> other =
-        TREE.isPresent() ? Optional.of(OtherDebian.of(TREE.get())) : Optional.empty();
-    Dockerd dockerd = new Dockerd(folder, namespace, List.of(options), other);
-    Exec.run("ip", "netns", "add", namespace);
+    // Only /usr is the other Debian's, so that its engine finds the folders that a test names.
+    Optional<MountNamespace> other =
+        TREE.isPresent()
+            ? Optional.of(
+                MountNamespace.after("mount --bind \"$0/usr\" /usr", TREE.get().toString()))
+            : Optional.empty();
+    Dockerd dockerd = new Dockerd(folder, List.of(options), other);
     try {
-      Exec.run("ip", "-n", namespace, "link", "set", "lo", "up");
       Files.writeString(
           folder.resolve("registry.yml"), REGISTRY_CONFIG.replace("FOLDER", folder.toString()));
       dockerd.startRegistry();
@@ -137,11 +141,6 @@ public final class Dockerd implements AutoCloseable {
   }
 
   private static Dockerd shared;
-  private static int count;
-
-  private static synchronized int next() {
-    return count++;
-  }
 
   /** Starts the registry, empty or with what it had. */
   public void startRegistry() throws IOException {
@@ -176,7 +175,7 @@ public final class Dockerd implements AutoCloseable {
     // With a host name of its own: in a Swarm the engines are told apart by it.
     List<String> command =
         new ArrayList<>(
-            List.of("unshare", "--uts", "sh", "-c", "hostname $0; exec \"$@\"", namespace));
+            List.of("unshare", "--uts", "sh", "-c", "hostname $0; exec \"$@\"", name()));
     command.addAll(enter());
     command.addAll(
         List.of(
@@ -186,8 +185,8 @@ public final class Dockerd implements AutoCloseable {
             "--data-root=" + folder.resolve("data"),
             "--exec-root=" + folder.resolve("exec"),
             "--pidfile=" + folder.resolve("pid"),
-            "--containerd-namespace=" + namespace,
-            "--containerd-plugins-namespace=" + namespace + "-p",
+            "--containerd-namespace=" + name(),
+            "--containerd-plugins-namespace=" + name() + "-p",
             "--log-level=warn"));
     if (other.isPresent()) {
       command.add("--feature=containerd-snapshotter=true");
@@ -206,7 +205,7 @@ public final class Dockerd implements AutoCloseable {
 
   /** Returns what stands before a command to run it where the engine's programs are. */
   private List<String> enter() {
-    return other.map(OtherDebian::enter).orElse(List.of());
+    return other.map(MountNamespace::enter).orElse(List.of());
   }
 
   private boolean answers() {
@@ -243,9 +242,7 @@ public final class Dockerd implements AutoCloseable {
   }
 
   private Process spawn(String log, List<String> command) throws IOException {
-    List<String> inside = new ArrayList<>(List.of("nsenter", "--net=/run/netns/" + namespace));
-    inside.addAll(command);
-    ProcessBuilder builder = new ProcessBuilder(inside);
+    ProcessBuilder builder = new ProcessBuilder(namespace.enter(command.toArray(String[]::new)));
     builder.environment().put("PATH", folder.resolve("bin") + ":" + System.getenv("PATH"));
     return builder
         .redirectErrorStream(true)
@@ -327,9 +324,7 @@ public final class Dockerd implements AutoCloseable {
 
   /** Runs a program where the containers' addresses and the registry can be reached. */
   public String inside(String... command) throws IOException, InterruptedException {
-    List<String> inside = new ArrayList<>(List.of("nsenter", "--net=/run/netns/" + namespace));
-    inside.addAll(List.of(command));
-    return Exec.run(inside);
+    return Exec.run(namespace.enter(command));
   }
 
   /** Returns what finds its Compose; always the same, since each has to ask Compose who it is. */
@@ -349,7 +344,7 @@ public final class Dockerd implements AutoCloseable {
 
   /** Returns its host's name. */
   public String name() {
-    return namespace;
+    return namespace.name();
   }
 
   /** Has this engine's registry offer what that of {@code other} does. */
@@ -357,9 +352,9 @@ public final class Dockerd implements AutoCloseable {
     Exec.run("cp", "-rT", other.folder.resolve("registry").toString(), folder + "/registry");
   }
 
-  /** Returns the network namespace's file. */
-  public Path netns() {
-    return Path.of("/run/netns", namespace);
+  /** Returns its network namespace. */
+  public Namespace namespace() {
+    return namespace;
   }
 
   /** Reads a file of a running container's control group, such as {@code memory}'s limit. */
@@ -420,7 +415,7 @@ public final class Dockerd implements AutoCloseable {
     if (other.isPresent()) {
       other.get().close();
     }
-    Exec.run("ip", "netns", "del", namespace);
+    namespaces.close();
   }
 
   private void stopEngine() throws IOException, InterruptedException {

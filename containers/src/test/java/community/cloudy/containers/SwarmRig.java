@@ -2,7 +2,8 @@ package community.cloudy.containers;
 
 import static org.awaitility.Awaitility.await;
 
-import community.cloudy.gossip.serf.host.Exec;
+import community.cloudy.gossip.serf.host.Namespaces;
+import community.cloudy.gossip.serf.host.Namespaces.Namespace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,22 +17,19 @@ import java.util.List;
  */
 public final class SwarmRig implements AutoCloseable {
   private final List<Dockerd> engines = new ArrayList<>();
-  private final String middle;
+  private final Namespaces namespaces = new Namespaces();
 
-  private SwarmRig(String middle) {
-    this.middle = middle;
-  }
+  private SwarmRig() {}
 
   /** Starts them with what they keep in {@code folder}. */
   public static SwarmRig start(Path folder) throws Exception {
     Dockerd.needed();
-    SwarmRig rig = new SwarmRig("cs" + Long.toString(ProcessHandle.current().pid(), 36));
-    Exec.run("ip", "netns", "add", rig.middle);
+    SwarmRig rig = new SwarmRig();
     try {
-      Exec.run("ip", "-n", rig.middle, "link", "add", "br0", "type", "bridge");
-      Exec.run("ip", "-n", rig.middle, "link", "set", "br0", "up");
+      Namespace middle = rig.namespaces.add();
+      middle.bridge("br0");
       for (int i = 1; i <= 3; i++) {
-        rig.add(Dockerd.start(Files.createDirectory(folder.resolve("" + i))), i);
+        rig.add(middle, Dockerd.start(Files.createDirectory(folder.resolve("" + i))), i);
       }
       return rig;
     } catch (Exception e) {
@@ -40,16 +38,10 @@ public final class SwarmRig implements AutoCloseable {
     }
   }
 
-  private void add(Dockerd engine, int number) throws Exception {
+  private void add(Namespace middle, Dockerd engine, int number) throws Exception {
     engines.add(engine);
-    String end = middle + number;
-    String there = engine.name();
-    Exec.run(
-        "ip", "-n", middle, "link", "add", end, "type", "veth", "peer", "name", "eth0", "netns",
-        there);
-    Exec.run("ip", "-n", middle, "link", "set", end, "master", "br0", "up");
-    Exec.run("ip", "-n", there, "addr", "add", address(number) + "/24", "dev", "eth0");
-    Exec.run("ip", "-n", there, "link", "set", "eth0", "up");
+    middle.plug("br0", "p" + number, engine.namespace(), "eth0");
+    engine.namespace().up("eth0", address(number) + "/24");
     if (number == 1) {
       // A node that is gone is missed after some beats.
       engine.docker(
@@ -88,13 +80,9 @@ public final class SwarmRig implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    try {
-      for (Dockerd engine : engines) {
-        engine.close();
-      }
-      Exec.run("ip", "netns", "del", middle);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+    for (Dockerd engine : engines) {
+      engine.close();
     }
+    namespaces.close();
   }
 }

@@ -2,14 +2,15 @@ package community.cloudy.agent.community;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import community.cloudy.gossip.serf.host.Namespaces;
+import community.cloudy.gossip.serf.host.Namespaces.Namespace;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -18,30 +19,25 @@ import org.junit.jupiter.api.io.TempDir;
 /** Two boxes with a link between that drops large packets and tells nobody. */
 final class LargePacketsIT {
   private static final Duration SOON = Duration.ofSeconds(90);
-  private static final String BETWEEN = "cloudy-it-" + ProcessHandle.current().pid();
-  private static final List<String> BOXES = List.of(BETWEEN + "a", BETWEEN + "b");
 
   @TempDir private Path folder;
+  private final Namespaces namespaces = new Namespaces();
+  private final List<Namespace> boxes = new ArrayList<>();
   private Site site;
 
   @BeforeEach
   void open() throws Exception {
-    assumeTrue(run("ip netns add " + BETWEEN) == 0, "needs the right to make network namespaces");
+    Namespace between = namespaces.add();
     site = new Site(folder);
-    ok("ip -n " + BETWEEN + " link add br0 type bridge");
-    ok("ip -n " + BETWEEN + " link set br0 up");
-    for (int i = 0; i < BOXES.size(); i++) {
-      String box = BOXES.get(i);
-      String port = "p" + i;
-      ok("ip netns add " + box);
-      ok("ip link add " + port + " netns " + BETWEEN + " type veth peer name v0 netns " + box);
-      ok("ip -n " + BETWEEN + " link set " + port + " master br0 up");
-      ok("ip -n " + box + " link set lo up");
+    between.bridge("br0");
+    for (int i = 0; i < 2; i++) {
+      Namespace box = namespaces.add();
+      boxes.add(box);
+      between.plug("br0", "p" + i, box, "v0");
       // Packets as they are on a wire: not several as one, which no limit counts for.
-      ok("ip -n " + box + " link set v0 gso_max_segs 1 up");
-      ok("ip -n " + box + " addr add 10.97.0." + (i + 1) + "/24 dev v0");
-      String rule = "iptables -A INPUT -i v0 -m length --length 1201:65535 -j DROP";
-      ok("ip netns exec " + box + " " + rule);
+      box.run("ip link set v0 gso_max_segs 1");
+      box.up("v0", "10.97.0." + (i + 1) + "/24");
+      box.run("iptables -A INPUT -i v0 -m length --length 1201:65535 -j DROP");
       probing(box, 0);
     }
   }
@@ -50,38 +46,17 @@ final class LargePacketsIT {
   void close() throws Exception {
     if (site != null) {
       site.close();
-      for (String box : BOXES) {
-        run("ip netns del " + box);
-      }
-      run("ip netns del " + BETWEEN);
     }
+    namespaces.close();
   }
 
-  private static int run(String command) throws Exception {
-    Process process =
-        new ProcessBuilder(command.split(" ", -1))
-            .redirectErrorStream(true)
-            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-            .start();
-    assertThat(process.waitFor(20, TimeUnit.SECONDS)).isTrue();
-    return process.exitValue();
-  }
-
-  private static void ok(String command) throws Exception {
-    assertThat(run(command)).as(command).isZero();
-  }
-
-  private static void probing(String box, int value) throws Exception {
-    ok("ip netns exec " + box + " sysctl -w net.ipv4.tcp_mtu_probing=" + value);
+  private static void probing(Namespace box, int value) throws Exception {
+    box.run("sysctl -w net.ipv4.tcp_mtu_probing=" + value);
   }
 
   private Site.Cloudy node(int i) {
     return site
-    .new Cloudy(
-        "box" + i,
-        "10.97.0." + (i + 1),
-        List.of("ip", "netns", "exec", BOXES.get(i)),
-        "join: [10.97.0.1:7946]");
+    .new Cloudy("box" + i, "10.97.0." + (i + 1), boxes.get(i).isolate(), "join: [10.97.0.1:7946]");
   }
 
   /** Events are part of what a node tells one that joins. */
@@ -112,7 +87,7 @@ final class LargePacketsIT {
               assertThat(doctor(young)).contains("10.97.0.1:7946 answers small messages");
             });
 
-    for (String box : BOXES) {
+    for (Namespace box : boxes) {
       probing(box, 1);
     }
     await()

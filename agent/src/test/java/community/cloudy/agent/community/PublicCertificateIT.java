@@ -7,8 +7,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import community.cloudy.agent.RunningAgent;
 import community.cloudy.agent.cli.Cloudy;
-import community.cloudy.containers.Privileges;
 import community.cloudy.gossip.serf.host.Exec;
+import community.cloudy.gossip.serf.host.Namespaces;
+import community.cloudy.gossip.serf.host.Namespaces.Namespace;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,7 +33,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("bind")
 @Tag("web")
 final class PublicCertificateIT {
-  private static final String SPACE = "cp" + ProcessHandle.current().pid();
   private static final String ZONE = "net.valley.example";
   private static final String DELEGATED = "--server=/" + ZONE + "/192.0.2.2 --stop-dns-rebind";
   private static final String BIND =
@@ -41,12 +41,6 @@ final class PublicCertificateIT {
   private static final String SETUP =
       """
       mkdir hill; chmod 755 . hill
-      ip netns add ${S}1; ip netns add ${S}2
-      ip -n ${S}1 link add eth0 type veth peer name eth0 netns ${S}2
-      for n in 1 2; do
-        for net in 10.97.0 192.0.2; do ip -n $S$n addr add $net.$n/24 dev eth0; done
-        for link in lo eth0; do ip -n $S$n link set $link up; done
-      done
       echo nameserver 10.97.0.1 >resolv.conf
       openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=pebble -addext subjectAltName=IP:192.0.2.1 -keyout pebble.key -out pebble.pem
       echo '{"pebble": {"listenAddress": "192.0.2.1:14000", "managementListenAddress": "192.0.2.1:15000",
@@ -54,16 +48,21 @@ final class PublicCertificateIT {
       """;
 
   @TempDir private Path folder;
+  private final Namespaces namespaces = new Namespaces();
+  private List<Namespace> spaces;
   private final Map<String, Process> servers = new HashMap<>();
 
   @BeforeEach
   void prepare() throws Exception {
-    Privileges.needNamespaces();
     for (String program :
         List.of("bin/caddy", "bin/lego", "bin/pebble", "sbin/named", "sbin/dnsmasq")) {
       assumeTrue(Files.isExecutable(Path.of("/usr", program)), "needs " + program);
     }
-    Exec.run("sh", "-ec", "cd $0; S=$1\n" + SETUP, folder.toString(), SPACE);
+    spaces = List.of(namespaces.add(), namespaces.add());
+    spaces.get(0).link("eth0", spaces.get(1), "eth0");
+    spaces.get(0).up("eth0", "10.97.0.1/24", "192.0.2.1/24");
+    spaces.get(1).up("eth0", "10.97.0.2/24", "192.0.2.2/24");
+    Exec.run("sh", "-ec", "cd $0\n" + SETUP, folder.toString());
     serve(
         "pebble",
         "env PEBBLE_VA_NOSLEEP=1 PEBBLE_WFE_NONCEREJECT=0 PEBBLE_AUTHZREUSE=0 pebble -config pebble.json -dnsserver 192.0.2.2:53");
@@ -77,7 +76,7 @@ final class PublicCertificateIT {
     for (String node : List.of("attic", "hill/tower")) {
       RunningAgent.endAll(folder.resolve(node + ".data/services"));
     }
-    Exec.run("sh", "-c", "ip netns del ${0}1; ip netns del ${0}2; true", SPACE);
+    namespaces.close();
   }
 
   @Test
@@ -194,17 +193,9 @@ final class PublicCertificateIT {
   }
 
   private List<String> inside(int space, String... command) {
-    return Stream.concat(
-            Stream.of(
-                "nsenter",
-                "--net=/run/netns/" + SPACE + space,
-                "unshare",
-                "-m",
-                "sh",
-                "-ec",
-                "mount --bind $0 /etc/resolv.conf; exec \"$@\"",
-                folder + "/resolv.conf"),
-            Stream.of(command))
-        .toList();
+    String script = "mount --bind $0 /etc/resolv.conf; exec \"$@\"";
+    List<String> prefix =
+        spaces.get(space - 1).enter("unshare", "-m", "sh", "-ec", script, folder + "/resolv.conf");
+    return Stream.concat(prefix.stream(), Stream.of(command)).toList();
   }
 }

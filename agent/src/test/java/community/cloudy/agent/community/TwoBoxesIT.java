@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import community.cloudy.gossip.serf.host.Namespaces;
+import community.cloudy.gossip.serf.host.Namespaces.Namespace;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -20,28 +20,25 @@ import org.junit.jupiter.api.io.TempDir;
 /** Two boxes, each a network namespace, whose link is cut and whose agent or address changes. */
 final class TwoBoxesIT {
   private static final Duration SOON = Duration.ofSeconds(90);
-  private static final String ONE = "cloudy-it-" + ProcessHandle.current().pid() + "a";
   private static final String JOIN = "join: [10.99.0.1:7946]";
-  private static final String TWO = "cloudy-it-" + ProcessHandle.current().pid() + "b";
 
   @TempDir private Path folder;
+  private final Namespaces namespaces = new Namespaces();
+  private Namespace one;
+  private Namespace two;
   private Site site;
 
   @BeforeEach
   void open() throws Exception {
     assumeTrue(Files.isExecutable(Site.STOCK), "needs the stock serf binary at " + Site.STOCK);
-    assumeTrue(ip("netns", "add", ONE) == 0, "needs the right to make network namespaces");
+    one = namespaces.add();
+    two = namespaces.add();
     site = new Site(folder);
-    ip("netns", "add", TWO);
-    ip("link", "add", "v0", "netns", ONE, "type", "veth", "peer", "name", "v0", "netns", TWO);
-    for (String space : List.of(ONE, TWO)) {
-      int host = space.equals(ONE) ? 1 : 11;
-      ip("-n", space, "link", "set", "lo", "up");
-      ip("-n", space, "addr", "add", "10.99.0." + host + "/24", "dev", "v0");
-      ip("-n", space, "addr", "add", "10.99.0." + (host + 1) + "/24", "dev", "v0");
-      ip("-n", space, "link", "set", "v0", "up");
-      ip("-n", space, "route", "add", "default", "dev", "v0");
-    }
+    one.link("v0", two, "v0");
+    one.up("v0", "10.99.0.1/24", "10.99.0.2/24");
+    two.up("v0", "10.99.0.11/24", "10.99.0.12/24");
+    one.run("ip route add default dev v0");
+    two.run("ip route add default dev v0");
   }
 
   @AfterEach
@@ -49,48 +46,13 @@ final class TwoBoxesIT {
     if (site != null) {
       site.close();
     }
-    ip("netns", "del", ONE);
-    ip("netns", "del", TWO);
+    namespaces.close();
   }
 
-  private static int run(List<String> command) throws Exception {
-    Process process =
-        new ProcessBuilder(command)
-            .redirectErrorStream(true)
-            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-            .start();
-    assertThat(process.waitFor(20, TimeUnit.SECONDS)).isTrue();
-    return process.exitValue();
-  }
-
-  private static int ip(String... arguments) throws Exception {
-    List<String> command = new ArrayList<>(List.of("ip"));
-    command.addAll(List.of(arguments));
-    return run(command);
-  }
-
-  private static void cut(String verb) throws Exception {
-    for (String space : List.of(ONE, TWO)) {
-      assertThat(
-              run(
-                  List.of(
-                      "ip",
-                      "netns",
-                      "exec",
-                      space,
-                      "iptables",
-                      verb,
-                      "INPUT",
-                      "-i",
-                      "v0",
-                      "-j",
-                      "DROP")))
-          .isZero();
+  private void cut(String verb) throws Exception {
+    for (Namespace space : List.of(one, two)) {
+      space.run("iptables " + verb + " INPUT -i v0 -j DROP");
     }
-  }
-
-  private static List<String> within(String space) {
-    return List.of("ip", "netns", "exec", space);
   }
 
   private static void awaitView(List<? extends Site.Agent> observers, Map<String, String> view) {
@@ -104,7 +66,7 @@ final class TwoBoxesIT {
   }
 
   private Site.Stock neighbour() throws Exception {
-    Site.Stock neighbour = site.new Stock("s1", "10.99.0.1", within(ONE), List.of());
+    Site.Stock neighbour = site.new Stock("s1", "10.99.0.1", one.isolate(), List.of());
     neighbour.start();
     return neighbour;
   }
@@ -114,12 +76,12 @@ final class TwoBoxesIT {
   void aNodeTakesThePlaceOfAStockAgent() throws Exception {
     Site.Stock neighbour = neighbour();
     List<String> options = List.of("-bind=0.0.0.0:7946", "-retry-join=10.99.0.1:7946");
-    Site.Stock before = site.new Stock("box", "10.99.0.11", within(TWO), options);
+    Site.Stock before = site.new Stock("box", "10.99.0.11", two.isolate(), options);
     before.start();
     awaitView(List.of(neighbour), Map.of("s1", "alive {role=stock}", "box", "alive {role=stock}"));
     before.kill();
 
-    Site.Cloudy after = site.new Cloudy("box", "0.0.0.0", within(TWO), JOIN);
+    Site.Cloudy after = site.new Cloudy("box", "0.0.0.0", two.isolate(), JOIN);
     after.start();
 
     awaitView(
@@ -130,13 +92,13 @@ final class TwoBoxesIT {
   @Test
   void aNodeIsSeenWhereANewLeasePutsIt() throws Exception {
     Site.Stock neighbour = neighbour();
-    Site.Cloudy node = site.new Cloudy("box", "0.0.0.0", within(TWO), JOIN);
+    Site.Cloudy node = site.new Cloudy("box", "0.0.0.0", two.isolate(), JOIN);
     node.start();
     awaitView(List.of(neighbour), Map.of("s1", "alive {role=stock}", "box", "alive {role=cloudy}"));
 
-    assertThat(ip("-n", TWO, "addr", "flush", "dev", "v0")).isZero();
-    assertThat(ip("-n", TWO, "addr", "add", "10.99.0.77/24", "dev", "v0")).isZero();
-    assertThat(ip("-n", TWO, "route", "add", "default", "dev", "v0")).isZero();
+    two.run("ip addr flush dev v0");
+    two.run("ip addr add 10.99.0.77/24 dev v0");
+    two.run("ip route add default dev v0");
 
     await()
         .atMost(SOON)
@@ -148,11 +110,11 @@ final class TwoBoxesIT {
 
   @Test
   void aCutCommunityHeals() throws Exception {
-    Site.Stock s1 = site.new Stock("s1", "10.99.0.1", within(ONE), List.of());
-    Site.Cloudy c1 = site.new Cloudy("c1", "10.99.0.2", within(ONE), JOIN);
+    Site.Stock s1 = site.new Stock("s1", "10.99.0.1", one.isolate(), List.of());
+    Site.Cloudy c1 = site.new Cloudy("c1", "10.99.0.2", one.isolate(), JOIN);
     Site.Stock s2 =
-        site.new Stock("s2", "10.99.0.11", within(TWO), List.of("-retry-join=10.99.0.1:7946"));
-    Site.Cloudy c2 = site.new Cloudy("c2", "10.99.0.12", within(TWO), JOIN);
+        site.new Stock("s2", "10.99.0.11", two.isolate(), List.of("-retry-join=10.99.0.1:7946"));
+    Site.Cloudy c2 = site.new Cloudy("c2", "10.99.0.12", two.isolate(), JOIN);
     List<Site.Agent> all = List.of(s1, c1, s2, c2);
     for (Site.Agent agent : all) {
       agent.start();

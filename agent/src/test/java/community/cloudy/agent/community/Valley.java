@@ -6,13 +6,17 @@ import community.cloudy.agent.Chromium;
 import community.cloudy.agent.RunningAgent;
 import community.cloudy.agent.cli.Cloudy;
 import community.cloudy.containers.Dockerd;
+import community.cloudy.gossip.serf.host.Namespaces;
+import community.cloudy.gossip.serf.host.Namespaces.Namespace;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 
@@ -24,23 +28,6 @@ final class Valley implements AutoCloseable {
   static final int PACE = Integer.getInteger("cloudy.pace", 10);
   static final String APP = "https://pad.attic.cloudy.internal";
   static final String IMAGE = "127.0.0.1:5000/cloudy/pad:1";
-
-  private static final String SPACE = "cv" + ProcessHandle.current().pid();
-  private static final String NETWORK =
-      """
-      for n in net tower mill; do ip netns add $S$n; ip -n $S$n link set lo up; done
-      n() { ip -n ${S}net link "$@"; }
-      n add name left type bridge; n add name right type bridge
-      n add name wire type veth peer name wire2
-      n set dev wire master left up; n set dev wire2 master right up
-      n set dev left up; n set dev right up
-      plug() {
-        n add name $1 type veth peer name eth0 netns $2; n set dev $1 master $3 up
-        ip -n $2 addr add $4/24 dev eth0; ip -n $2 link set eth0 up
-      }
-      plug attic %s left 10.98.0.1; plug tower ${S}tower left 10.98.0.3
-      plug cellar %s right 10.98.0.2; plug mill ${S}mill right 10.98.0.4
-      """;
 
   /** SQLite behind a web server: it notes each second, and what people send. */
   private static final String PAD =
@@ -74,8 +61,11 @@ final class Valley implements AutoCloseable {
   final Dockerd cellarEngine;
   private final Path folder;
   private final Site site;
+  private final Namespaces namespaces = new Namespaces();
+  private final Map<String, Namespace> boxes = new HashMap<>();
+  private final Namespace between;
 
-  Valley(Path folder, Dockerd atticEngine, Dockerd cellarEngine) throws IOException {
+  Valley(Path folder, Dockerd atticEngine, Dockerd cellarEngine) throws Exception {
     this.folder = folder;
     this.atticEngine = atticEngine;
     this.cellarEngine = cellarEngine;
@@ -84,24 +74,39 @@ final class Valley implements AutoCloseable {
     Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
     String box = "containers: {engine: '%s'}\nservices: {web: {enabled: true}}";
     String dns = "containers: {engine: }\nservices: {bind: {enabled: true, recursion: false}}";
-    attic = node("attic", 1, atticEngine.name()).with(box.formatted(atticEngine.host()));
-    cellar = node("cellar", 2, cellarEngine.name()).with(box.formatted(cellarEngine.host()));
-    tower = node("tower", 3, SPACE + "tower").with(dns);
-    mill = node("mill", 4, SPACE + "mill").with(dns);
+    between = namespaces.add();
+    attic = node("attic", 1, atticEngine.namespace()).with(box.formatted(atticEngine.host()));
+    cellar = node("cellar", 2, cellarEngine.namespace()).with(box.formatted(cellarEngine.host()));
+    tower = node("tower", 3, namespaces.add()).with(dns);
+    mill = node("mill", 4, namespaces.add()).with(dns);
   }
 
-  private Site.Cloudy node(String name, int number, String space) {
+  private Site.Cloudy node(String name, int number, Namespace space) {
+    boxes.put(name, space);
     return site
     .new Cloudy(
         name,
         "10.98.0." + number,
-        List.of("nsenter", "--net=/run/netns/" + space, "env", RunningAgent.paced(PACE)),
+        space.enter("env", RunningAgent.paced(PACE)),
         "join: [10.98.0.3, 10.98.0.4]");
+  }
+
+  private void plug(String bridge, Site.Cloudy... nodes) throws Exception {
+    for (Site.Cloudy node : nodes) {
+      Namespace box = boxes.get(node.name());
+      between.plug(bridge, node.name(), box, "eth0");
+      box.up("eth0", node.address() + "/24");
+    }
   }
 
   /** Starts all, has both doors signed, and gives both registries the app's image. */
   void start() throws Exception {
-    sh(NETWORK.formatted(atticEngine.name(), cellarEngine.name()));
+    between.bridge("left");
+    between.bridge("right");
+    between.plug("left", "wire", between, "wire2");
+    between.run("ip link set dev wire2 master right up");
+    plug("left", attic, tower);
+    plug("right", cellar, mill);
     for (Site.Cloudy node : List.of(tower, mill, attic, cellar)) {
       node.start();
     }
@@ -133,7 +138,7 @@ final class Valley implements AutoCloseable {
 
   String sh(String script) throws IOException, InterruptedException {
     Process process =
-        new ProcessBuilder("sh", "-ec", "S=" + SPACE + "\n" + script)
+        new ProcessBuilder("sh", "-ec", script)
             .directory(folder.toFile())
             .redirectErrorStream(true)
             .start();
@@ -148,8 +153,8 @@ final class Valley implements AutoCloseable {
   private String visiting(Site.Cloudy node, String command) throws Exception {
     Files.writeString(node.file(".resolv"), "nameserver " + node.address() + "\n");
     return sh(
-        "HOME=$PWD/home nsenter --net=/run/netns/${S}%s unshare -m sh -c 'mount --bind %1$s.resolv /etc/resolv.conf; exec \"$@\"' sh %s"
-            .formatted(node.name(), command));
+        "HOME=$PWD/home nsenter --net=%s unshare -m sh -c 'mount --bind %s.resolv /etc/resolv.conf; exec \"$@\"' sh %s"
+            .formatted(boxes.get(node.name()).file(), node.name(), command));
   }
 
   /** Returns what is answered, and after it the status and who answered. */
@@ -171,7 +176,7 @@ final class Valley implements AutoCloseable {
   }
 
   void link(boolean holds) throws Exception {
-    sh("ip -n ${S}net link set dev wire " + (holds ? "up" : "down"));
+    between.run("ip link set dev wire " + (holds ? "up" : "down"));
   }
 
   /** Ends all that runs on attic, as a power cut does. */
@@ -179,7 +184,7 @@ final class Valley implements AutoCloseable {
     String pids = atticEngine.docker("ps", "-q").lines().collect(Collectors.joining(" "));
     String programs =
         sh("docker -H %s inspect -f '{{.State.Pid}}' %s".formatted(atticEngine.host(), pids));
-    sh("ip -n ${S}net link set dev attic nomaster");
+    between.run("ip link set dev attic nomaster");
     attic.kill();
     atticEngine.killEngine();
     programs
@@ -192,7 +197,7 @@ final class Valley implements AutoCloseable {
 
   /** Gives attic its power back, but for the agent. */
   void powerAttic() throws Exception {
-    sh("ip -n ${S}net link set dev attic master left");
+    between.run("ip link set dev attic master left");
     atticEngine.startEngine();
   }
 
@@ -202,10 +207,6 @@ final class Valley implements AutoCloseable {
     for (Site.Cloudy node : List.of(attic, cellar, tower, mill)) {
       RunningAgent.endAll(node.file(".data").resolve("services"));
     }
-    try {
-      sh("for n in net tower mill; do ip netns del $S$n || :; done");
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    namespaces.close();
   }
 }

@@ -6,14 +6,18 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import community.cloudy.agent.RunningAgent;
 import community.cloudy.agent.cli.Cloudy;
+import community.cloudy.gossip.serf.host.Exec;
+import community.cloudy.gossip.serf.host.Namespaces;
+import community.cloudy.gossip.serf.host.Namespaces.Namespace;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -29,33 +33,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(3000)
 @Tag("watch")
 final class WatchIT {
-  private static final String SPACE = "cw" + ProcessHandle.current().pid();
   private static final int PACE = Integer.getInteger("cloudy.pace", 15);
   private static final Duration SOON = Duration.ofMinutes(PACE == 1 ? 10 : 3);
   private static final List<String> MORE =
       IntStream.range(0, PACE == 1 ? 10 : 0).mapToObj(number -> "barn" + number).toList();
-  private static final List<String> SPACES =
-      Stream.concat(Stream.of("cellar", "mast", "chat", "attic", "mill"), MORE.stream()).toList();
-  private static final String NETWORK =
-      """
-      link() { ip link add name $2 netns $S$1 type veth peer name $1 netns $S$2; ip -n $S$1 link set dev $2 up; ip -n $S$2 link set dev $1 up; }
-      at() { ip -n $S$1 addr add $3/24 dev $2; }
-      link cellar mast; at cellar mast 10.97.0.1; at mast cellar 10.97.0.254
-      link cellar chat; at cellar chat 10.97.9.1; at chat cellar 10.97.9.2
-      link attic mast; at attic mast 10.97.1.1; at mast attic 10.97.1.254
-      link mill mast; at mill mast 10.97.2.1; at mast mill 10.97.2.254
-      ip -n ${S}cellar route add default via 10.97.0.254
-      ip -n ${S}attic route add default via 10.97.1.254
-      ip -n ${S}mill route add default via 10.97.2.254
-      ip netns exec ${S}mast sh -c 'echo 1 > /proc/sys/net/ipv4/ip_forward'
-      n=10
-      for barn in %s; do
-        n=$((n + 1)); link $barn mast; at $barn mast 10.97.$n.1; at mast $barn 10.97.$n.254
-        ip -n $S$barn route add default via 10.97.$n.254
-      done
-      """;
-  private static final String MAST =
-      "ip netns exec ${S}mast sh -c 'iptables -P FORWARD %s; iptables -P OUTPUT %1$s'";
   private static final String CHAT =
       """
       from http.server import *
@@ -68,20 +49,29 @@ final class WatchIT {
       """;
 
   @TempDir private Path folder;
+  private final Namespaces namespaces = new Namespaces();
+  private final Map<String, Namespace> boxes = new HashMap<>();
+  private Namespace mast;
   private final List<Site> sites = new ArrayList<>();
   private Process chat;
 
   @BeforeEach
   void open() throws Exception {
     assumeTrue(Files.isExecutable(Path.of("/usr/sbin/traceroute")), "needs traceroute");
-    for (String name : SPACES) {
-      assumeTrue(
-          sh("ip netns add ${S}%s; ip -n ${S}%1$s link set lo up".formatted(name)) == 0,
-          "needs the right to make network namespaces");
+    mast = namespaces.add();
+    Exec.run(mast.enter("sh", "-c", "echo 1 > /proc/sys/net/ipv4/ip_forward"));
+    Namespace cellar = addBox("cellar", 0);
+    addBox("attic", 1);
+    addBox("mill", 2);
+    for (int i = 0; i < MORE.size(); i++) {
+      addBox(MORE.get(i), 11 + i);
     }
-    assertThat(sh(NETWORK.formatted(String.join(" ", MORE)))).isZero();
+    Namespace server = namespaces.add();
+    cellar.link("chat", server, "cellar");
+    cellar.up("chat", "10.97.9.1/24");
+    server.up("cellar", "10.97.9.2/24");
     chat =
-        new ProcessBuilder("ip", "netns", "exec", SPACE + "chat", "python3", "-c", CHAT)
+        new ProcessBuilder(server.isolate("python3", "-c", CHAT))
             .redirectOutput(folder.resolve("messages").toFile())
             .redirectError(ProcessBuilder.Redirect.DISCARD)
             .start();
@@ -93,17 +83,23 @@ final class WatchIT {
     if (chat != null) {
       chat.destroyForcibly();
     }
-    for (String name : SPACES) {
-      sh("ip netns del ${S}" + name);
-    }
+    namespaces.close();
   }
 
-  private static int sh(String script) throws Exception {
-    return new ProcessBuilder("sh", "-ec", "S=" + SPACE + "\n" + script)
-        .redirectErrorStream(true)
-        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-        .start()
-        .waitFor();
+  private Namespace addBox(String name, int subnet) throws Exception {
+    Namespace box = namespaces.add();
+    boxes.put(name, box);
+    String net = "10.97." + subnet;
+    box.link("mast", mast, name);
+    box.up("mast", net + ".1/24");
+    mast.up(name, net + ".254/24");
+    box.run("ip route add default via " + net + ".254");
+    return box;
+  }
+
+  private void setMastPolicy(String policy) throws Exception {
+    mast.run("iptables -P FORWARD " + policy);
+    mast.run("iptables -P OUTPUT " + policy);
   }
 
   private Site.Cloudy start(String name, String address) throws Exception {
@@ -114,7 +110,7 @@ final class WatchIT {
         .new Cloudy(
             name,
             address,
-            List.of("ip", "netns", "exec", SPACE + name, "env", RunningAgent.paced(PACE)),
+            boxes.get(name).isolate("env", RunningAgent.paced(PACE)),
             "join: [10.97.0.1]\n" + (PACE == 1 ? "" : "profile: local"));
     node.start();
     until(() -> !node.cloudy("module", "enable", "watch").isEmpty());
@@ -168,9 +164,9 @@ final class WatchIT {
                 && Files.readString(kept).contains("10.97.2.1"));
 
     if (PACE == 1) {
-      assertThat(sh(MAST.formatted("DROP"))).isZero();
+      setMastPolicy("DROP");
       quietFor(Duration.ofMinutes(5));
-      assertThat(sh(MAST.formatted("ACCEPT"))).isZero();
+      setMastPolicy("ACCEPT");
       quietFor(Duration.ofMinutes(4));
     }
     attic.kill();
@@ -178,7 +174,7 @@ final class WatchIT {
     attic.start();
     assertThat(message(2, "the start")).contains("attic works again");
 
-    assertThat(sh(MAST.formatted("DROP"))).isZero();
+    setMastPolicy("DROP");
     assertThat(message(3, "the mast's end"))
         .contains(behind.size() + " nodes behind 10.97.0.254 are silent", "attic, ", "mill");
     assertThat(cellar.cloudy("watch")).contains("and silent");

@@ -5,7 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import community.cloudy.agent.RunningAgent;
 import community.cloudy.agent.cli.Shell;
-import community.cloudy.containers.Privileges;
+import community.cloudy.gossip.serf.host.MountNamespace;
+import community.cloudy.gossip.serf.host.Namespaces;
+import community.cloudy.gossip.serf.host.Namespaces.Namespace;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,29 +28,18 @@ final class Box implements AutoCloseable {
   private static final Path CLOUDY = Path.of("target/cloudy/bin/cloudy").toAbsolutePath();
 
   private final Path folder;
-  private final Process place;
-
-  private Box(Path folder, Process place) {
-    this.folder = folder;
-    this.place = place;
-  }
+  private final Namespaces namespaces = new Namespaces();
+  private final Namespace network;
+  private final MountNamespace mounts;
 
   /** Makes one of {@code folder}; skips the test where that cannot be done. */
-  static Box of(Path folder) throws IOException {
-    Privileges.needNamespaces();
+  Box(Path folder) throws IOException, InterruptedException {
+    this.folder = folder;
+    network = namespaces.add();
+    network.up("lo", "127.0.0.2/8");
     Files.createDirectories(folder.resolve("run"));
     // Services run as users of their own, who must get there.
-    String script =
-        "mount --bind \"$0\" /mnt && chmod 755 /mnt && ip link set lo up"
-            + " && ip addr add 127.0.0.2/8 dev lo && touch /mnt/up && exec cat";
-    Process place =
-        new ProcessBuilder("unshare", "--mount", "--net", "sh", "-c", script, folder.toString())
-            .inheritIO()
-            .redirectInput(ProcessBuilder.Redirect.PIPE)
-            .start();
-    await("the box").until(() -> Files.exists(folder.resolve("up")) || !place.isAlive());
-    assertThat(place.isAlive()).as("the box stands").isTrue();
-    return new Box(folder, place);
+    mounts = MountNamespace.after("mount --bind \"$0\" /mnt && chmod 755 /mnt", folder.toString());
   }
 
   /** An agent that runs there. */
@@ -111,9 +102,9 @@ final class Box implements AutoCloseable {
   }
 
   private Process start(String log, List<String> arguments) throws IOException {
-    List<String> command =
-        new ArrayList<>(
-            List.of("nsenter", "--target=" + place.pid(), "--mount", "--net", CLOUDY.toString()));
+    List<String> command = new ArrayList<>(network.enter());
+    command.addAll(mounts.enter());
+    command.add(CLOUDY.toString());
     command.addAll(arguments);
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     builder.environment().put("CLOUDY_API", "unix:/mnt/run/attic.sock");
@@ -128,6 +119,7 @@ final class Box implements AutoCloseable {
     for (String node : List.of("attic", "roof")) {
       RunningAgent.endAll(folder.resolve("lib").resolve(node).resolve("services"));
     }
-    place.destroy();
+    mounts.close();
+    namespaces.close();
   }
 }

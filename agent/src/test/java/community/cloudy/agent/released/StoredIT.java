@@ -47,7 +47,7 @@ final class StoredIT {
   @MethodSource("withoutNeighbours")
   void anAgentGoesOnWhereTheOldOneEnded(Path release) throws Exception {
     unpack(release, "left.tar.gz");
-    try (Box box = Box.of(folder);
+    try (Box box = new Box(folder);
         Box.Agent agent = box.agent()) {
       isWhole(box, agent);
     }
@@ -60,7 +60,7 @@ final class StoredIT {
     Files.createDirectories(folder.resolve("etc"));
     Files.createDirectories(folder.resolve("lib"));
 
-    try (Box box = Box.of(folder)) {
+    try (Box box = new Box(folder)) {
       box.inside("restore", "/mnt/node.tar.gz", "--config", Box.CONFIG, "--data", "/mnt/lib/attic");
       try (Box.Agent agent = box.agent()) {
         isWhole(box, agent);
@@ -105,7 +105,7 @@ final class StoredIT {
     unpack(release, "left.tar.gz");
     unpack(release, NEIGHBOUR);
 
-    try (Box box = Box.of(folder);
+    try (Box box = new Box(folder);
         Box.Agent attic = box.agent()) {
       // Before the neighbour runs, which could tell it what it has lost.
       isWhole(box, attic);

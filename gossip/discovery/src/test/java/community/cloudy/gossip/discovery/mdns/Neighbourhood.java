@@ -1,8 +1,9 @@
 package community.cloudy.gossip.discovery.mdns;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import community.cloudy.gossip.serf.host.Namespaces;
+import community.cloudy.gossip.serf.host.Namespaces.Namespace;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,11 +18,9 @@ import java.util.concurrent.TimeUnit;
  * All that is started in them ends with this.
  */
 final class Neighbourhood implements AutoCloseable {
-  private static final String PREFIX = "cloudy-md-" + ProcessHandle.current().pid() + "-";
-  private static final String SWITCH = PREFIX + "switch";
-
   private final Path folder;
-  private final int boxes;
+  private final Namespaces namespaces = new Namespaces();
+  private final List<Namespace> boxes = new ArrayList<>();
   private final List<Program> programs = new ArrayList<>();
 
   /** A process in a box. */
@@ -41,33 +40,25 @@ final class Neighbourhood implements AutoCloseable {
     }
   }
 
-  private Neighbourhood(Path folder, int boxes) {
+  private Neighbourhood(Path folder) {
     this.folder = folder;
-    this.boxes = boxes;
   }
 
   /** Builds it; skips the test if that is not allowed here. */
   static Neighbourhood of(Path folder, int boxes) throws Exception {
-    assumeTrue(exists("ip"), "needs iproute2");
-    Neighbourhood built = new Neighbourhood(folder, boxes);
-    assumeTrue(built.ip("netns", "add", SWITCH) == 0, "needs the right to make network namespaces");
-    built.ip("-n", SWITCH, "link", "add", "br0", "type", "bridge", "stp_state", "0");
-    built.ip("-n", SWITCH, "link", "set", "br0", "up");
+    Neighbourhood built = new Neighbourhood(folder);
+    Namespace between = built.namespaces.add();
+    between.bridge("br0");
     for (int box = 1; box <= boxes; box++) {
-      String space = PREFIX + box;
-      String port = "p" + box;
-      built.ip("netns", "add", space);
-      built.ip(
-          "link", "add", port, "netns", SWITCH, "type", "veth", "peer", "name", "eth0", "netns",
-          space);
-      built.ip("-n", SWITCH, "link", "set", port, "master", "br0", "up");
-      built.ip("-n", space, "link", "set", "lo", "up");
-      built.ip("-n", space, "addr", "add", address(box) + "/24", "brd", "+", "dev", "eth0");
+      Namespace space = built.namespaces.add();
+      built.boxes.add(space);
+      between.plug("br0", "p" + box, space, "eth0");
+      space.run("ip addr add " + address(box) + "/24 brd + dev eth0");
       // Serf asks by IPv6 too, and gives up for a minute while an address is being checked.
-      built.ip("-n", space, "link", "set", "eth0", "addrgenmode", "none");
-      built.ip("-n", space, "link", "set", "eth0", "up");
-      built.ip("-n", space, "addr", "add", "fe80::" + box + "/64", "dev", "eth0", "nodad");
-      assertThat(built.ip("-n", space, "route", "add", "224.0.0.0/4", "dev", "eth0")).isZero();
+      space.run("ip link set eth0 addrgenmode none");
+      space.up("eth0");
+      space.run("ip addr add fe80::" + box + "/64 dev eth0 nodad");
+      space.run("ip route add 224.0.0.0/4 dev eth0");
     }
     return built;
   }
@@ -83,8 +74,7 @@ final class Neighbourhood implements AutoCloseable {
 
   /** Starts a process in a box. */
   Program start(int box, String... command) throws IOException {
-    List<String> line = new ArrayList<>(List.of("ip", "netns", "exec", PREFIX + box));
-    line.addAll(List.of(command));
+    List<String> line = boxes.get(box - 1).isolate(command);
     Path output = Files.createTempFile(folder, "out", ".txt");
     Process process =
         new ProcessBuilder(line).redirectErrorStream(true).redirectOutput(output.toFile()).start();
@@ -100,30 +90,9 @@ final class Neighbourhood implements AutoCloseable {
     return program.text();
   }
 
-  private int ip(String... arguments) throws Exception {
-    List<String> line = new ArrayList<>(List.of("ip"));
-    line.addAll(List.of(arguments));
-    Process process =
-        new ProcessBuilder(line)
-            .redirectErrorStream(true)
-            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-            .start();
-    assertThat(process.waitFor(20, TimeUnit.SECONDS)).isTrue();
-    return process.exitValue();
-  }
-
   @Override
   public void close() throws IOException {
-    try {
-      for (Program program : programs) {
-        program.process().destroyForcibly();
-      }
-      for (int box = 1; box <= boxes; box++) {
-        ip("netns", "del", PREFIX + box);
-      }
-      ip("netns", "del", SWITCH);
-    } catch (Exception e) {
-      throw new IOException(e);
-    }
+    programs.forEach(it -> it.process().destroyForcibly());
+    namespaces.close();
   }
 }
