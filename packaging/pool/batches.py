@@ -7,6 +7,8 @@ from dataclasses import dataclass, replace
 from math import ceil
 from pathlib import Path
 
+from tags import Tag
+
 CLASS = "--select-class="
 
 
@@ -22,6 +24,7 @@ class Task:
     members: tuple[Task, ...] = ()
     modules: tuple[str, ...] = ()
     uses: tuple[str, ...] = ()
+    tags: frozenset[Tag] = frozenset()
 
     @property
     def tested(self) -> set[str]:

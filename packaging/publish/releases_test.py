@@ -8,7 +8,8 @@ import unittest
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-RELEASES = list(csv.DictReader((ROOT / "packaging/publish/releases.tsv").read_text().splitlines(), delimiter="\t"))
+LIST = ROOT / "packaging/publish/releases.tsv"
+RELEASES = list(csv.DictReader(LIST.read_text().splitlines(), delimiter="\t"))
 
 
 class ReleasesTest(unittest.TestCase):

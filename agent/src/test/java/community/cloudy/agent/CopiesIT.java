@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A node with a stack, its copies at a neighbour, and a new box in its place: all of it real. */
 @Timeout(900)
 @Tag("copies")
+@Tag("every-day")
 final class CopiesIT {
   private static final String COMPOSE =
       """

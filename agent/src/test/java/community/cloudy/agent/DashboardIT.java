@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
  * has its own, so that any of them can run alone, or beside another.
  */
 @Timeout(value = 50, unit = TimeUnit.MINUTES)
+@Tag("long-lived")
+@Tag("of-dashboard")
 final class DashboardIT {
   private static final List<String> PROGRAMS =
       List.of(
@@ -50,21 +53,29 @@ final class DashboardIT {
   }
 
   @Test
+  @Tag("own-jvm")
+  @Tag("other-compose")
   void foldersAndVideoAreSharedWithAnotherNode() throws Exception {
     run("sharing");
   }
 
   @Test
+  @Tag("own-jvm")
+  @Tag("other-compose")
   void stacksAndAppsAreMadeUpdatedAndBroughtBack() throws Exception {
     run("apps");
   }
 
   @Test
+  @Tag("own-jvm")
+  @Tag("every-day")
   void everydayTasksTakeFewPresses() throws Exception {
     run("tasks");
   }
 
   @Test
+  @Tag("own-jvm")
+  @Tag("other-compose")
   void everyPageFitsAndIsSafeAndRarerTasksTakeFewPresses() throws Exception {
     run("pages");
   }

@@ -26,6 +26,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  * disk, and from the disk of its backups.
  */
 @Timeout(1200)
+@Tag("other-compose")
 final class RecoveryDrillIT {
   private static final List<String> APPS = List.of("plain", "bound", "moved", "shop", "local");
   private static final String COMPOSE =

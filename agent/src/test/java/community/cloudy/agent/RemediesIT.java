@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A node with many troubles, whose owner types each command that the doctor advises. */
 @Timeout(600)
 @Tag("relay")
+@Tag("other-compose")
 final class RemediesIT {
   private static final Duration SOON = Duration.ofMinutes(3);
   private static final Pattern COMMAND =

@@ -11,12 +11,14 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A directory in which the groups know their members, and one entry that names its group. */
+@Tag("every-day")
 final class GroupsIT {
   private static final Secret PASSWORD = Secret.of("planted-canary-5");
   private static final Roles EVERYBODY = new Roles(Map.of(Role.VIEWER, Set.of("*")));

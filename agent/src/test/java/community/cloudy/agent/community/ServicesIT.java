@@ -20,10 +20,12 @@ import java.util.List;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real agents announce and find services, beside a stock Serf agent and a legacy node. */
+@Tag("every-day")
 final class ServicesIT {
   @TempDir private Path folder;
   private Site site;

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,6 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * What a killed agent leaves is finished or undone by the next, on real Docker and restic. With
  * {@code -Dcloudy.killed=CLASSPATH} the killed one is another build.
  */
+@Tag("other-compose")
 final class RecoveryIT {
   private static final Duration SOON = Duration.ofMinutes(3);
   @TempDir static Path engineFolder;

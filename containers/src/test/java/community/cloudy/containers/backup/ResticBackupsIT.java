@@ -21,11 +21,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Backups that restic copies from the node's repository to another, and back. */
+@Tag("other-compose")
+@Tag("both-restics")
 final class ResticBackupsIT {
   @TempDir static Path temp;
   private static SavingNode node;

@@ -12,11 +12,13 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Seeded projects merge as Compose 2 merges them. {@code -Dmerge.seeds=200} tries more. */
+@Tag("other-compose")
 final class MergeIT {
   private static final int SERVICES = 24;
 

@@ -14,10 +14,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A version that was kept under Compose 2 is started after that has given way to Compose 1. */
+@Tag("other-compose")
 final class OlderComposeIT {
   private static final String FILE =
       """

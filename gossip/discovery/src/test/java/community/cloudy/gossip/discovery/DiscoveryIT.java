@@ -36,10 +36,12 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whole nodes of gossip and discovery on loopback. */
+@Tag("every-day")
 class DiscoveryIT {
   private static final Duration LONG = Duration.ofSeconds(30);
 

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -118,6 +119,8 @@ final class SegmentsIT {
   }
 
   @Test
+  @Tag("own-jvm")
+  @Tag("every-day")
   void whoeverWatchesHandsOnAndIsReplacedWhenItLeaves() throws Exception {
     publish("garden", film());
     attic.awaitState("garden", "flowing");

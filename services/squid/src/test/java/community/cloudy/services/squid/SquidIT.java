@@ -22,9 +22,11 @@ import java.util.OptionalLong;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("every-day")
 final class SquidIT {
   private static final String FRIENDS = "cn=friends,ou=groups,dc=example,dc=org";
 

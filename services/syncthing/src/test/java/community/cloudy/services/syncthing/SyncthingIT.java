@@ -29,12 +29,14 @@ import java.util.Random;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three real instances of Debian's Syncthing on loopback. */
 @Timeout(120)
+@Tag("every-day")
 final class SyncthingIT {
   private static final TestCatalogue CATALOGUE = new TestCatalogue();
 

@@ -25,12 +25,14 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** With real time servers on loopback, none of which sets this machine's clock. */
 @Timeout(300)
+@Tag("every-day")
 final class ChronyIT {
   private static final Path PROGRAM = Path.of("/usr/sbin/chronyd");
 

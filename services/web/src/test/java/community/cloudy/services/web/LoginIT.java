@@ -17,6 +17,7 @@ import java.util.concurrent.FutureTask;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** One login for the sites behind a real Caddy, and what must not get around it. */
 @Timeout(120)
 @TestInstance(Lifecycle.PER_CLASS)
+@Tag("every-day")
 final class LoginIT {
   private static final String FAMILY = "cn=Family,ou=groups,dc=example,dc=org";
 

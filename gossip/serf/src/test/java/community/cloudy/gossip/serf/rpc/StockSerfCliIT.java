@@ -30,9 +30,11 @@ import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("every-day")
 class StockSerfCliIT {
   private static final Bytes KEY = Bytes.utf8("0123456789abcdef");
   private static final String OTHER_KEY = base64(Bytes.utf8("fedcba9876543210"));

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Most communities have some ten nodes, of which many are off. There an epidemic is no help: what
  * one node is not told, nobody else may be left to tell it.
  */
+@Tag("every-day")
 class SmallCommunitySimulation {
   private static final int RUNS = Integer.getInteger("simulation.runs", 20);
   private static final int LARGEST = 12;

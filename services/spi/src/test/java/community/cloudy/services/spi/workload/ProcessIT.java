@@ -26,12 +26,14 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real processes: a small web server of Python's, and programs that misbehave. */
 @Timeout(60)
+@Tag("every-day")
 final class ProcessIT {
   private static final Times OFTEN =
       new Times(

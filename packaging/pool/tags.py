@@ -1,0 +1,43 @@
+"""Reads from a test's source what its JUnit tags ask of the pool. A tag without a hyphen names a module."""
+from __future__ import annotations
+
+import re
+from enum import Enum
+
+TAG = re.compile(r'@Tag\("([a-z0-9]+-[a-z0-9-]+)"\)')
+# The formatter indents a method's annotations, and not those of its class.
+OF_CLASS = re.compile(r"^@Tag.*", re.M)
+METHOD = re.compile(r"((?:^  @.*\n)+)  void (\w+)\(\)", re.M)
+
+
+class Tag(Enum):
+    # Each change must pass it: one test with the real parts of each area.
+    EVERY_DAY = "every-day"
+    # A class that is too long for a batch, or a method that needs nothing of the others and runs beside them.
+    OWN_JVM = "own-jvm"
+    # Restic fails, waits and writes differently from version to version; what reads that runs with two.
+    BOTH_RESTICS = "both-restics"
+    # Only with Debian 13's, because other tests show the same with this Debian's.
+    OTHER_RESTIC = "other-restic"
+    # With Compose 2, which Debian 13 has and which starts sooner.
+    OTHER_COMPOSE = "other-compose"
+    # Its agents work for minutes: they compile as soon as Java would, not late to spare memory.
+    LONG_LIVED = "long-lived"
+    # It uses the processor for as long as it lasts, so it gets a higher priority.
+    FAST_CLOCK = "fast-clock"
+    # A change of the dashboard selects it, and not one of its module's Java.
+    OF_DASHBOARD = "of-dashboard"
+
+
+def among(text: str) -> frozenset[Tag]:
+    return frozenset(map(Tag, TAG.findall(text)))
+
+
+def of_class(source: str) -> frozenset[Tag]:
+    return among("".join(OF_CLASS.findall(source)))
+
+
+def of_separate_methods(source: str) -> dict[str, frozenset[Tag]]:
+    """As in JUnit, a method also has the tags of its class."""
+    own = {name: among(annotations) for annotations, name in METHOD.findall(source)}
+    return {name: tags | of_class(source) for name, tags in own.items() if Tag.OWN_JVM in tags}

@@ -1,0 +1,132 @@
+"""Finds the tests of a built tree, and the command that runs each."""
+from __future__ import annotations
+
+import subprocess
+from collections.abc import Iterator
+from dataclasses import dataclass
+from pathlib import Path
+
+from batches import CLASS, Task
+from changes import tagged
+from tags import Tag, of_class, of_separate_methods
+
+ROOT = Path(__file__).resolve().parents[2]
+FAST_CLOCK = frozenset({Tag.FAST_CLOCK})
+LARGE_PAGES = "-XX:+UseTransparentHugePages"
+# Agents begin with a large heap, and so collect seldom; its limit stays. Not so in the village and on boxes
+# with the package.
+HEAP = f"JAVA_OPTS=-Xms48m -XX:NewSize=6m -XX:MinHeapFreeRatio=40 -XX:MaxHeapFreeRatio=100 {LARGE_PAGES}"
+# Those that Java tests start have the class archive of a box with an engine.
+AGENTS = HEAP
+ARCHIVE = ROOT / "agent/target/cloudy/lib/cloudy-more.jsa"
+if ARCHIVE.exists() and " " not in str(ARCHIVE):
+    AGENTS += f" -XX:SharedArchiveFile={ARCHIVE}"
+COMPILE_SOON = " -XX:CompileThresholdScaling=1 -XX:ReservedCodeCacheSize=48m"
+LAB = ("packaging/lab",)
+# Root in a container may not be allowed to make namespaces.
+MAY_UNSHARE = subprocess.run(["unshare", "--mount", "--net", "true"], capture_output=True).returncode == 0
+ALONE_IN_NETWORK = [str(ROOT / "packaging/test-alone")] if MAY_UNSHARE else []
+
+
+def script(name: str, sources: str, *options: str) -> Task:
+    # Linters take what the others leave: those poll and burn for as long as they last.
+    gently = ["nice"] if name.startswith("pool/lint") else []
+    return Task(f"packaging/{name}", ROOT, [*gently, f"packaging/{name}", *options], sources)
+
+
+def village() -> Task:
+    """Some days in it; the same each time, since a change is to be judged by them."""
+    command = ["python3", "packaging/village", "--days", "3", "--seed", "1", "--patience", "600"]
+    return Task("packaging/village", ROOT, command, "packaging/village", uses=LAB, tags=FAST_CLOCK)
+
+
+def life() -> Task:
+    """The fixed home, through the steps that other tests tell least of."""
+    files = [f"packaging/scenarios/test_{name}.py" for name in ("plans", "life")]
+    command = ["pytest-3", "-q", *files, "--steps", "fail-update", "reboot", "lose-box"]
+    return Task("packaging/life", ROOT, command, "packaging/scenarios", uses=LAB)
+
+
+def example(change: bool) -> Task:
+    """`./run --check`; a whole run also starts it a second time, and breaks it."""
+    command = ["env", HEAP, *ALONE_IN_NETWORK, "packaging/demo/test", *([] if change else ["--all"])]
+    return Task("packaging/run", ROOT, command, "packaging/demo")
+
+
+def networks() -> list[Task]:
+    """Everything on the hardest network, and membership on two others."""
+    runs = {"both": ["both"], "others": ["forwarded", "ipv6", "--membership"]}
+    command = ["env", HEAP, "packaging/networks/matrix.py", "--networks"]
+    return [
+        Task(f"packaging/networks-{name}", ROOT, command + options, "packaging/networks", uses=LAB,
+             tags=FAST_CLOCK if name == "both" else frozenset())
+        for name, options in runs.items()
+    ]
+
+
+@dataclass(frozen=True)
+class Module:
+    """A Maven module; restic and compose are the Java options that choose the other one, or empty."""
+
+    folder: Path
+    restic: str
+    compose: str
+
+    def tasks(self) -> Iterator[Task]:
+        classes = self.folder / "target/test-classes"
+        files = sorted(file.relative_to(classes).with_suffix("") for file in classes.rglob("*.class"))
+        for file in files:
+            if file.name.endswith(("IT", "Simulation")):
+                yield from self.tasks_of(file)
+        if any(file.name.endswith("Test") for file in files):
+            yield self.task("units", [f"--scan-classpath={classes}", "--include-classname=.*Test"])
+
+    def tasks_of(self, file: Path) -> Iterator[Task]:
+        source = self.folder / f"src/test/java/{file}.java"
+        text, name = source.read_text() if source.exists() else "", ".".join(file.parts)
+        tags, methods, modules = of_class(text), of_separate_methods(text), tagged(source)
+        if not self.restic or Tag.OTHER_RESTIC not in tags:
+            others = [f"--exclude-methodname=.*#{method}" for method in methods]
+            yield self.task(file.name, [CLASS + name, *others], tags, modules)
+        if self.restic and tags & {Tag.BOTH_RESTICS, Tag.OTHER_RESTIC}:
+            yield self.task(f"{file.name}-other-restic", [CLASS + name], tags, modules)
+        for method, own in methods.items():
+            yield self.task(f"{file.name}#{method}", [f"--select-method={name}#{method}"], own, modules)
+
+    def task(self, name: str, chosen: list[str], tags: frozenset[Tag] = frozenset(),
+             modules: tuple[str, ...] = ()) -> Task:
+        place = self.folder.relative_to(ROOT)
+        sources = "agent/dashboard" if Tag.OF_DASHBOARD in tags else f"{place}/src"
+        alone = Tag.OWN_JVM in tags or not chosen[-1].startswith(CLASS)
+        command = self.java(name, tags) + chosen
+        return Task(f"{place}/{name}", self.folder, command, sources, alone, modules=modules, tags=tags)
+
+    def java(self, name: str, tags: frozenset[Tag]) -> list[str]:
+        """Starts JUnit as Maven would."""
+        target = self.folder / "target"
+        agents = AGENTS + (COMPILE_SOON if Tag.LONG_LIVED in tags else "")
+        options = [self.restic] if name.endswith("-other-restic") else []
+        if self.compose and Tag.OTHER_COMPOSE in tags:
+            home = "-Duser.home=" + self.compose.partition("=")[2]
+            agents += f" {home}"
+            options += [self.compose, home]
+        options += ["-ea", "-XX:+UseSerialGC", LARGE_PAGES]
+        # All but a thousand simulated nodes are over before much is worth compiling well.
+        options += [] if name.endswith("Simulation") else ["-XX:TieredStopAtLevel=1"]
+        options += [] if "IT" in name else ["-Xmx4g"]
+        # Each agent in the test's process would trim the whole heap after its start.
+        options += ["-XX:+DisableExplicitGC"] if self.folder.name == "agent" and "IT" in name else []
+        options += ["-cp", f"{target}/test-classes:{target}/classes:{(target / 'classpath').read_text()}"]
+        return ["env", agents, *ALONE_IN_NETWORK, "java", *options,
+                "org.junit.platform.console.ConsoleLauncher", "execute", "--disable-banner", "--details=none"]
+
+
+def tasks(restic: str, compose: str, change: bool) -> list[Task]:
+    found = [script("install-test", "packaging/deb"), village(), *networks(), example(change), life()]
+    found += [script("pool/lint", "packaging"), script("pool/lint-api", "packaging")]
+    found.append(script("pool/lint-java", "packaging", *(["--change"] if change else [])))
+    for file in sorted(ROOT.glob("packaging/*/*_test.py")):
+        found.append(script(f"{file.parent.name}/{file.name}", "packaging"))
+    for listing in sorted([*ROOT.glob("*/target/classpath"), *ROOT.glob("*/*/target/classpath")]):
+        found += Module(listing.parents[1], restic, compose).tasks()
+    return found
