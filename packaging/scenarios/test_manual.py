@@ -88,7 +88,6 @@ def bind(page: Page, attic: Box, cellar: Box) -> None:
 
 def copies(page: Page, attic: Box, cellar: Box) -> None:
     page.leave(r"cloudy_\*|docker\.io|cloudy restore", "test_life restores a new box")
-    page.type(attic, "apt install restic")
     page.configure(attic, "{enabled: true}")
     page.configure(cellar, "offer:")
     page.await_health(cellar)
@@ -266,7 +265,10 @@ def watch(page: Page, attic: Box, cellar: Box) -> None:
 def web(page: Page, attic: Box, cellar: Box) -> None:
     page.leave("HTTP_PORT|X-WEBAUTH", "they are parts of Compose files")
     page.leave("run: container", "the lab has no image of Caddy")
-    page.type(attic, "apt install|cloudy module|cloudy web sites")
+    page.configure(attic, "home:")
+    page.await_health(attic)
+    attic.sh("rm /etc/cloudy/conf.d/10-web.yaml; cloudy reload")
+    page.type(attic, "cloudy module|cloudy web sites")
     page.type(attic, "cloudy web (root|requests|sign|request|accept)", f"{PASSWORD}\n{PASSWORD}\n")
     visit = "curl -ksS --resolve {0}:443:127.0.0.1 -o /dev/null -w '%{{http_code}}' https://{0}/"
     attic.sh("cloudy module config web trusted=true")  # Otherwise the name leads to the list of sites.
