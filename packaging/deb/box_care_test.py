@@ -39,6 +39,21 @@ class BoxCareTest(unittest.TestCase):
             Path(folder, "conf.d/00-setup.yaml").write_text("node: {name: attic}")
             self.assertRaises(service.Refused, restore.from_neighbour, "cellar", "192.0.2.8:7047", "key")
 
+    def test_only_a_half_removed_network_loses_its_subnets(self) -> None:
+        def record(is_removed: bool, *keys: str) -> bytes:
+            fields = {"inDelete": is_removed, **dict.fromkeys(keys, '[{"Gateway":""}]'), "name": "xarxa"}
+            return json.dumps(fields, separators=(",", ":")).encode()
+
+        # The first is what a reused page has left of a record.
+        others = b'"inDelete":true,"ing' + record(False, "ipamV4Config")
+        others += record(True) + record(False, "ipamV4Config", "ipamV4Info")
+        with tempfile.TemporaryDirectory() as folder:
+            database = Path(folder, "local-kv.db")
+            database.write_bytes(others + record(True, "ipamV4Config", "ipamV6Config") + others)
+            service.docker_daemon.hide_removed_subnets(database)
+            self.assertEqual(database.read_bytes(),
+                             others + record(True, "_pamV4Config", "_pamV6Config") + others)
+
     def test_the_box_is_switched_off_after_the_answer(self) -> None:
         calls = mock.Mock()
         with mock.patch.multiple(service, run=calls.run, answer=calls.answer, time=mock.Mock(),

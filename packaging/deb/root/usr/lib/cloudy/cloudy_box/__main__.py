@@ -5,7 +5,7 @@ import sys
 from collections.abc import Callable
 from pathlib import Path
 
-from . import address, disks, packages, sandbox, service
+from . import address, disks, docker_daemon, packages, sandbox, service
 from .system import Refused, load, run
 
 CONSOLE = Path("/etc/issue.d/cloudy.issue")
@@ -39,6 +39,10 @@ def check() -> None:
     packages.check_interrupted()
     packages.check_docker()
     disks.check_health(asked=False)
+    if docker_daemon.needs_repair():
+        with service.locked():
+            docker_daemon.restart()
+            service.audit("done", action="repair-docker")
 
 
 def revert() -> None:

@@ -78,11 +78,6 @@ def grant_docker() -> None:
     write(STATE / "docker-granted", "")
 
 
-def restart_docker() -> None:
-    run("systemctl", "reset-failed", "docker.service", "docker.socket", check=False)
-    run("systemctl", "restart", "docker.service", seconds=600)
-
-
 def check_docker() -> None:
     """Debian does not restart Docker after an update, because that stops every container."""
     pid = read(Path("/run/docker.pid")).strip()

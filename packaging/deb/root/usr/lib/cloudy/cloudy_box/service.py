@@ -10,7 +10,7 @@ import time
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
-from . import address, clock, disks, packages, restore, tenants
+from . import address, clock, disks, docker_daemon, packages, restore, tenants
 from .system import STATE, Deferred, Json, Refused, load, read, run, save, unit_property
 
 AGENT_PID = Path("/run/cloudy-agent.pid")
@@ -36,7 +36,7 @@ TENANT_ACTIONS: Actions = {
 ACTIONS: Actions = {
     "install": (packages.install, {"module": NAME}),
     "grant-docker": (packages.grant_docker, {}),
-    "restart-docker": (packages.restart_docker, {}),
+    "restart-docker": (docker_daemon.restart, {}),
     "update": (packages.security_updates, {}),
     "auto-update": (packages.automatic_updates, {"enabled": bool}),
     "upgrade": (packages.upgrade_cloudy, {}),
