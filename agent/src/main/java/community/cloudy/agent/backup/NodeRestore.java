@@ -12,6 +12,7 @@ import community.cloudy.base.state.StateEntry;
 import community.cloudy.containers.FileTrouble;
 import community.cloudy.containers.backup.Schedules;
 import community.cloudy.containers.stacks.StackStorage;
+import community.cloudy.services.spi.workload.Workloads;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /**
  * Makes this box the node of a backup. All of it is read, checked and written beside first; what
@@ -171,6 +173,7 @@ public final class NodeRestore {
   }
 
   private void exchange(StateFolder held, Saved saved) throws IOException {
+    List<Path> workloads = retireWorkloads();
     try {
       stateFolder.replace().ifPresent(aside::add);
       // Of a linked configuration folder, earlier releases saved only the link.
@@ -187,7 +190,8 @@ public final class NodeRestore {
     List<Path> older = stateFolder.older();
     StackFolders stacks = new StackFolders(held.path());
     Inventory inventory = Inventory.of(saved.state(), Plugins.load(Optional.empty()));
-    for (Path path : inventory.keptByRestore()) {
+    for (Path path :
+        Stream.concat(inventory.keptByRestore().stream(), workloads.stream()).toList()) {
       older.forEach(before -> keep(before.resolve(state.relativize(path)), path));
     }
     for (String stack : stacks.names()) {
@@ -203,6 +207,21 @@ public final class NodeRestore {
     unpacked
         .unknownOwners()
         .forEach((who, name) -> notes.add(Message.of("node-backup-owner-unknown", who, at(name))));
+  }
+
+  /** Modules' programs outlive the agent, and would go on with the files that are moved aside. */
+  private List<Path> retireWorkloads() throws IOException {
+    Path services = state.resolve("services");
+    if (!Files.isDirectory(services)) {
+      return List.of();
+    }
+    try (Stream<Path> modules = Files.list(services)) {
+      List<Path> folders = modules.map(it -> it.resolve("run")).toList();
+      for (Path folder : folders) {
+        Workloads.retire(folder);
+      }
+      return folders;
+    }
   }
 
   private void noteOlderAccess(Set<Path> files, Path before) {

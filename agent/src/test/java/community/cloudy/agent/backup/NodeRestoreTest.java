@@ -8,12 +8,19 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import community.cloudy.agent.config.ConfigFiles;
 import community.cloudy.base.SafeFile;
+import community.cloudy.gossip.discovery.Health;
 import community.cloudy.gossip.serf.host.Exec;
+import community.cloudy.services.spi.ProcessSpec;
+import community.cloudy.services.spi.Workload;
+import community.cloudy.services.spi.workload.Times;
+import community.cloudy.services.spi.workload.Workloads;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -72,6 +79,27 @@ final class NodeRestoreTest {
     assertThat(node.state("stacks/.removed")).doesNotExist();
     assertThat(node.state("stacks/.state/.work")).doesNotExist();
     assertThat(record()).content().containsIgnoringCase(HELD);
+  }
+
+  @Test
+  void programsOfTheReplacedStateEndAndItsContainersAreMarkedForReplacement() throws Exception {
+    put(node.state("services/web/own/login.key"), "key");
+    node.save();
+    put(node.state("services/web/run/container.made"), "which one");
+    Path run = Files.createDirectories(node.state("services/enabled-later/run"));
+    Workloads workloads = new Workloads("test", run, Times.USUAL, InstantSource.system());
+    ProcessSpec spec = ProcessSpec.of("server", List.of("/usr/bin/sleep", "120"), run);
+    ProcessHandle process;
+    try (Workload server = workloads.process(spec, () -> new Health(Health.State.OK, "runs"))) {
+      server.start();
+      server.awaitReady(Duration.ofMinutes(1));
+      process = ProcessHandle.of(server.state().pid().orElseThrow()).orElseThrow();
+    }
+
+    node.restore();
+
+    assertThat(process.onExit()).succeedsWithin(Duration.ofMinutes(1));
+    assertThat(node.state("services/web/run/container.outdated")).hasContent("which one");
   }
 
   @Test

@@ -16,6 +16,7 @@ import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.ServiceException.Code;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,6 +30,8 @@ import java.util.OptionalLong;
  * Nobody but the agent starts it anew, so that what it shows and what runs agree.
  */
 final class ContainerBody implements Body {
+  static final String MADE = "container.made";
+  static final String OUTDATED = "container.outdated";
   private static final int MOST = 256;
   private static final Duration STOP = Duration.ofSeconds(20);
 
@@ -63,7 +66,10 @@ final class ContainerBody implements Body {
 
   @Override
   public Optional<Life> find() {
-    List<String> made = made();
+    made(file.resolveSibling(OUTDATED)).stream()
+        .limit(1)
+        .forEach(id -> new ContainerLife(id).stop());
+    List<String> made = made(file);
     if (made.size() != 2) {
       return Optional.empty();
     }
@@ -76,7 +82,7 @@ final class ContainerBody implements Body {
   }
 
   /** Returns the container's identifier and what it was made of; nothing if there is none. */
-  private List<String> made() {
+  private static List<String> made(Path file) {
     try {
       String text = new String(SafeFile.read(file, MOST), StandardCharsets.US_ASCII);
       return text.matches("[0-9a-f]{64} [0-9a-f]{64}\n")
@@ -107,6 +113,7 @@ final class ContainerBody implements Body {
       SafeFile.createFolder(file.resolveSibling("."));
       byte[] line = (id + " " + madeAs + "\n").getBytes(StandardCharsets.US_ASCII);
       SafeFile.write(file, line, "rw-------");
+      Files.deleteIfExists(file.resolveSibling(OUTDATED));
     } catch (IOException e) {
       life.stop();
       throw new ServiceException(Code.FAILED, Message.of("not-written-make-room", file, e), e);

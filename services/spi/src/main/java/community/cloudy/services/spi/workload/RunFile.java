@@ -94,6 +94,19 @@ record RunFile(Path path) {
                     text(beside())));
   }
 
+  /** Root must not end a process for a file whose owner could not. */
+  boolean mayEnd(ProcessHandle process) {
+    try {
+      String owner = Files.getOwner(path).getName();
+      String user = "\nUid:\t" + Files.getAttribute(path, "unix:uid") + "\t";
+      Path status = Path.of("/proc", Long.toString(process.pid()), "status");
+      return owner.equals("root")
+          || Files.readString(status, StandardCharsets.ISO_8859_1).contains(user);
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
   void write(ProcessHandle process, String command) {
     String line = "%d %d %s\n".formatted(process.pid(), startOf(process), command);
     try {

@@ -8,7 +8,10 @@ import community.cloudy.containers.policy.Grant;
 import community.cloudy.services.spi.ProcessSpec;
 import community.cloudy.services.spi.Readiness;
 import community.cloudy.services.spi.Workload;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.InstantSource;
 import java.util.List;
 
@@ -37,7 +40,7 @@ public record Workloads(String module, Path folder, Times times, InstantSource c
       ContainerRequest request,
       List<Grant> more,
       Readiness ready) {
-    Path file = folder.resolve("container.made");
+    Path file = folder.resolve(ContainerBody.MADE);
     Exceptions exceptions = Exceptions.NONE;
     for (Grant grant : more) {
       exceptions = exceptions.with(grant, "module:" + module, clock.instant());
@@ -59,9 +62,24 @@ public record Workloads(String module, Path folder, Times times, InstantSource c
 
   /** Ends every process that an agent has left running here, of whatever module it was. */
   public void endAll() {
+    endAllIn(folder);
+  }
+
+  /**
+   * Keeps the next agent from taking over what runs, because it uses files that were replaced. The
+   * processes end now; a container is replaced when its module starts with this folder.
+   */
+  public static void retire(Path folder) throws IOException {
+    endAllIn(folder);
+    Path made = folder.resolve(ContainerBody.MADE);
+    if (Files.exists(made)) {
+      Files.move(made, folder.resolve(ContainerBody.OUTDATED), StandardCopyOption.ATOMIC_MOVE);
+    }
+  }
+
+  private static void endAllIn(Path folder) {
     RunFile.in(folder).stream()
-        .flatMap(file -> file.read().stream())
-        .flatMap(entry -> entry.process().stream())
+        .flatMap(file -> file.read().flatMap(RunFile.Entry::process).filter(file::mayEnd).stream())
         .forEach(process -> ProcessGroup.signal("KILL", process.pid(), process.isAlive()));
   }
 

@@ -113,6 +113,19 @@ final class ContainerIT {
   }
 
   @Test
+  void isReplacedOnceItsFolderWasRetired() throws IOException {
+    started(SLEEPS).close();
+    String first = id();
+
+    Workloads.retire(temp);
+
+    try (Workload workload = started(SLEEPS)) {
+      assertThat(all()).extracting(Container::id).hasSize(1).doesNotContain(first);
+      workload.stop();
+    }
+  }
+
+  @Test
   void isMadeAnewAfterItEndedAndSaysHow() {
     try (Workload workload = started(SLEEPS)) {
       String first = id();

@@ -136,6 +136,23 @@ final class ProcessIT {
   }
 
   @Test
+  void aRunFileEndsOnlyItsOwnersProcesses() throws IOException {
+    assumeTrue(System.getProperty("user.name").equals("root"), "needs root");
+    ProcessSpec spec = ProcessSpec.of("own", List.of("/usr/bin/sleep", "120"), Path.of("/"));
+    try (Workload own = workloads.process(spec.as("nobody", List.of()), ProcessIT::fine)) {
+      own.start();
+      own.awaitReady(Duration.ofMinutes(1));
+      RunFile file = new RunFile(folder.resolve("run/own.run"));
+      Files.setAttribute(file.path(), "unix:uid", 65534);
+
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .until(() -> file.mayEnd(ProcessHandle.of(pid(own)).orElseThrow()));
+      assertThat(file.mayEnd(ProcessHandle.current())).isFalse();
+    }
+  }
+
+  @Test
   void isStartedAgainAfterItWasKilled() {
     try (Workload web = workloads.process(server(), connects())) {
       web.start();
