@@ -1,5 +1,9 @@
-"""Box care starts a Docker that a power cut has left unable to, and its networks and apps are all there."""
+"""Box care repairs what a power cut leaves of Docker's and dpkg's work, or says that it cannot."""
+import shutil
+
 from lab import until
+from lab.box import PROJECT
+from lab.commands import run
 
 from .conftest import Begin
 from .plans import Plan
@@ -9,6 +13,7 @@ HANGING_IPTABLES = """#!/bin/sh
 [ -e /run/armed ] || exec /usr/sbin/iptables "$@"
 touch /run/hanging; exec sleep infinity
 """
+HANGING_SCRIPT = "2i [ ! -e /run/armed ] || { sync -f /; touch /run/hanging; sleep infinity; }"
 NETWORKS = "docker network ls --filter type=custom"
 
 
@@ -31,3 +36,23 @@ def test_power_cut_while_a_network_is_removed(begin: Begin) -> None:
     story.check()
     assert not story.faults, "\n".join(story.faults)
     assert "172.28.1.0/24" in attic.sh("docker network inspect kept")
+
+
+def test_power_cut_while_the_package_is_unpacked(begin: Begin) -> None:
+    home = begin(Plan.parse("+owner")).home
+    attic = home.attic
+    attic.sh(f"mkdir /srv/debs; sed -i '{HANGING_SCRIPT}' /var/lib/dpkg/info/cloudy.postrm; touch /run/armed")
+    shutil.copy(home.software.package, attic.path("/srv/debs"))
+    run(PROJECT / "packaging/publish/apt-index", attic.path("/srv/debs"))
+    attic.start("upgrade", "dpkg --install /srv/debs/*.deb")
+    until("the package is half installed", attic.path("/run/hanging").exists)
+    attic.sh("systemctl start cloudy-box-check; test ! -e /var/lib/cloudy-box/failure.json")
+
+    attic.cut_power()
+    attic.power_on()
+
+    until("without a repository, it is an issue", lambda: "box-interrupted" in str(attic.api("/v1/issues")))
+    attic.sh("""echo 'deb [trusted=yes] file:/srv/debs ./' >/etc/apt/sources.list.d/cloudy.list
+        systemctl restart cloudy-box-check""")
+    assert attic.sh("dpkg --audit") == ""
+    until("the issue is over", lambda: "box-interrupted" not in str(attic.api("/v1/issues")))

@@ -4,11 +4,12 @@ import re
 from dataclasses import dataclass
 from pathlib import Path
 
-from .system import STATE, Deferred, Json, Refused, read, run, unit_property, write
+from .system import STATE, Deferred, Json, Refused, load, read, run, save, unit_property, write
 
 DECLARED = Path("/usr/share/cloudy/packages")
 SOURCE = Path("/etc/apt/sources.list.d/cloudy.list")
 PERIODIC = Path("/etc/apt/apt.conf.d/21cloudy-updates")
+DPKG_LOCK = Path("/var/lib/dpkg/lock-frontend")
 DPKG_JOURNAL = Path("/var/lib/dpkg/updates")
 # Has the id of a daemon that runs from replaced files.
 OUTDATED_DOCKER = Path("/run/cloudy-docker-outdated")
@@ -40,15 +41,40 @@ def apt(*arguments: str) -> str:
                *arguments, seconds=None)
 
 
+def half_installed() -> list[str]:
+    """Returns the packages whose unpacking was cut short; none while dpkg is at work."""
+    states = run("dpkg-query", "--show", "--showformat=${db:Status-Abbrev} ${binary:Package}\n")
+    with DPKG_LOCK.open("a") as lock:
+        try:
+            os.lockf(lock.fileno(), os.F_TEST, 0)
+        except OSError:
+            return []
+    return re.findall(r"^i.R (\S+)", states, re.M)
+
+
 def finish_interrupted() -> None:
     """After a power cut apt refuses to work until this is done, and the owner has no terminal."""
     run("dpkg", "--force-confdef", "--force-confold", "--configure", "--pending", check=False, seconds=None)
+    if names := half_installed():
+        run("apt-get", "update", check=False, seconds=None)
+        apt("--no-remove", "--fix-broken", "--reinstall", "install", *names)
+    if names := half_installed():  # Apt may succeed without a package that it cannot download.
+        raise Refused("interrupted", ", ".join(names))
+    if is_reported_interrupted():
+        save("failure", {})
+
+
+def is_reported_interrupted() -> bool:
+    return load("failure").get("error") == "interrupted"
 
 
 def check_interrupted() -> None:
     """dpkg's journal has entries only after an interruption, or while dpkg runs and holds its lock."""
-    if any(DPKG_JOURNAL.glob("[0-9]*")):
-        finish_interrupted()
+    try:
+        if any(DPKG_JOURNAL.glob("[0-9]*")) or half_installed() or is_reported_interrupted():
+            finish_interrupted()
+    except Refused as refusal:  # The agent makes an issue of this: no update can be installed.
+        save("failure", {"error": "interrupted", "detail": refusal.detail})
 
 
 def install(*modules: str) -> None:

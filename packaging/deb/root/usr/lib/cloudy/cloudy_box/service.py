@@ -115,7 +115,7 @@ def answer(connection: socket.socket, value: Json) -> None:
 
 def perform(connection: socket.socket, action: str, arguments: list[object]) -> None:
     deferred = ACTIONS[action][0](*arguments)
-    if load("failure"):
+    if load("failure") and not packages.is_reported_interrupted():
         save("failure", {})
     answer(connection, {})
     if deferred:
