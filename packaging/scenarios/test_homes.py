@@ -315,3 +315,14 @@ def test_a_host_reaches_a_guest_of_an_older_release(lab: Lab) -> None:
     stay_alive(first, older)
     back_up(first, older)
     back_up(older, first)
+
+
+def test_purge_keeps_data_and_the_box_can_be_installed_again(begin: Begin) -> None:
+    story = begin(Plan.parse("+stack-folder"))
+    story.tell("install", "back-up")
+    attic = story.home.attic
+    attic.sh("dpkg --purge cloudy; systemctl restart docker")
+    assert attic.sh("docker ps -q; find /var/lib -maxdepth 1 -name cloudy") == ""
+    attic.sh("cd /var/lib/cloudy.purged-*; find stacks | grep PG_VERSION; ls backups/* identity/backups.key")
+    attic.install(story.home.software.package)
+    assert attic.api("/v1/members")["members"]
