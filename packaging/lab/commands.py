@@ -1,10 +1,14 @@
 """Runs commands and waits for conditions."""
 from __future__ import annotations
 
+import os
 import subprocess
+import sys
 import time
 from collections.abc import Callable
 from pathlib import Path
+
+NETWORK = str(Path(__file__).resolve().with_name("network"))
 
 
 class Failure(Exception):
@@ -16,6 +20,19 @@ def run(*command: str | Path) -> str:
     if done.returncode:
         raise Failure(f"{' '.join(map(str, command))}: {done.stderr.strip() or done.stdout.strip()}")
     return done.stdout
+
+
+def may_unshare() -> bool:
+    """Tells whether this process may make network and mount namespaces."""
+    return subprocess.run([NETWORK, "private", "--mount", "true"], capture_output=True).returncode == 0
+
+
+def restart_in_private_network(*options: str) -> None:
+    """Starts this script again by `network private`, and returns there."""
+    mark = "CLOUDY_LAB_RESTARTED"
+    if not os.environ.pop(mark, ""):  # A child that inherited it would get no network of its own.
+        os.environ[mark] = "yes"
+        os.execl(NETWORK, NETWORK, "private", *options, sys.executable, *sys.argv)
 
 
 def within(seconds: float, is_so: Callable[[], object]) -> bool:

@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Any, NamedTuple, TypeVar
 
 from . import rest
-from .commands import Failure, until, within
+from .commands import NETWORK, Failure, until, within
 
 AGENT_SOCKET = "/run/cloudy/cloudy.sock"
 PATH = "/run/cloudy-tree/bin:/usr/sbin:/usr/bin:/sbin:/bin"
@@ -37,7 +37,7 @@ if [ -n "$3" ]; then
   done
   mkdir -p "$4"; mount --bind /mnt "$4"; ln -s "$4" /run/cloudy-tree
 fi
-ip link set lo up; touch booted up
+touch booted up
 while :; do sleep 3600 & wait; done
 """
 AS_CLOUDY = (
@@ -74,8 +74,8 @@ class Host:
     def unshare(self, *init: str | Path) -> None:
         """Starts the first process, and waits for its file "up". It ends with the calling thread."""
         (self.folder / "up").unlink(missing_ok=True)
-        spaces = "unshare --net --mount --uts --ipc --pid --fork --mount-proc --kill-child".split()
-        command = [*"setpriv --pdeathsig KILL".split(), *spaces, *map(str, init)]
+        spaces = "--mount --uts --ipc --pid --fork --mount-proc --kill-child".split()
+        command = [*"setpriv --pdeathsig KILL".split(), NETWORK, "private", *spaces, *map(str, init)]
         with open(self.folder / "boot.log", "w") as log:
             self.first = subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=log, stderr=log)
         if not within(120, lambda: (self.folder / "up").exists() or not self.is_on) or not self.is_on:

@@ -2,7 +2,6 @@
 from __future__ import annotations
 
 import re
-import subprocess
 import tempfile
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, closing
@@ -11,6 +10,7 @@ from pathlib import Path
 import pytest
 from lab import Lab
 from lab.box import PROJECT, Box
+from lab.commands import may_unshare
 
 from .home import Home, Software
 from .ledger import build_layer
@@ -38,8 +38,7 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 def software(pytestconfig: pytest.Config) -> Software:
     built = next((PROJECT / "packaging/deb/target").glob("cloudy_*_all.deb"), None)
     package = pytestconfig.getoption("package") or built
-    may_unshare = subprocess.run(["unshare", "--mount", "--net", "true"]).returncode == 0
-    if not may_unshare or not Path("/dev/loop-control").exists():
+    if not may_unshare() or not Path("/dev/loop-control").exists():
         pytest.exit("The lab needs root, namespaces and loop devices.", CANNOT)
     if not package:
         pytest.exit("There is no package. Build it: mvn -DskipTests package", CANNOT)
