@@ -14,6 +14,8 @@ from contextlib import closing, suppress
 from pathlib import Path
 from typing import Any
 
+from lab_parts import NETWORK
+
 TREE = Path(__file__).resolve().parents[2] / "agent/target/cloudy"
 PORTS = iter(range(18000, 19000))
 SETTINGS: dict[str, dict[str, object]] = {
@@ -23,7 +25,8 @@ SETTINGS: dict[str, dict[str, object]] = {
     "time": {"internet": False, "battery": True}, "watch": {"everybody": True}, "web": {}}
 MODULES = {module: settings | {"enabled": True} for module, settings in SETTINGS.items()}
 # Everything in it ends with its first process. Without that capability the time module cannot set the clock.
-ALONE = ["unshare", "-nmpf", "--mount-proc", "--kill-child", "setpriv", "--bounding-set=-sys_time"]
+ALONE = [NETWORK, "private", "--mount", "--pid", "--fork", "--mount-proc", "--kill-child",
+         "setpriv", "--bounding-set=-sys_time"]
 
 
 def free_port() -> int:

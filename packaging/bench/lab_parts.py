@@ -1,0 +1,10 @@
+"""What benchmarks use of the lab, which is not on their import path."""
+import sys
+from pathlib import Path
+
+sys.path.insert(1, str(Path(__file__).resolve().parents[1]))
+
+from lab.commands import NETWORK, restart_in_private_network  # noqa: E402
+from lab.namespaces import Namespaces  # noqa: E402
+
+__all__ = ["NETWORK", "Namespaces", "restart_in_private_network"]
