@@ -9,6 +9,7 @@ from collections.abc import Callable
 from pathlib import Path
 
 NETWORK = str(Path(__file__).resolve().with_name("network"))
+OWN_MOUNTS = str(Path(__file__).resolve().with_name("own-mounts"))
 
 
 class Failure(Exception):
