@@ -4,6 +4,7 @@ from __future__ import annotations
 import gzip
 import hashlib
 import json
+import shutil
 from pathlib import Path
 from typing import Any
 
@@ -11,6 +12,7 @@ from . import rest
 from .commands import run, until
 from .host import Host
 
+DAEMON = str(Path(__file__).resolve().with_name("docker-daemon"))
 REGISTRY = "registry.test:5000"
 MEDIA = "application/vnd.docker."
 MANIFEST = MEDIA + "distribution.manifest.v2+json"
@@ -18,9 +20,10 @@ MANIFEST = MEDIA + "distribution.manifest.v2+json"
 
 def start_docker(host: Host) -> None:
     """For a host without systemd."""
-    spaces = f"--containerd-namespace {host.name} --containerd-plugins-namespace {host.name}-p"
-    host.start("docker", f"dockerd --insecure-registry {REGISTRY} {spaces} --log-level warn")
-    until(f"Docker runs on {host.name}", lambda: docker(host, "/version"))
+    shutil.copy(DAEMON, host.path("/root"))  # The host's mounts may hide the sources.
+    options = f"/run/docker.sock /var/lib/docker {host.name} --insecure-registry {REGISTRY}"
+    host.start("docker", f"./docker-daemon run {options}")
+    host.sh("./docker-daemon wait /run/docker.sock")
 
 
 def docker(host: Host, path: str) -> bytes:

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import json
 import os
+import shutil
 import signal
 import subprocess
 from pathlib import Path
@@ -15,6 +16,7 @@ from typing import Any
 from lab import Failure, Lab, disk, link, rest, router
 from lab.clock import Clock
 from lab.commands import run, within
+from lab.engine import DAEMON
 
 HERE = Path(__file__).resolve().parent
 SIZE, BEHIND_ROUTER = "4g", "192.168.1.50"
@@ -165,6 +167,12 @@ class Box:
         """Has a program run now and after each boot."""
         self.programs[name] = list(command)
         self.start(name)
+
+    def run_docker(self) -> None:
+        script = shutil.copy(DAEMON, self.folder)  # The box does not see the sources.
+        self.run("dockerd", script, "run", "/run/docker.sock", "/mnt/engine", "moby")
+        if self.ask(script, "wait", "/run/docker.sock", seconds=600).returncode:
+            raise Failure(f"the engine of {self.name} does not start: {self.log('dockerd')[-500:]}")
 
     def start(self, name: str) -> None:
         log = open(self.folder / f"{name}.log", "ab")

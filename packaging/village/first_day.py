@@ -40,10 +40,6 @@ esac
 OFFERS = "/v1/modules/syncthing/pending"
 PHOTOS = "cloudy/services/syncthing/data/photos"
 PASSWORD = "only for the village"
-ENGINE = (
-    "dockerd -H unix:///run/docker.sock --data-root /mnt/engine --exec-root /run/docker"
-    " --pidfile /run/dockerd.id --log-level warn"
-)
 
 
 def compose(name: str) -> str:
@@ -129,9 +125,7 @@ def settle(village: Village) -> None:
     """What its people do on the first day."""
     attic, cellar, mill = village.boxes.values()
     began_older = attic.tree != attic.newest
-    attic.run("dockerd", *ENGINE.split())
-    if not within(60, lambda: attic.ask("docker", "version").returncode == 0):
-        raise Failure(f"the engine of attic does not start: {attic.log('dockerd')[-500:]}")
+    attic.run_docker()
     load_image(attic)
     start_agents(village)
     (attic.disk / "password").write_text(PASSWORD + "\n")

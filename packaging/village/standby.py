@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterator
 
 import people
 from box import Box
-from first_day import ENGINE, must, upgrade
+from first_day import must, upgrade
 from lab.commands import within
 from village import Complaint, Village
 
@@ -24,8 +24,7 @@ def is_ready(box: Box) -> bool:
 
 def agree(attic: Box, mill: Box) -> str:
     """Returns the password for the take-over."""
-    mill.run("dockerd", *ENGINE.split())
-    expect("mill has Docker", lambda: mill.ask("docker", "version").returncode == 0)
+    mill.run_docker()
     upgrade(mill)
     for box, module in ((mill, "web"), (mill, "standin"), (attic, "standin")):
         must(box, "module", "enable", module)
