@@ -78,26 +78,26 @@ class Street:
     def box(self, name: str, number: int) -> Host:
         box = self.lab.host(name, self.tree(name))
         if name in NETWORKS[self.network]:
-            router = self.lab.host(f"{name}-router")
-            make_router(router, self.visitor, f"{self.prefix}{number}")
-            live_behind(box, router, "192.168.1.50")
-        else:
-            plug(box, self.visitor, f"{self.prefix}{number}")
+            box.router = self.lab.host(f"{name}-router")
+            make_router(box.router, self.visitor, f"{self.prefix}{number}")
+        self.connect(box, "192.168.1.50" if box.router else f"{self.prefix}{number}")
         if self.network == "dual":
             box.sh(f"ip address add fd42::{number}/64 nodad dev eth0")
         for program in () if self.older else ("iptables", "ip6tables"):
             box.sh(f"{program} -A INPUT -i eth0 -p tcp -m multiport --dports {OLD_PORTS} -j DROP")
-        box.sh(f"echo {self.visitor.ip} registry.test alerts.test >>/etc/hosts")
         return box
+
+    def connect(self, box: Host, address: str) -> None:
+        if box.router:
+            live_behind(box, box.router, address)
+        else:
+            plug(box, self.visitor, address)
+        box.sh(f"echo {self.visitor.ip} registry.test alerts.test >>/etc/hosts")
 
     def power_on(self, box: Host) -> None:
         """Brings a home back after a power cut."""
         box.power_on()
-        if box.router:
-            live_behind(box, box.router, box.ip)
-        else:
-            plug(box, self.visitor, box.ip)
-        box.sh(f"echo {self.visitor.ip} registry.test alerts.test >>/etc/hosts")
+        self.connect(box, box.ip)
         start_docker(box)
         box.start_agent()
 
