@@ -14,7 +14,7 @@ from contextlib import closing, suppress
 from pathlib import Path
 from typing import Any
 
-from lab_parts import NETWORK
+from lab_parts import NETWORK, Unix
 
 TREE = Path(__file__).resolve().parents[2] / "agent/target/cloudy"
 PORTS = iter(range(18000, 19000))
@@ -103,10 +103,8 @@ class Agent:
 
     def call(self, path: str, body: object = None) -> Any:
         """Returns what its API answers; nothing if it refuses, or is not there."""
-        with closing(http.client.HTTPConnection("localhost")) as api:
-            api.sock = socket.socket(socket.AF_UNIX)
+        with closing(Unix(self.folder / "sock", timeout=None)) as api:
             try:
-                api.sock.connect(f"{self.folder}/sock")
                 text = None if body is None else json.dumps(body)
                 api.request("POST" if text else "GET", path, text, {"Content-Type": "application/json"})
                 answer = api.getresponse()

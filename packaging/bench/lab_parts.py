@@ -7,5 +7,6 @@ sys.path.insert(1, str(Path(__file__).resolve().parents[1]))
 from lab.commands import NETWORK, OWN_MOUNTS, restart_in_private_network  # noqa: E402
 from lab.engine import DAEMON  # noqa: E402
 from lab.namespaces import Namespaces  # noqa: E402
+from lab.rest import Unix  # noqa: E402
 
-__all__ = ["DAEMON", "NETWORK", "OWN_MOUNTS", "Namespaces", "restart_in_private_network"]
+__all__ = ["DAEMON", "NETWORK", "OWN_MOUNTS", "Namespaces", "Unix", "restart_in_private_network"]

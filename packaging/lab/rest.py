@@ -14,6 +14,17 @@ class Refusal(Failure):
     """The server understood the request and said no; a server that is down or broken is a plain Failure."""
 
 
+class Unix(http.client.HTTPConnection):
+    def __init__(self, server: str | Path, timeout: float | None) -> None:
+        super().__init__("localhost", timeout=timeout)
+        self.server = str(server)
+
+    def connect(self) -> None:
+        self.sock = socket.socket(socket.AF_UNIX)
+        self.sock.settimeout(self.timeout)
+        self.sock.connect(self.server)
+
+
 def checked(what: str, status: int, content: bytes) -> bytes:
     if status >= 300:
         kind = Refusal if 400 <= status < 500 else Failure
@@ -26,10 +37,7 @@ def request(server: Path, path: str, body: object = None, method: str = "", seco
     method = method or ("GET" if body is None else "POST")
     headers = {} if body is None else {"Content-Type": "application/json"}
     try:
-        with closing(http.client.HTTPConnection("localhost")) as connection:
-            connection.sock = socket.socket(socket.AF_UNIX)
-            connection.sock.settimeout(seconds)
-            connection.sock.connect(str(server))
+        with closing(Unix(server, seconds)) as connection:
             connection.request(method, path, None if body is None else json.dumps(body), headers)
             answer = connection.getresponse()
             return checked(f"{method} {path}", answer.status, answer.read())
