@@ -4,9 +4,10 @@ from pathlib import Path
 
 sys.path.insert(1, str(Path(__file__).resolve().parents[1]))
 
-from lab.commands import NETWORK, OWN_MOUNTS, restart_in_private_network  # noqa: E402
+from lab.commands import NETWORK, OWN_MOUNTS, Failure, restart_in_private_network, run  # noqa: E402
 from lab.engine import DAEMON  # noqa: E402
 from lab.namespaces import Namespaces  # noqa: E402
 from lab.rest import Unix  # noqa: E402
 
-__all__ = ["DAEMON", "NETWORK", "OWN_MOUNTS", "Namespaces", "Unix", "restart_in_private_network"]
+__all__ = ["DAEMON", "NETWORK", "OWN_MOUNTS", "Failure", "Namespaces", "Unix",
+           "restart_in_private_network", "run"]
