@@ -1,7 +1,7 @@
 """Finds the tests of a built tree, and the command that runs each."""
 from __future__ import annotations
 
-import subprocess
+import sys
 from collections.abc import Iterator
 from dataclasses import dataclass
 from pathlib import Path
@@ -11,6 +11,10 @@ from changes import tagged
 from tags import Tag, of_class, of_separate_methods
 
 ROOT = Path(__file__).resolve().parents[2]
+sys.path.insert(1, str(ROOT / "packaging"))
+
+from lab.commands import may_unshare  # noqa: E402
+
 FAST_CLOCK = frozenset({Tag.FAST_CLOCK})
 LARGE_PAGES = "-XX:+UseTransparentHugePages"
 # Agents begin with a large heap, and so collect seldom; its limit stays. Not so in the village and on boxes
@@ -24,7 +28,7 @@ if ARCHIVE.exists() and " " not in str(ARCHIVE):
 COMPILE_SOON = " -XX:CompileThresholdScaling=1 -XX:ReservedCodeCacheSize=48m"
 LAB = ("packaging/lab",)
 # Root in a container may not be allowed to make namespaces.
-MAY_UNSHARE = subprocess.run(["unshare", "--mount", "--net", "true"], capture_output=True).returncode == 0
+MAY_UNSHARE = may_unshare()
 ALONE_IN_NETWORK = [str(ROOT / "packaging/test-alone")] if MAY_UNSHARE else []
 
 
