@@ -370,7 +370,7 @@ final class BackupCommand implements Runnable {
         "The backup " + id + " is restored" + (kept.isEmpty() ? "." : ", except " + kept + "."));
     tellLeftOut(job.path("result"));
     if (replace && !cloudy.wantsJson()) {
-      tellReplaced(as.orElseGet(() -> SavedStack.stackOf(id).orElse(id)), job);
+      tellUndo(cloudy, as.orElseGet(() -> SavedStack.stackOf(id).orElse(id)), job);
     }
     if (!kept.isEmpty() && !keep && as.isEmpty()) {
       throw new CliException(
@@ -381,7 +381,7 @@ final class BackupCommand implements Runnable {
   }
 
   /** Whoever restored the wrong one must find what was there before. */
-  private void tellReplaced(String stack, JsonNode job) {
+  static void tellUndo(Cloudy cloudy, String stack, JsonNode job) {
     Instant begun = Instant.parse(job.path("begun").asText()).truncatedTo(ChronoUnit.SECONDS);
     for (JsonNode saved : cloudy.client().get(PATH).path("backups")) {
       if (saved.path("stack").asText().equals(stack)

@@ -11,6 +11,7 @@ import community.cloudy.agent.config.ConfigFiles;
 import community.cloudy.agent.plugins.Plugins;
 import community.cloudy.base.Message;
 import community.cloudy.base.Printable;
+import community.cloudy.containers.backup.SavedStack;
 import community.cloudy.containers.stacks.StackStorage;
 import community.cloudy.services.spi.cli.CliException;
 import community.cloudy.services.spi.cli.FollowedJob;
@@ -348,6 +349,9 @@ final class NeighbourRestore {
           new FollowedJob(cloudy)
               .await(cloudy.client().post(path, Json.object().put("replace", true)));
       StackCommand.printNotes(cloudy, job);
+      if (!cloudy.wantsJson()) {
+        BackupCommand.tellUndo(cloudy, SavedStack.stackOf(id).orElse(id), job);
+      }
       for (JsonNode kept : job.path("result").path("kept")) {
         note(kept.asText(), "", "was found here, and is used as it is", "");
       }
