@@ -3,7 +3,7 @@ from __future__ import annotations
 
 import sys
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 
 from batches import CLASS, Task
@@ -54,7 +54,7 @@ def life() -> Task:
 def example(change: bool) -> Task:
     """`./run --check`; a whole run also starts it a second time, and breaks it."""
     command = ["env", HEAP, *ALONE_IN_NETWORK, "packaging/demo/test", *([] if change else ["--all"])]
-    return Task("packaging/run", ROOT, command, "packaging/demo")
+    return Task("packaging/run", ROOT, command, "packaging/demo", uses=LAB)
 
 
 def networks() -> list[Task]:
@@ -126,7 +126,8 @@ class Module:
 
 
 def tasks(restic: str, compose: str, change: bool) -> list[Task]:
-    found = [script("install-test", "packaging/deb"), village(), *networks(), example(change), life()]
+    found = [replace(script("install-test", "packaging/deb"), uses=LAB)]
+    found += [village(), *networks(), example(change), life()]
     found += [script("pool/lint", "packaging"), script("pool/lint-api", "packaging")]
     found.append(script("pool/lint-java", "packaging", *(["--change"] if change else [])))
     for file in sorted(ROOT.glob("packaging/*/*_test.py")):
