@@ -22,12 +22,17 @@ final class SettlingTest {
 
   private Optional<Settling.Unwell> settle(Function<Duration, Container> container)
       throws InterruptedException {
-    return new Settling(() -> now, time -> now = now.plus(time))
+    return new Settling(() -> now, this::pass)
         .await(
             () -> List.of(new ServiceState("web", List.of(container.apply(time())))),
             Duration.ofMinutes(2),
             Duration.ofSeconds(3),
             () -> ready = ready.or(() -> Optional.of(time())));
+  }
+
+  private void pass(Duration time) {
+    now = now.plus(time);
+    assertThat(time()).as("the wait ends").isLessThan(Duration.ofHours(4));
   }
 
   private Duration time() {
@@ -112,5 +117,43 @@ final class SettlingTest {
 
     assertThat(bad)
         .hasValueSatisfying(why -> assertThat(why.reason()).contains("web is exited (1)"));
+  }
+
+  @Test
+  void whatHasEndedOrIsUnhealthyFailsAtOnce() throws Exception {
+    for (Container lost :
+        List.of(
+            container(ContainerState.EXITED, ContainerHealth.State.HEALTHY),
+            runs(ContainerHealth.State.UNHEALTHY))) {
+      assertThat(settle(time -> lost).flatMap(Settling.Unwell::container)).contains(lost);
+      assertThat(time()).isZero();
+    }
+  }
+
+  @Test
+  void whatNeverStartsFailsWhenThePatienceEnds() throws Exception {
+    assertThat(settle(time -> container(ContainerState.CREATED, ContainerHealth.State.NONE)))
+        .isPresent();
+    assertThat(time()).hasMinutes(2);
+  }
+
+  @Test
+  void whatRunsAtOneLookOnlyIsNeverReady() throws Exception {
+    settle(
+        time ->
+            container(
+                time.isZero() ? ContainerState.RUNNING : ContainerState.EXITED,
+                ContainerHealth.State.NONE));
+    assertThat(ready).isEmpty();
+  }
+
+  @Test
+  void theFailureNamesTheReplicaThatIsNotWell() throws Exception {
+    Container bad = runs(ContainerHealth.State.UNHEALTHY);
+    var web = new ServiceState("web", List.of(runs(ContainerHealth.State.HEALTHY), bad));
+    var why =
+        new Settling(() -> now, this::pass)
+            .await(() -> List.of(web), Duration.ZERO, Duration.ZERO, () -> {});
+    assertThat(why.flatMap(Settling.Unwell::container)).contains(bad);
   }
 }
