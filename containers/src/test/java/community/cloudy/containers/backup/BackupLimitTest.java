@@ -38,4 +38,9 @@ final class BackupLimitTest {
   void whatMayNotGoAlwaysStays() {
     assertThat(excess(1, "a4! a3 a2! a1!")).containsExactly("a3");
   }
+
+  @Test
+  void evenTheOnlyOneGoesBeyondTwiceTheLimit() {
+    assertThat(excess(0, "a1")).containsExactly("a1");
+  }
 }

@@ -1,15 +1,19 @@
 package community.cloudy.containers.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.DayOfWeek;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalTime;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class ScheduleTest {
@@ -99,5 +103,23 @@ final class ScheduleTest {
     Instant only = Instant.parse("2020-01-01T00:00:00Z");
     assertThat(new Retention(0, 0, 0).superfluous(List.of(only, only.minusSeconds(1)), ZONE))
         .containsExactly(only.minusSeconds(1));
+  }
+
+  @Test
+  void retentionGoesUpToAYearOfDaysFiveOfWeeksAndTenOfMonths() {
+    assertThat(new Retention(366, 260, 120).superfluous(List.of(Instant.EPOCH), ZoneOffset.UTC))
+        .isEmpty();
+    assertThatThrownBy(() -> new Retention(367, 0, 0)).isInstanceOf(IllegalArgumentException.class);
+    assertThatThrownBy(() -> new Retention(0, 261, 0)).isInstanceOf(IllegalArgumentException.class);
+    assertThatThrownBy(() -> new Retention(0, 0, 121)).isInstanceOf(IllegalArgumentException.class);
+  }
+
+  @Test
+  void theNewestOfEachWeekIsKeptAlsoOverNewYear() {
+    Instant monday = Instant.parse("2027-01-04T03:00:00Z");
+    List<Instant> made =
+        Stream.of(0, 1, 5, 8, 15).map(days -> monday.minus(Duration.ofDays(days))).toList();
+    assertThat(new Retention(0, 3, 0).superfluous(made, ZoneOffset.UTC))
+        .containsOnly(made.get(2), made.get(4));
   }
 }

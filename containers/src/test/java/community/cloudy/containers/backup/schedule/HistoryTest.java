@@ -87,4 +87,17 @@ final class HistoryTest {
     assertThat(nights(PHOTOS, 2048, PHOTOS).emptiedAfter()).isEmpty();
     assertThat(nights().emptiedAfter()).isEmpty();
   }
+
+  @Test
+  void nextToNothingIsLessThanATenthOfAtLeastOneMebibyte() {
+    assertThat(nights(1 << 20, 104_856).emptied()).hasSize(1);
+    assertThat(nights(1 << 20, 104_857).emptied()).isEmpty();
+  }
+
+  @Test
+  void remembersALossAfterTheDataAreBack() {
+    History history = nights(PHOTOS, 2048, PHOTOS);
+    assertThat(history.isEmptiedSince(night(1))).isTrue();
+    assertThat(history.isEmptiedSince(night(2))).isFalse();
+  }
 }
