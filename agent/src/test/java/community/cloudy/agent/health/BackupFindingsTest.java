@@ -8,6 +8,7 @@ import community.cloudy.containers.backup.Retention;
 import community.cloudy.containers.backup.Schedule;
 import community.cloudy.containers.backup.Schedules;
 import community.cloudy.services.spi.restore.OffSite;
+import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalTime;
@@ -33,6 +34,8 @@ final class BackupFindingsTest {
     Optional<Schedules.Loss> loss = Optional.empty();
     Optional<Instant> made = Optional.of(NIGHT);
     Optional<Message> inContainer = Optional.empty();
+    Optional<DayOfWeek> day = Optional.empty();
+    List<String> leftOut = List.of();
     boolean damaged;
     boolean exceedsCopy;
     boolean lacksNode;
@@ -46,8 +49,7 @@ final class BackupFindingsTest {
   private static Verdict verdict(String stack, Consumer<App> change) {
     App app = new App();
     change.accept(app);
-    Schedule schedule =
-        new Schedule(stack, Optional.empty(), LocalTime.of(3, 40), OLD, Retention.USUAL);
+    Schedule schedule = new Schedule(stack, app.day, LocalTime.of(3, 40), OLD, Retention.USUAL);
     return new Verdict(
         stack,
         Optional.of(new Schedules.Entry(schedule, app.last, app.problem, true)),
@@ -56,7 +58,7 @@ final class BackupFindingsTest {
         app.inContainer,
         app.loss,
         app.made.map(
-            it -> new Verdict.Local(it, app.damaged, app.read, List.of(), app.exceedsCopy)),
+            it -> new Verdict.Local(it, app.damaged, app.read, app.leftOut, app.exceedsCopy)),
         app.copied.map(it -> new OffSite.Held("cellar", "", it)),
         app.lacksNode,
         app.images,
@@ -156,5 +158,38 @@ final class BackupFindingsTest {
     assertThat(withUnsavedFolder(app -> app.copied = Optional.of(OLD)))
         .containsExactly("backup-places-open", "backup-copy-old");
     assertThat(withUnsavedFolder(app -> {})).containsExactly("backup-places-open");
+  }
+
+  @Test
+  void threeDaysAreLateForANightlyBackupButNotForAWeeklyOne() {
+    Consumer<App> older = app -> app.made = Optional.of(NOW.minus(Duration.ofDays(3)));
+    lacks("backup-late", older);
+    assertThat(
+            verdict("photos", older.andThen(app -> app.day = Optional.of(DayOfWeek.TUESDAY)))
+                .comesBack())
+        .isTrue();
+  }
+
+  @Test
+  void anUnsavedFolderIsGraverThanAFirstBackupThatIsDue() {
+    lacks(
+        "backup-places-open",
+        app -> {
+          app.last = app.made = Optional.empty();
+          app.places = new Coverage.State(true, Set.of(), Map.of("/srv", 1L));
+        });
+  }
+
+  @Test
+  void aMissingFolderHasItsSizeAndIsNotLeftOutOnPurpose() {
+    Verdict verdict =
+        verdict(
+            "photos",
+            app -> {
+              app.leftOut = List.of("the volume cache", "/srv");
+              app.places = new Coverage.State(false, Set.of(), Map.of("/srv", 5L << 20));
+            });
+    assertThat(verdict.leftOut()).containsExactly("cache");
+    assertThat(verdict.finding().seen()).containsEntry("size", "5");
   }
 }
