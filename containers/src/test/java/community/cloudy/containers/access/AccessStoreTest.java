@@ -125,4 +125,68 @@ class AccessStoreTest {
     assertThat(lost.change(all -> all.put("shop", StackAccess.of(AccessRule.OPEN)))).isTrue();
     assertThat(rules.resolve("wiki.json")).doesNotExist();
   }
+
+  @Test
+  void aClosedPortStaysClosedOnlyForAPrivateSiteThatWasClaimed() {
+    for (AccessRule rule :
+        List.of(only("maria"), AccessRule.OPEN, AccessRule.untilClaimed(List.of()))) {
+      StackAccess closed = stack(rule).map((name, site) -> site.seenAt(80, false));
+      assertThat(closed.staysClosed("web")).isEqualTo(rule.equals(only("maria")));
+      assertThat(closed.withServices(Set.of("web", "api")).keepsOnLoopback("api")).isFalse();
+      assertThat(stack(rule).staysClosed("web")).isFalse();
+    }
+  }
+
+  @Test
+  void anotherNodesBackupOrOneThatIsNoNewerReplacesNoRestriction() {
+    StackAccess own = stack(only("maria"));
+    var foreign = new AccessRule(AccessRule.Kind.LISTED, List.of("joan"), List.of(), "cellar", "");
+    assertThat(own.updatedBy(own.set("web", foreign, "")).rule("web")).isEqualTo(only("maria"));
+    assertThat(own.updatedBy(stack(only("joan"))).rule("web")).isEqualTo(only("maria"));
+  }
+
+  @Test
+  void aGoneServicesRuleIsDroppedWhereAnotherHasIt() {
+    StackAccess two = stack(only("maria")).set("api", only("maria"), "");
+    assertThat(two.withServices(Set.of("web")).sites()).containsOnlyKeys("web");
+    assertThat(two.withServices(Set.of())).isEqualTo(two);
+  }
+
+  @Test
+  void anOpenStackIsUndecidedUntilItsServicesAreKnown() {
+    assertThat(StackAccess.of(AccessRule.OPEN).decided()).isFalse();
+    assertThat(stack(AccessRule.OPEN).decided()).isTrue();
+  }
+
+  @Test
+  void damagedRulesInABackupCloseAllSites() {
+    assertThat(StackAccess.read("{").rule("web")).isEqualTo(AccessRule.CLOSED);
+  }
+
+  @Test
+  void twoRulesShareOnlyGroupsThatBothNameOnOneNode() {
+    var kind = AccessRule.Kind.LISTED;
+    var wide = new AccessRule(kind, List.of(), List.of("admin", "guest"), "attic", "");
+    var narrow = new AccessRule(kind, List.of(), List.of("admin"), "attic", "");
+    assertThat(wide.and(narrow)).isEqualTo(narrow);
+    assertThat(wide.and(new AccessRule(kind, List.of(), List.of("admin"), "cellar", "")).groups())
+        .isEmpty();
+  }
+
+  @Test
+  void theHouseholdsRuleExcludesTenantsInEitherOrder() {
+    var people = new AccessRule(AccessRule.Kind.ANY_ACCOUNT, List.of(), List.of(), "attic", "");
+    var tenants = new AccessRule(AccessRule.Kind.LISTED, List.of(), List.of("tenant"), "attic", "");
+    assertThat(people.and(tenants)).isEqualTo(tenants.and(people)).isNotEqualTo(tenants);
+  }
+
+  @Test
+  void aSiteKeepsWhatItInheritedUntilItIsOpened() {
+    var kept = StackAccess.Binding.KEPT_ON_LOOPBACK;
+    var site = new StackAccess.Site(only("maria"), "", false, 80, kept).with(only("joan"), "key");
+    assertThat(site).isEqualTo(new StackAccess.Site(only("joan"), "key", true, 80, kept));
+    assertThat(site.with(AccessRule.OPEN))
+        .isEqualTo(
+            new StackAccess.Site(AccessRule.OPEN, "key", false, 80, StackAccess.Binding.LOOPBACK));
+  }
 }

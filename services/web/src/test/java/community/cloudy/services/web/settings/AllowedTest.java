@@ -65,4 +65,12 @@ final class AllowedTest {
   void refusesWhatNobodyCanBeIn(String group) {
     assertThatIllegalArgumentException().isThrownBy(() -> allowed(group));
   }
+
+  @Test
+  void anLdapGroupAdmitsItsMembersInAnySpellingAndNobodyElse() {
+    Allowed choir = new Allowed(List.of(), List.of(new GroupName("cn=choir,o=valley")));
+    assertThat(List.of("CN=Choir, o=valley", "cn=band,o=valley", "admin"))
+        .map(group -> choir.admits(new Visitor("ana", "Ana", Set.of(group), Instant.EPOCH)))
+        .containsExactly(true, false, false);
+  }
 }
