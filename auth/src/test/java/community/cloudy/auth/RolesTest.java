@@ -56,4 +56,17 @@ final class RolesTest {
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("cn=ops,ou=groups");
   }
+
+  @Test
+  void aTokenLosesWhatItsOwnerLosesAndGainsNothing() {
+    assertThat(Role.ADMIN.ofTokenUnder(Role.VIEWER)).isEqualTo(Role.VIEWER);
+    assertThat(Role.VIEWER.ofTokenUnder(Role.ADMIN)).isEqualTo(Role.VIEWER);
+    assertThat(Role.VIEWER.ofTokenUnder(Role.TENANT)).isEqualTo(Role.GUEST);
+  }
+
+  @Test
+  void readsRolesAndGroupsAsTheyAreWritten() {
+    assertThat(Role.values()).allMatch(role -> Role.parse(role.word()) == role);
+    assertThat(Roles.checked("cn=Ops,dc=x")).isEqualTo("cn=Ops,dc=x");
+  }
 }

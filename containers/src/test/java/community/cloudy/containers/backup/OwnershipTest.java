@@ -148,4 +148,20 @@ final class OwnershipTest {
     assertThat(new String(named("wiki", "").write(), StandardCharsets.UTF_8))
         .contains("\"format\" : 1");
   }
+
+  @Test
+  void tenantsPortsAreFrom26000To31999() {
+    assertThat(List.of(25_999, 26_000, 31_999, 32_000))
+        .map(port -> newBox.mayBeTenants(older("joan-wiki", port)))
+        .containsExactly(false, true, true, false);
+  }
+
+  @Test
+  void aSiteThatWasNeverPublishedLeavesTheDoubt() {
+    String text = new String(older("joan-bot", 8080).write(), StandardCharsets.UTF_8);
+    assertThat(
+            host.mayBeTenants(
+                Manifest.read(text.replace("8080", "0").getBytes(StandardCharsets.UTF_8))))
+        .isTrue();
+  }
 }

@@ -11,17 +11,20 @@ import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/** Answers {@code /version} with what it is told to, all else with an empty list, and notes it. */
-final class FakeEngine implements AutoCloseable {
+/** Answers with what it is told to, all else with an empty list, and notes it. */
+public final class FakeEngine implements AutoCloseable {
   private final ServerSocketChannel server;
   private volatile String version;
   private volatile String tooOld = "/v0.";
+  private final Map<String, String> answers = new ConcurrentHashMap<>();
   final Queue<String> paths = new ConcurrentLinkedQueue<>();
 
-  FakeEngine(Path socket, String version) throws IOException {
+  public FakeEngine(Path socket, String version) throws IOException {
     this.version = version;
     server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
     server.bind(UnixDomainSocketAddress.of(socket));
@@ -38,6 +41,20 @@ final class FakeEngine implements AutoCloseable {
   void upgrade(String version, String tooOld) {
     this.tooOld = tooOld;
     this.version = version;
+  }
+
+  /** Sets the answer to the paths, with their queries, that match a pattern. */
+  public void answer(String pattern, String json) {
+    answers.put(pattern, json);
+  }
+
+  /** Refuses the paths that begin so. */
+  public void refuse(String prefix) {
+    tooOld = prefix;
+  }
+
+  private String answerAt(String path) {
+    return answers.keySet().stream().filter(path::matches).findAny().map(answers::get).orElse("[]");
   }
 
   private void accept() {
@@ -67,7 +84,7 @@ final class FakeEngine implements AutoCloseable {
           String body =
               refused
                   ? "{\"message\": \"client version is too old\"}"
-                  : path.endsWith("/version") ? version : "[]";
+                  : path.endsWith("/version") ? version : answerAt(path);
           String answer =
               "HTTP/1.1 %s\r\nContent-Type: application/json\r\nContent-Length: %d\r\n\r\n%s"
                   .formatted(refused ? "400 Bad Request" : "200 OK", body.length(), body);
