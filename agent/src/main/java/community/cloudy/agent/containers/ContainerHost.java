@@ -164,7 +164,8 @@ public final class ContainerHost implements AutoCloseable {
             shared,
             new Probe(random),
             stacks.queries()::inSwarm,
-            stacks.forBackups()::isSaved);
+            stacks.forBackups()::isSaved,
+            stacks::keeps);
     ContainerHost host =
         new ContainerHost(
             engine,

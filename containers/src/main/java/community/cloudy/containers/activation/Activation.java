@@ -59,6 +59,7 @@ public final class Activation implements EngineListener, AutoCloseable {
   private final Prober prober;
   private final Supplier<List<Container>> shared;
   private final Predicate<String> isSaved;
+  private final Predicate<String> isKept;
   private final TaskQueue worker;
   private final AtomicBoolean due = new AtomicBoolean();
   private volatile SortedMap<String, String> problems = new TreeMap<>();
@@ -75,13 +76,25 @@ public final class Activation implements EngineListener, AutoCloseable {
       Board board,
       Prober prober,
       Supplier<List<Container>> shared,
-      Predicate<String> isSaved) {
+      Predicate<String> isSaved,
+      Predicate<String> isKept) {
     this.isSaved = isSaved;
+    this.isKept = isKept;
     this.engine = engine;
     this.board = board;
     this.prober = prober;
     this.shared = shared;
     worker = TaskQueue.serial("activation");
+  }
+
+  /** Begins on a node that has no stacks of its own. */
+  public static Activation start(
+      Engine engine,
+      Board board,
+      Prober prober,
+      Supplier<List<Container>> shared,
+      Predicate<String> isSaved) {
+    return start(engine, board, prober, shared, isSaved, stack -> false);
   }
 
   /**
@@ -90,14 +103,16 @@ public final class Activation implements EngineListener, AutoCloseable {
    * @param prober tells whether a port answers, for containers without a health check of their own
    * @param shared returns containers of a Swarm that this node answers for, wherever they are
    * @param isSaved tells whether a stack stands still only because it is being saved
+   * @param isKept tells whether the node has a stack of that name
    */
   public static Activation start(
       Engine engine,
       Board board,
       Prober prober,
       Supplier<List<Container>> shared,
-      Predicate<String> isSaved) {
-    Activation activation = new Activation(engine, board, prober, shared, isSaved);
+      Predicate<String> isSaved,
+      Predicate<String> isKept) {
+    Activation activation = new Activation(engine, board, prober, shared, isSaved, isKept);
     activation.leave = engine.listen(activation);
     var unused =
         activation.worker.scheduleWithFixedDelay(
@@ -259,6 +274,7 @@ public final class Activation implements EngineListener, AutoCloseable {
         (id, container) -> {
           try {
             if (container.state().isUp()) {
+              Labels.requireRecord(container, isKept);
               known.put(id, Labels.service(container, container.ports()));
             }
           } catch (IllegalArgumentException e) {
@@ -286,6 +302,7 @@ public final class Activation implements EngineListener, AutoCloseable {
     if (container.state() == ContainerState.CREATED && announced == null) {
       return;
     }
+    Labels.requireRecord(container, isKept);
     ServiceSpec spec;
     if (container.state().isUp() || announced == null) {
       spec = Labels.spec(container, ports(container));

@@ -10,6 +10,8 @@ import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.gossip.discovery.ServiceSpec;
 import community.cloudy.gossip.discovery.health.Check;
 import community.cloudy.gossip.discovery.health.CheckPlan;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -17,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -121,6 +124,25 @@ final class Labels {
         host(labels.getOrDefault(PREFIX + "host", "")),
         headers(labels.getOrDefault(PREFIX + "headers", "")),
         openid(labels.getOrDefault(PREFIX + "openid", "")));
+  }
+
+  /**
+   * Refuses a container that has outlived its stack's record and access rules, as after a purge.
+   * The node runs Compose on a file beside that record.
+   *
+   * @param isKept tells whether the node has a stack, perhaps in a state folder that was moved
+   */
+  static void requireRecord(Container container, Predicate<String> isKept) {
+    String stack = container.labels().getOrDefault(ComposeLabels.PROJECT, "");
+    String files = container.labels().getOrDefault(ComposeLabels.FILES, "");
+    String record = "/.state/" + stack + "/";
+    int at = files.indexOf(record);
+    if (at > 0
+        && Files.notExists(Path.of(files.substring(0, at) + record))
+        && !isKept.test(stack)) {
+      throw new IllegalArgumentException(
+          "its stack's access rules are gone: restore the node, or create the stack again");
+    }
   }
 
   private static Optional<String> openid(String label) {

@@ -5,6 +5,9 @@ public final class ComposeLabels {
   /** The project's name; on volumes and networks, too. */
   public static final String PROJECT = "com.docker.compose.project";
 
+  /** The Compose files that a container was made from, joined by commas. */
+  public static final String FILES = "com.docker.compose.project.config_files";
+
   /** The service's name. */
   public static final String SERVICE = "com.docker.compose.service";
 

@@ -10,11 +10,15 @@ import community.cloudy.containers.engine.Protocol;
 import community.cloudy.containers.engine.PublishedPort;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.gossip.discovery.ServiceSpec;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -61,6 +65,28 @@ class LabelsTest {
     assertThat(spec.offer().endpoints())
         .containsExactly(new ServiceEndpoint("http", "", 8080, "/garden"));
     assertThat(Labels.isOurs(spec)).isTrue();
+  }
+
+  private static Container madeFrom(Path file) {
+    return container(
+        "web",
+        Map.of(
+            "com.docker.compose.project",
+            "wiki",
+            "com.docker.compose.project.config_files",
+            file.toString()));
+  }
+
+  @Test
+  void refusesOnlyAContainerOfANodesStackWhoseRecordIsGone(@TempDir Path root) throws IOException {
+    Container ours = madeFrom(root.resolve(".state/wiki/run.yaml"));
+
+    assertThatThrownBy(() -> Labels.requireRecord(ours, stack -> false))
+        .hasMessageContaining("access rules are gone");
+    Labels.requireRecord(ours, "wiki"::equals);
+    Labels.requireRecord(madeFrom(root.resolve("wiki/compose.yaml")), stack -> false);
+    Files.createDirectories(root.resolve(".state/wiki"));
+    Labels.requireRecord(ours, stack -> false);
   }
 
   @Test

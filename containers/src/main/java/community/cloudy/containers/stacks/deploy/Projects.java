@@ -22,7 +22,6 @@ import java.util.stream.Stream;
 /** What the engine has of Compose projects, told by the labels Compose sets. */
 public final class Projects {
   private static final String FOLDER = "com.docker.compose.project.working_dir";
-  private static final String FILES = "com.docker.compose.project.config_files";
   private static final String VARIABLES = "com.docker.compose.project.environment_file";
   private static final String VERSION = "com.docker.compose.version";
   private static final int MAX_CHILDREN = 1000;
@@ -90,7 +89,7 @@ public final class Projects {
 
   /** Returns the Compose files that a container was made from, in order. */
   public static List<Path> files(Container container) {
-    List<Path> files = paths(container, FILES);
+    List<Path> files = paths(container, ComposeLabels.FILES);
     Path folder = folder(List.of(container)).orElse(Path.of("/"));
     Optional<Path> typedIn = typedIn(container, folder);
     // Without such a folder, as when it was reached by a link, the first file lies in the
@@ -125,7 +124,7 @@ public final class Projects {
    * or in one of its folders with {@code --project-directory ..}.
    */
   private static Optional<Path> typedIn(Container container, Path folder) {
-    Path first = paths(container, FILES).stream().findFirst().orElse(folder);
+    Path first = paths(container, ComposeLabels.FILES).stream().findFirst().orElse(folder);
     if (first.isAbsolute()) {
       return Optional.empty();
     }
