@@ -1,4 +1,4 @@
-"""The package is purged from a box whose apps run, and installed again."""
+"""A node's state is purged or replaced while its apps run."""
 from .conftest import Begin
 from .plans import Plan
 
@@ -15,3 +15,19 @@ def test_purge_keeps_data_and_the_box_can_be_restored(begin: Begin) -> None:
     said = attic.sh(f"cloudy restore --from cellar --at {story.home.cellar.ip} --sheet sheet --yes")
     assert f"What was there before comes back with: cloudy backup restore {story.apps[1].name}_" in said
     assert all(map(story.require_open, list(story.apps))), story.faults
+
+
+def test_a_node_backup_that_is_older_than_the_apps_opens_none(begin: Begin) -> None:
+    story = begin(Plan.parse("+private,stack-folder+tenant,private"))
+    attic, (owners, tenants) = story.home.attic, story.apps
+    attic.sh("cloudy backup node old.tar.gz")
+    story.tell("install")
+    story.drop(tenants)
+    said = attic.sh("""systemctl stop cloudy; cloudy restore old.tar.gz 2>&1; systemctl start cloudy
+        rm -r /var/lib/cloudy.before-restore""")
+    assert f"{tenants.name} is not in the backup" in said
+    story.tell("back-up")
+    assert not story.faults, "\n".join(story.faults)
+    sites = attic.sh("cloudy web sites")
+    assert attic.sh(f"docker ps -qf name={tenants.name}")
+    assert owners.name in sites and tenants.name not in sites

@@ -174,8 +174,10 @@ public final class NodeRestore {
 
   private void exchange(StateFolder held, Saved saved) throws IOException {
     List<Path> workloads = retireWorkloads();
+    Optional<Path> replaced;
     try {
-      stateFolder.replace().ifPresent(aside::add);
+      replaced = stateFolder.replace();
+      replaced.ifPresent(aside::add);
       // Of a linked configuration folder, earlier releases saved only the link.
       if (!unpacked.skipped().containsKey(Path.of(Saved.CONFIG))) {
         configFolder.replace().ifPresent(aside::add);
@@ -194,7 +196,11 @@ public final class NodeRestore {
         Stream.concat(inventory.keptByRestore().stream(), workloads.stream()).toList()) {
       older.forEach(before -> keep(before.resolve(state.relativize(path)), path));
     }
-    for (String stack : stacks.names()) {
+    List<String> restored = new ArrayList<>(stacks.names());
+    if (replaced.isPresent()) {
+      restored.removeAll(keepNewerStacks(replaced.get()));
+    }
+    for (String stack : restored) {
       keepData(stacks, stack, older);
     }
     StateCheck check = new StateCheck(inventory);
@@ -222,6 +228,16 @@ public final class NodeRestore {
       }
       return folders;
     }
+  }
+
+  private List<String> keepNewerStacks(Path before) throws IOException {
+    NewerStacks newer = new NewerStacks(before, state);
+    List<String> names = newer.names();
+    for (String stack : names) {
+      Path name = Path.of("stacks", stack);
+      moveBack(before.resolve(name), state.resolve(name), () -> notes.add(newer.keep(stack)));
+    }
+    return names;
   }
 
   private void noteOlderAccess(Set<Path> files, Path before) {

@@ -30,7 +30,10 @@ public record Inventory(Path root, List<StateEntry> entries) {
 
   static final String LOCK = "agent.lock";
   static final String AGREEMENTS = "services/agreements.json";
-  static final String SITE_RULES = "stacks/.state/.access";
+
+  /** The folder of the stacks' access rules. */
+  public static final String SITE_RULES = "stacks/.state/.access";
+
   private static final String AUTH = "auth";
 
   /** Has temporary files, and is in no backup. */

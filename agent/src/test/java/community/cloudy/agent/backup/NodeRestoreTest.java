@@ -7,7 +7,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import community.cloudy.agent.config.ConfigFiles;
+import community.cloudy.agent.state.Inventory;
 import community.cloudy.base.SafeFile;
+import community.cloudy.containers.access.AccessRule;
+import community.cloudy.containers.access.StackAccess;
+import community.cloudy.containers.tenants.HostingOffer;
+import community.cloudy.containers.tenants.NoDisks;
+import community.cloudy.containers.tenants.Quota;
+import community.cloudy.containers.tenants.Tenancy;
 import community.cloudy.gossip.discovery.Health;
 import community.cloudy.gossip.serf.host.Exec;
 import community.cloudy.services.spi.ProcessSpec;
@@ -23,8 +30,10 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -100,6 +109,39 @@ final class NodeRestoreTest {
 
     assertThat(process.onExit()).succeedsWithin(Duration.ofMinutes(1));
     assertThat(node.state("services/web/run/container.outdated")).hasContent("which one");
+  }
+
+  @Test
+  void aStackThatIsNewerThanTheBackupKeepsItsDataAndAccessRules() throws IOException {
+    node.save();
+    String rules = StackAccess.of(AccessRule.CLOSED).json().toString();
+    put(node.state("stacks/.state/diary/stack.json"), Files.readString(record()));
+    put(node.state("stacks/.state/.access/diary.json"), rules);
+    put(node.state("stacks/diary/data/may"), "the only one");
+
+    assertThat(node.restore()).anyMatch(it -> it.contains("diary is not in the backup, and stays"));
+
+    assertThat(node.state("stacks/diary/data/may")).hasContent("the only one");
+    assertThat(node.state("stacks/.state/.access/diary.json")).hasContent(rules);
+    assertThat(node.state("stacks/.state/diary/stack.json")).exists();
+  }
+
+  @Test
+  void aTenantsNewerStackDoesNotBecomeTheOwners() throws IOException {
+    node.save();
+    Tenancy tenancy = new Tenancy(node.state(Inventory.TENANTS));
+    tenancy.hostBy(
+        new Tenancy.Host(
+            new NoDisks(folder, new HashSet<>()), InstantSource.system(), it -> it, false));
+    Quota quota = new Quota(100, 100, 100);
+    tenancy.offer(new HostingOffer(true, quota, quota, false));
+    tenancy.enrol("pau", Set.of());
+    tenancy.claim("pau", "pau-wiki", Set.of());
+    put(node.state("stacks/.state/pau-wiki/stack.json"), Files.readString(record()));
+
+    assertThat(node.restore()).anyMatch(it -> it.contains("pau-wiki") && it.contains("no longer"));
+
+    assertThat(node.state("stacks/.state/pau-wiki")).doesNotExist();
   }
 
   @Test
