@@ -54,6 +54,13 @@ class BoxCareTest(unittest.TestCase):
             self.assertEqual(database.read_bytes(),
                              others + record(True, "_pamV4Config", "_pamV6Config") + others)
 
+    def test_an_upgrade_names_an_untrusted_key(self) -> None:
+        for said, code in (("not available: NO_PUBKEY 70DBC9F41041107F", "repository-key"),
+                           ("were invalid: EXPKEYSIG 7F0011E51D7A6095", "repository-key"), ("404", "failed")):
+            apt = mock.Mock(side_effect=service.Refused("failed", said))
+            with mock.patch.multiple(service.packages, apt=apt, SOURCE=Path(__file__)):
+                self.assertRaisesRegex(service.Refused, f"^{code}", service.packages.upgrade_cloudy)
+
     def test_the_box_is_switched_off_after_the_answer(self) -> None:
         calls = mock.Mock()
         with mock.patch.multiple(service, run=calls.run, answer=calls.answer, time=mock.Mock(),

@@ -146,8 +146,13 @@ def newer_cloudy() -> str:
 def upgrade_cloudy() -> Deferred:
     if not SOURCE.exists():
         raise Refused("no-repository")
-    apt("update", "--error-on=any", "--no-list-cleanup", "-o", f"Dir::Etc::SourceList={SOURCE}",
-        "-o", "Dir::Etc::SourceParts=-")
+    try:
+        apt("update", "--error-on=any", "--no-list-cleanup", "-o", f"Dir::Etc::SourceList={SOURCE}",
+            "-o", "Dir::Etc::SourceParts=-")
+    except Refused as refusal:
+        if re.search("NO_PUBKEY|EXPKEYSIG", refusal.detail):
+            raise Refused("repository-key") from refusal
+        raise
     finish_interrupted()
     if not newer_cloudy():
         raise Refused("newest")

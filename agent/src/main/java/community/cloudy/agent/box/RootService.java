@@ -166,6 +166,7 @@ public record RootService(Path root) {
       case "not-fixed" -> Message.of("box-not-fixed");
       case "other-disk" -> Message.of("box-other-disk", detail);
       case "other-network" -> Message.of("box-other-network", detail);
+      case "repository-key" -> Message.of("box-repository-key");
       case "set-up" -> Message.of("box-set-up");
       case "storage-driver" -> Message.of("box-storage-driver", detail);
       case "undeclared" -> Message.of("box-undeclared", detail);
