@@ -56,6 +56,7 @@ class BoxCareTest(unittest.TestCase):
 
     def test_an_upgrade_names_an_untrusted_key(self) -> None:
         for said, code in (("not available: NO_PUBKEY 70DBC9F41041107F", "repository-key"),
+                           ("error message is: Missing key 67D0ED83, which is needed", "repository-key"),
                            ("were invalid: EXPKEYSIG 7F0011E51D7A6095", "repository-key"), ("404", "failed")):
             apt = mock.Mock(side_effect=service.Refused("failed", said))
             with mock.patch.multiple(service.packages, apt=apt, SOURCE=Path(__file__)):

@@ -150,7 +150,7 @@ def upgrade_cloudy() -> Deferred:
         apt("update", "--error-on=any", "--no-list-cleanup", "-o", f"Dir::Etc::SourceList={SOURCE}",
             "-o", "Dir::Etc::SourceParts=-")
     except Refused as refusal:
-        if re.search("NO_PUBKEY|EXPKEYSIG", refusal.detail):
+        if re.search("NO_PUBKEY|EXPKEYSIG|Missing key ", refusal.detail):
             raise Refused("repository-key") from refusal
         raise
     finish_interrupted()
