@@ -18,11 +18,6 @@ def git(root: Path, *arguments: str) -> str:
     return done.stdout if done.returncode == 0 else ""
 
 
-def tagged(test: Path) -> tuple[str, ...]:
-    """Returns the modules that a whole-agent test names by @Tag."""
-    return tuple(re.findall(r'@Tag\("([a-z]+)"\)', test.read_text())) if test.exists() else ()
-
-
 class Changes:
     """Remembers in a file which folders passed, by a hash of what is in them."""
 

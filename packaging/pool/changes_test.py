@@ -7,7 +7,8 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from changes import Changes, tagged
+from changes import Changes
+from tags import modules_of
 
 WELL = "base/src/main/java/community/cloudy/base/Well.java"
 PUMP = "base/src/main/java/community/cloudy/base/Pump.java"
@@ -84,7 +85,8 @@ class ChangesTest(unittest.TestCase):
 
     def test_tags_name_this_projects_modules_and_leave_none_out(self) -> None:
         project = Path(__file__).resolve().parents[2]
-        tags = {tag for test in project.glob("agent/src/test/**/*IT.java") for tag in tagged(test)}
+        tags = {tag for test in project.glob("agent/src/test/**/*IT.java")
+                for tag in modules_of(test.read_text())}
         self.assertEqual(tags, {pom.parent.name for pom in project.glob("services/*/pom.xml")} - {"spi"})
 
     def test_all_differs_without_an_origin(self) -> None:

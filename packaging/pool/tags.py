@@ -29,6 +29,11 @@ class Tag(Enum):
     OF_DASHBOARD = "of-dashboard"
 
 
+def modules_of(source: str) -> tuple[str, ...]:
+    """Returns the modules that a whole-agent test names."""
+    return tuple(re.findall(r'@Tag\("([a-z]+)"\)', source))
+
+
 def among(text: str) -> frozenset[Tag]:
     return frozenset(map(Tag, TAG.findall(text)))
 

@@ -7,8 +7,7 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 
 from batches import CLASS, Task
-from changes import tagged
-from tags import Tag, of_class, of_separate_methods
+from tags import Tag, modules_of, of_class, of_separate_methods
 
 ROOT = Path(__file__).resolve().parents[2]
 sys.path.insert(1, str(ROOT / "packaging"))
@@ -88,7 +87,7 @@ class Module:
     def tasks_of(self, file: Path) -> Iterator[Task]:
         source = self.folder / f"src/test/java/{file}.java"
         text, name = source.read_text() if source.exists() else "", ".".join(file.parts)
-        tags, methods, modules = of_class(text), of_separate_methods(text), tagged(source)
+        tags, methods, modules = of_class(text), of_separate_methods(text), modules_of(text)
         if not self.restic or Tag.OTHER_RESTIC not in tags:
             others = [f"--exclude-methodname=.*#{method}" for method in methods]
             yield self.task(file.name, [CLASS + name, *others], tags, modules)
