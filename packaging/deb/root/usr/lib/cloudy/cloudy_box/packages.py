@@ -58,8 +58,8 @@ def finish_interrupted() -> None:
     if names := half_installed():
         run("apt-get", "update", check=False, seconds=None)
         apt("--no-remove", "--fix-broken", "--reinstall", "install", *names)
-    if names := half_installed():  # Apt may succeed without a package that it cannot download.
-        raise Refused("interrupted", ", ".join(names))
+        if names := half_installed():  # Apt may succeed without a package that it cannot download.
+            raise Refused("interrupted", ", ".join(names))
     if is_reported_interrupted():
         save("failure", {})
 
