@@ -192,7 +192,7 @@ final class Seat {
   }
 
   private void write(Optional<Word> theirs) {
-    if (isAsking()) {
+    if (isAsking() || isOutdated()) {
       return;
     }
     if (!apps.has(stack())) {
@@ -490,6 +490,11 @@ final class Seat {
   /** Tells whether the app waits for the other's word before it starts. */
   boolean isAsking() {
     return last.isEmpty() && pact().held().isThere() && looks.get() < looks(ASKING);
+  }
+
+  /** Tells whether the other has reported a takeover that no step has acted on yet. */
+  boolean isOutdated() {
+    return last.filter(word -> word.turn().claim().number() > claim().number()).isPresent();
   }
 
   /** Returns what the other is told. */

@@ -170,6 +170,8 @@ record Standing(
       return consent == Consent.KEPT
           ? State.KEPT
           : consent == Consent.NO ? State.REFUSED : State.ASKED;
+    } else if (seat.isOutdated()) {
+      return State.CHANGING;
     }
     boolean isAway = !seat.claim().isHome();
     boolean bothFollow =

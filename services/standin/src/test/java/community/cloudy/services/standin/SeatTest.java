@@ -7,6 +7,7 @@ import community.cloudy.services.spi.carry.Doorway.Entry;
 import community.cloudy.services.standin.Standing.State;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -42,6 +43,17 @@ final class SeatTest {
     assertThat(Standing.of(attic.seat).restoreSeconds()).isPresent();
     assertThat(cellar.parcel.values()).containsExactly(Set.of(1));
     assertThat(cellar.runs).isFalse();
+  }
+
+  @Test
+  void aBoxThatHasJustHeardOfTheTakeoverIsNotReady() {
+    attic.off();
+    open();
+    attic.on();
+
+    attic.seat.hear(Optional.of(cellar.seat.word("door")));
+
+    assertThat(state(attic)).isEqualTo(State.CHANGING);
   }
 
   @Test
