@@ -359,6 +359,23 @@ final class RollbackIT {
   }
 
   @Test
+  void anUpdateIsRefusedUntilAFolderThatFitsInNoBackupIsExcluded() throws Exception {
+    create(app("true"));
+    shell("head -c 3600K /dev/zero >database");
+    Stacks stacks = node.stacksAnew(temp);
+    Backups small =
+        new Backups(
+            disk.resolve("archives"), node.engine(), stacks, new DiskFloor(1), SavingNode.CLOCK);
+
+    assertThatThrownBy(() -> small.beforeUpdate(stack, Progress.NONE))
+        .hasMessageContainingAll("Did not change", "cloudy backup exclude " + stack + " " + data);
+
+    small.coverage().choose(stack, List.of(), false);
+    small.beforeUpdate(stack, noting);
+    assertThat(notes).anyMatch(it -> it.contains(data + " will not be put back"));
+  }
+
+  @Test
   void theRestoreTestRunsOnTheSavedFolderAndLeavesTheLiveOneAlone() throws Exception {
     shell("echo row >database");
     create(app("test -s database; echo pid >lock"));

@@ -1,7 +1,9 @@
 package community.cloudy.containers.backup.schedule;
 
 import community.cloudy.base.Message;
+import community.cloudy.base.RefusedException;
 import community.cloudy.containers.apps.App;
+import community.cloudy.containers.backup.BackupException;
 import community.cloudy.containers.backup.Backups;
 import community.cloudy.containers.backup.Coverage;
 import community.cloudy.containers.backup.DiskFloor;
@@ -44,6 +46,14 @@ public record Survey(
     Counting counting = new Counting(wanted);
     List<Place> places =
         wanted.stream().distinct().filter(it -> fits(stack, it, counting)).toList();
+    for (Place place : wanted) {
+      // A rollback would start the old version on data that the new one has migrated.
+      if (reason.equals(Backups.BEFORE_UPDATE) && !places.contains(place)) {
+        throw new BackupException(
+            RefusedException.Code.FULL,
+            Message.of("backup-place-too-large", place, stack, place.source()));
+      }
+    }
     List<Place> vanished = coverage.vanished(stack);
     SavedStack saved = save.apply(places, counting);
     Map<Place, Census> census = counting.counted();
