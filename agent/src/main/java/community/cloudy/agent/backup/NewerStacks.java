@@ -2,6 +2,7 @@ package community.cloudy.agent.backup;
 
 import community.cloudy.agent.state.Inventory;
 import community.cloudy.base.Message;
+import community.cloudy.containers.stacks.StackStorage;
 import community.cloudy.containers.tenants.Tenancy;
 import community.cloudy.containers.tenants.TenantException;
 import java.io.IOException;
@@ -20,16 +21,12 @@ import java.util.List;
  */
 record NewerStacks(Path before, Path state) {
   private static final Path STACKS = Path.of("stacks");
-  private static final Path RECORDS = STACKS.resolve(".state");
 
-  List<String> names() throws IOException {
-    return Files.isDirectory(before.resolve(RECORDS))
-        ? StackFolders.list(before.resolve(RECORDS)).stream()
-            .filter(it -> Files.exists(it.resolve("stack.json")))
-            .map(StackFolders::name)
-            .filter(it -> Files.notExists(state.resolve(RECORDS).resolve(it).resolve("stack.json")))
-            .toList()
-        : List.of();
+  List<String> names() {
+    List<String> restored = StackStorage.names(state.resolve(STACKS));
+    return StackStorage.names(before.resolve(STACKS)).stream()
+        .filter(it -> !restored.contains(it))
+        .toList();
   }
 
   /** Returns what the owner must know. The record moves last: without it, no site is served. */
@@ -39,7 +36,7 @@ record NewerStacks(Path before, Path state) {
     }
     move(Path.of(Inventory.SITE_RULES, stack + ".json"));
     move(STACKS.resolve(stack));
-    move(RECORDS.resolve(stack));
+    move(StackStorage.recordFolder(STACKS, stack));
     return Message.of("node-backup-stack-kept", stack);
   }
 

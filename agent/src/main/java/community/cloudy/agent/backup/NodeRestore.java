@@ -221,13 +221,11 @@ public final class NodeRestore {
     if (!Files.isDirectory(services)) {
       return List.of();
     }
-    try (Stream<Path> modules = Files.list(services)) {
-      List<Path> folders = modules.map(it -> it.resolve("run")).toList();
-      for (Path folder : folders) {
-        Workloads.retire(folder);
-      }
-      return folders;
+    List<Path> folders = StackFolders.list(services).stream().map(it -> it.resolve("run")).toList();
+    for (Path folder : folders) {
+      Workloads.retire(folder);
     }
+    return folders;
   }
 
   private List<String> keepNewerStacks(Path before) throws IOException {

@@ -1,6 +1,7 @@
 package community.cloudy.agent.backup;
 
 import community.cloudy.containers.stacks.StackFiles;
+import community.cloudy.containers.stacks.StackStorage;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,7 +46,7 @@ record StackFolders(Path state) {
     Set<Path> paths = new HashSet<>();
     paths.add(folder.resolve(StackFiles.ENV));
     StackFiles.COMPOSE_FILES.forEach(file -> paths.add(folder.resolve(file)));
-    Path versions = root().resolve(".state").resolve(name(folder)).resolve("versions");
+    Path versions = StackStorage.recordFolder(root(), name(folder)).resolve("versions");
     for (File version : files(versions.toFile())) {
       collect(new File(version, "files"), folder, paths);
     }

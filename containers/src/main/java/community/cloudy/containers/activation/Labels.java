@@ -4,14 +4,13 @@ import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.containers.engine.Container;
 import community.cloudy.containers.engine.Protocol;
 import community.cloudy.containers.engine.PublishedPort;
+import community.cloudy.containers.stacks.StackStorage;
 import community.cloudy.gossip.discovery.Announcement.Offer;
 import community.cloudy.gossip.discovery.Health;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.gossip.discovery.ServiceSpec;
 import community.cloudy.gossip.discovery.health.Check;
 import community.cloudy.gossip.discovery.health.CheckPlan;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -135,11 +134,7 @@ final class Labels {
   static void requireRecord(Container container, Predicate<String> isKept) {
     String stack = container.labels().getOrDefault(ComposeLabels.PROJECT, "");
     String files = container.labels().getOrDefault(ComposeLabels.FILES, "");
-    String record = "/.state/" + stack + "/";
-    int at = files.indexOf(record);
-    if (at > 0
-        && Files.notExists(Path.of(files.substring(0, at) + record))
-        && !isKept.test(stack)) {
+    if (StackStorage.isRecordGone(stack, files) && !isKept.test(stack)) {
       throw new IllegalArgumentException(
           "its stack's access rules are gone: restore the node, or create the stack again");
     }

@@ -66,11 +66,26 @@ public final class StackStorage {
    * @param root the folder of the stacks that was just unpacked
    */
   public static void dropOperations(Path root) throws IOException {
-    if (Files.isDirectory(root.resolve(".state"))) {
-      for (String name : new StackStore(root).names()) {
-        changeOffline(root, name, it -> it.with(Operation.NONE).withExchange(Optional.empty()));
-      }
+    for (String name : names(root)) {
+      changeOffline(root, name, it -> it.with(Operation.NONE).withExchange(Optional.empty()));
     }
+  }
+
+  /** Returns the stacks that have a record in this folder of stacks, and writes nothing. */
+  public static List<String> names(Path root) {
+    return Files.isDirectory(root.resolve(".state")) ? StackStore.names(root) : List.of();
+  }
+
+  /** Returns the folder with a stack's record and versions. */
+  public static Path recordFolder(Path root, String name) {
+    return StackStore.state(root, name);
+  }
+
+  /** Tells whether these Compose files of a container were in a record's folder that is gone. */
+  public static boolean isRecordGone(String name, String composeFiles) {
+    String folder = "/.state/" + name + "/";
+    int at = composeFiles.indexOf(folder);
+    return at > 0 && Files.notExists(Path.of(composeFiles.substring(0, at) + folder));
   }
 
   /**
@@ -82,7 +97,7 @@ public final class StackStorage {
    */
   public static void catchUp(Path root, Path file) throws IOException {
     String name = String.valueOf(file.resolveSibling("").getFileName());
-    if (!file.equals(root.resolve(".state").resolve(name).resolve(StackStore.RECORD))) {
+    if (!file.equals(recordFolder(root, name).resolve(StackStore.RECORD))) {
       return;
     }
     StackStore store = new StackStore(root);
@@ -98,7 +113,7 @@ public final class StackStorage {
 
   private static void changeOffline(Path root, String name, UnaryOperator<StackRecord> change)
       throws IOException {
-    Path file = root.resolve(".state").resolve(name).resolve(StackStore.RECORD);
+    Path file = recordFolder(root, name).resolve(StackStore.RECORD);
     // The restored agent reports a damaged record, and does not start that stack.
     if (StackNames.isOne(name)
         && Files.exists(file)

@@ -185,6 +185,10 @@ public final class StackStore {
   }
 
   public Path state(String name) {
+    return state(root, name);
+  }
+
+  public static Path state(Path root, String name) {
     return root.resolve(".state").resolve(name);
   }
 
@@ -250,15 +254,23 @@ public final class StackStore {
   }
 
   public boolean exists(String name) {
-    Path file = state(name).resolve(RECORD);
+    return exists(root, name);
+  }
+
+  private static boolean exists(Path root, String name) {
+    Path file = state(root, name).resolve(RECORD);
     return Files.exists(file) || WatchedFolder.expects(file);
   }
 
   public List<String> names() {
+    return names(root);
+  }
+
+  public static List<String> names(Path root) {
     try (Stream<Path> entries = Files.list(root.resolve(".state"))) {
       return entries
           .map(entry -> entry.getFileName().toString())
-          .filter(this::exists)
+          .filter(name -> exists(root, name))
           .sorted()
           .toList();
     } catch (IOException e) {
