@@ -56,8 +56,13 @@ def pairs(home: Values, apps: Iterable[Values]) -> set[tuple[str, str]]:
 
 
 def all_pairs(seed: int) -> list[Plan]:
-    """Greedy: each next home is the one that holds most of the pairs that are left."""
+    """The cheapest of some tries: a home's boxes take about as long as one more app."""
     chance = random.Random(seed)
+    return min((greedy(chance) for _ in range(20)), key=lambda plans: sum(1 + len(it.apps) for it in plans))
+
+
+def greedy(chance: random.Random) -> list[Plan]:
+    """Each next home is the one that holds most of the pairs that are left."""
     homes = list(product(*HOME_FACTORS.values()))
     apps = [app for app in product(*APP_FACTORS.values()) if pairs((), [app]).isdisjoint(NOT_OFFERED)]
     left = {pair for home in homes for pair in pairs(home, apps)}
@@ -66,7 +71,7 @@ def all_pairs(seed: int) -> list[Plan]:
         chosen: list[Values] = []
         while len(chosen) < APPS_IN_A_HOME:
             wanted = left - pairs(home, chosen)
-            best = max(apps, key=lambda app: len(wanted & pairs(home, [app])))
+            best = max(apps, key=lambda app: len(wanted.intersection(combinations(home + app, 2))))
             if wanted.isdisjoint(pairs(home, [best])):
                 break
             chosen.append(best)
