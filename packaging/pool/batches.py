@@ -1,12 +1,12 @@
 """Has classes of tests share a Java: loading and compiling the same code takes each of them seconds."""
 from __future__ import annotations
 
-import xml.etree.ElementTree as ElementTree
 from collections import defaultdict
 from dataclasses import dataclass, replace
 from math import ceil
 from pathlib import Path
 
+from reports import cases_in
 from tags import Tag
 
 CLASS = "--select-class="
@@ -57,11 +57,6 @@ def batch(members: list[Task]) -> Task:
 
 def to_blame(failed: Task, reports: Path) -> list[Task]:
     """Returns the members of a batch that failed in it: all, if its reports do not say which."""
-    classes = {
-        case.attrib["classname"].partition("$")[0]
-        for report in reports.glob("TEST-*.xml")
-        for case in ElementTree.parse(report).iter("testcase")
-        if case.find("failure") is not None or case.find("error") is not None
-    }
+    classes = {case.owner for case in cases_in(reports) if case.failure is not None}
     named = [each for each in failed.members if each.command[-1].removeprefix(CLASS) in classes]
     return named if 0 < len(classes) == len(named) else list(failed.members) or [failed]

@@ -1,11 +1,11 @@
 """The seconds that long tests took in a whole run. They begin first, so that none is left over at the end."""
 from __future__ import annotations
 
-import xml.etree.ElementTree as ElementTree
 from collections import defaultdict
 from pathlib import Path
 
 from batches import CLASS, Task
+from reports import cases_in
 
 FILE = Path(__file__).with_name("times.tsv")
 LONG = 60
@@ -31,10 +31,8 @@ def longest_first(tasks: list[Task], times: dict[str, float]) -> list[Task]:
 def measured(task: Task, seconds: float, reports: Path) -> dict[str, float]:
     """Shares a batch's time out by its report, which leaves out the set-up of classes."""
     of_class: dict[str, float] = defaultdict(float)
-    for report in reports.glob("TEST-*.xml"):
-        for case in ElementTree.parse(report).iter("testcase"):
-            owner = case.attrib["classname"].partition("$")[0]
-            of_class[CLASS + owner] += float(case.attrib["time"].replace(",", ""))
+    for case in cases_in(reports):
+        of_class[CLASS + case.owner] += case.seconds
     own = {it.name: of_class[it.command[-1]] for it in task.members or [task]}
     set_up = (seconds - sum(own.values())) / len(own)
     return {name: it + set_up for name, it in own.items()}

@@ -1,9 +1,10 @@
 """Decides whether a run of the tests is green: what may be retried, what may be skipped, and the totals."""
 from __future__ import annotations
 
-import xml.etree.ElementTree as ElementTree
 from dataclasses import dataclass, field
 from pathlib import Path
+
+from reports import cases_in
 
 CANNOT = 77  # The exit code of a script that says why it cannot run here.
 MOST_SAID = 500
@@ -37,22 +38,18 @@ class Verdict:
 
     def add(self, task: str, code: int, reports: Path, retried: tuple[str, ...] = ()) -> None:
         """Counts a process, except for the classes in it whose second run counts instead."""
-        files = reports.glob("TEST-*.xml")
-        cases = [case for file in files for case in ElementTree.parse(file).iter("testcase")]
-        before = self.failed
+        cases, before = cases_in(reports), self.failed
         for case in cases:
-            owner = case.attrib["classname"].partition("$")[0].rpartition(".")[2]
+            owner = case.owner.rpartition(".")[2]
             if owner in retried:
                 continue
-            if (skip := case.find("skipped")) is not None:
-                reason = (skip.text or "disabled").strip().partition("\n")[0]
-                self.skipped.append((f"{owner}#{case.attrib['name'].partition('(')[0]}", reason))
-            elif case.find("failure") is None and case.find("error") is None:
+            if case.skip is not None:
+                self.skipped.append((f"{owner}#{case.name.partition('(')[0]}", case.skip))
+            elif case.failure is None:
                 self.passed += 1
             else:
                 self.failed += 1
-                said = " ".join(word for part in case for word in part.get("message", "").split())
-                self.failures.append(f"{owner}#{case.attrib['name']}: {said[:MOST_SAID]}")
+                self.failures.append(f"{owner}#{case.name}: {case.failure[:MOST_SAID]}")
         if code == CANNOT:
             self.skipped.append((task, last_line(reports / "output") or "it cannot run here"))
         elif code != 0 and self.failed == before and not retried:
