@@ -19,7 +19,7 @@ from .plans import Plan
 
 NETWORK, BEHIND_ROUTER = "10.138.0", "192.168.1.50"
 NODE = "attic.cloudy.internal"
-SECOND_DISK = "/mnt/second"
+SECOND_DISK, BACKUP_DISK = "/mnt/second", "/media/cloudy/backups"
 PASSWORD = "olives in the cellar"
 ROLES = {"joan": "guest", "pere": "guest", "maria": "tenant"}
 # Tenants may pull only from well-known registries. Both names are the lab's own, by /etc/hosts.
@@ -92,6 +92,9 @@ class Home:
         disk.clone(installed(package or self.software.package), box.image)
         if self.has_app("second-disk") and name in ("attic", "spare"):
             box.mounts[SECOND_DISK] = disk.create(box.folder / "second.img", "2g")
+        # Otherwise the folder fits in no backup, and updates are refused.
+        if self.has_app("host-folder") and "70-full" in self.plan.home and name in ("attic", "spare"):
+            box.mounts[BACKUP_DISK] = disk.create(box.folder / "backups.img", "8g")
         if "nat" in self.plan.home and name != "hub":
             box.router = self.lab.host(f"{name}-router")
             make_router(box.router, self.street, next(self.addresses))
@@ -100,6 +103,9 @@ class Home:
         if self.software.released:  # An upgrade may need more of Debian's packages.
             box.mirror = debian_mirror()
         box.power_on()
+        if BACKUP_DISK in box.mounts:
+            box.sh(f"chown cloudy: {BACKUP_DISK}; cat >/etc/cloudy/conf.d/01.yaml",
+                   json.dumps({"containers": {"backups": {"folder": f"{BACKUP_DISK}/cloudy"}}}))
         return box
 
     def connect(self, box: Box) -> None:
