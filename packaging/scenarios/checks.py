@@ -57,6 +57,16 @@ def named_backups(app: App) -> set[str]:
     return {backup for backup in kept if re.search(rf"{backup}\b", told)}
 
 
+def entries_in_backup(app: App, backup: str) -> set[str]:
+    """Downloads only the database, as on the dashboard: a whole export needs free space."""
+    attic, path = app.home.attic, f"/v1/backups/{backup}"
+    entries: set[str] = set()
+    for file in attic.api(f"{path}/files?name=postgresql.conf")["files"]:
+        folder = f"{path}/folder?path={file['path'].rpartition('/')[0]}"
+        entries |= entries_in_archive(app.home.street, rest.request(attic.path(AGENT_SOCKET), folder))
+    return entries
+
+
 def missing_entries(app: App) -> set[str]:
     expected = set(app.acknowledged())  # Before the listing, because the writers go on.
     return expected - eventually(app.read).entries - app.accounted_for
@@ -79,8 +89,7 @@ def no_write_is_missing(app: App) -> None:
 
     def all_are_found() -> bool:
         for backup in sorted(named_backups(app) - searched, reverse=True):
-            archive = rest.request(app.home.attic.path(AGENT_SOCKET), f"/v1/backups/{backup}/archive")
-            found = missing & entries_in_archive(app.home.street, archive)
+            found = missing & entries_in_backup(app, backup)
             print(f"         {len(found)} of them are in {backup}, which the owner was told of")
             searched.add(backup)
             missing.difference_update(found)

@@ -115,19 +115,12 @@ class Writer:
 
 
 def entries_in_archive(host: Host, archive: bytes) -> set[str]:
-    """Reads an exported backup without Cloudy: unpacks it on a host, and starts PostgreSQL on it."""
-    entries: set[str] = set()
-    with zipfile.ZipFile(io.BytesIO(archive)) as backup:
-        for part in (name for name in backup.namelist() if name.startswith("data/")):
-            with backup.open(part) as packed, open(host.path("/root/part.tar"), "wb") as file:
-                shutil.copyfileobj(packed, file)
-            printed = host.sh(f"""
-                rm -rf /var/lib/part; mkdir /var/lib/part; cd /var/lib/part
-                tar -xf /root/part.tar; chown -R nobody .
-                for file in $(find . -name postgresql.conf); do
-                  rm -f ${{file%/*}}/postmaster.pid
-                  echo 'table entries' | setpriv --reuid nobody {postgres()}/bin/postgres \\
-                    --single -F -D ${{file%/*}} postgres
-                done""")
-            entries.update(re.findall(r'entry = "(.*?)"', printed))
-    return entries
+    """Reads a ZIP of the database's folder without Cloudy: unpacks it on a host, and starts PostgreSQL."""
+    host.sh("rm -rf /var/lib/part")
+    with zipfile.ZipFile(io.BytesIO(archive)) as folder:
+        folder.extractall(host.path("/var/lib/part"))
+    printed = host.sh(f"""
+        cd "$(find /var/lib/part -name postgresql.conf -printf %h)"
+        rm -f postmaster.pid; chown -R nobody .; chmod 700 .
+        echo 'table entries' | setpriv --reuid nobody {postgres()}/bin/postgres --single -F -D . postgres""")
+    return set(re.findall(r'entry = "(.*?)"', printed))
