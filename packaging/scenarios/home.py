@@ -65,7 +65,8 @@ class Home:
         self.people = {login: Browser(self.device, login, PASSWORD) for login in ("", *ROLES)}
         if "nat" in plan.home:  # A node learns its router's address from one that it can reach.
             self.join(self.new_box("hub"))
-        self.attic = self.new_box("attic", software.released if "upgraded" in plan.home else None)
+        self.runs_release = "upgraded" in plan.home
+        self.attic = self.new_box("attic", software.released if self.runs_release else None)
         self.join(self.attic)
         self.attic.sh(f"echo {PASSWORD} >password; cloudy web root create root.p12 --password-file password")
         self.sign(self.attic)

@@ -96,7 +96,9 @@ class Story:
             if self.apps:
                 print(f"# {self.step}", flush=True)
                 STEPS[self.step](self)
-                self.check()
+                # A release's own faults cannot be mended; what it lost still shows after the upgrade.
+                if not self.home.runs_release:
+                    self.check()
 
     def note(self, app: App, fault: object) -> None:
         self.faults.append(f"{self.step}: {app}: {fault}")
@@ -149,8 +151,9 @@ class Story:
                 app.add_files(f"fallocate -l {size} files/film.mkv")
 
     def upgrade(self) -> None:
-        if "upgraded" in self.home.plan.home:
+        if self.home.runs_release:
             self.home.attic.install(self.home.software.package)
+            self.home.runs_release = False
 
     def reboot(self) -> None:
         self.home.attic.shut_down()

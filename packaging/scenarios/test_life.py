@@ -31,6 +31,8 @@ def test_life(begin: Begin, plan: Plan, pytestconfig: pytest.Config) -> None:
         story = begin(plan)
         faults = story.faults
         story.tell("install", *(pytestconfig.option.steps or list(STEPS)[1:]))
+        if story.home.runs_release:
+            raise Failure("an upgraded home is checked only after the step upgrade")
         if not (pytestconfig.option.steps and pytestconfig.option.package):
             # A node backup has undeclared files too, so the restored box also shows those of the lost one.
             found = json.loads(story.home.attic.sh("cloudy state check -o json 2>/dev/null || true"))
