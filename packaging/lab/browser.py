@@ -44,7 +44,7 @@ class Device:
     def resolve(self, name: str) -> str:
         labels = b"".join(bytes([len(it)]) + it.encode() for it in name.split("."))
         query = b"id\1\0\0\1" + bytes(6) + labels + b"\0\0\1\0\1"
-        for server in self.name_servers():
+        for server in self.name_servers() * 3:  # Links lose packets.
             with self._open(socket.SOCK_DGRAM) as udp:
                 try:
                     udp.settimeout(2)
