@@ -25,6 +25,10 @@ def clone(image: Path, to: Path) -> None:
     run("cp", "--reflink=auto", image, to)
 
 
+def grow(image: Path, size: str) -> None:
+    run("resize2fs", "-f", image, size)
+
+
 def lose_unsynced(mounted: Path) -> None:
     """Lets nothing more reach a disk."""
     descriptor = os.open(mounted, os.O_RDONLY)
