@@ -84,6 +84,9 @@ class App:
         source = next((folders[it] for it in self.values if it in folders), "data")
         mount = {"volumes": [f"{source}:/data"]}
         volumes: Json = {"volumes": {"data": {}}} if source == "data" else {}
+        if "host-folder" in self.values:  # Such apps usually have a volume too; a rollback needs both.
+            mount["volumes"].append("settings:/settings")
+            volumes = {"volumes": {"settings": {}}}
         files: Json = {"compose.yaml": {"services": {"web": service | mount}, **volumes}}
         if "adopted" in self.values:
             files = {"compose.yaml": {"services": {"web": service}},
