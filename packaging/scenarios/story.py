@@ -2,6 +2,7 @@
 from __future__ import annotations
 
 import re
+import shutil
 from collections.abc import Callable
 
 from lab import Failure, disk, until
@@ -11,7 +12,7 @@ from lab.rest import Refusal
 
 from . import checks
 from .app import App
-from .home import Home, Json, finish, has_ended
+from .home import SECOND_DISK, Home, Json, finish, has_ended
 
 STANDBY = "/v1/modules/standin/apps"
 NODE_KEYS = "cd /var/lib/cloudy/identity; sha256sum node.key node.pub"
@@ -148,7 +149,13 @@ class Story:
     def fill_disks(self) -> None:
         for app in self.apps:
             if size := disk.bytes_until(app.data_path(), 0.7):
-                app.add_files(f"fallocate -l {size} files/film.mkv")
+                # A second copy must not fit. A larger one would only take longer to back up.
+                share = 1 if "tenant" in app.values else 0.31  # Nobody else writes to a tenant's disk.
+                film = min(size, int(shutil.disk_usage(app.data_path()).total * share))
+                app.add_files(f"fallocate -l {film} files/film.mkv")
+                others = SECOND_DISK if "second-disk" in app.values else "/root"
+                if size > film:
+                    self.home.attic.sh(f"fallocate -l {size - film} {others}/others")
 
     def upgrade(self) -> None:
         if self.home.runs_release:
