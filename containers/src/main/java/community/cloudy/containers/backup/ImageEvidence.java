@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -27,8 +28,17 @@ public final class ImageEvidence {
 
   private final StateFile<Confirmed> file;
 
-  /** When each {@code repository@digest} was last seen at its registry, in epoch seconds. */
-  record Confirmed(Map<String, Long> at) {}
+  /**
+   * By {@code repository@digest}, in epoch seconds.
+   *
+   * @param at when each was last seen at its registry
+   * @param refused when its registry last said no, unless it has said yes since
+   */
+  record Confirmed(Map<String, Long> at, Map<String, Long> refused) {
+    Confirmed {
+      refused = Objects.requireNonNullElse(refused, Map.of());
+    }
+  }
 
   /** Reads what backups and restore tests of these stacks have found out. */
   public ImageEvidence(Stacks stacks) {
@@ -36,7 +46,7 @@ public final class ImageEvidence {
         StateFile.of(
             stacks.work().resolveSibling("backups.images"),
             Confirmed.class,
-            new Confirmed(Map.of()));
+            new Confirmed(Map.of(), Map.of()));
   }
 
   /** Returns the images that are neither in a backup nor known to be at a registry. Asks nobody. */
@@ -50,6 +60,10 @@ public final class ImageEvidence {
 
   boolean isAvailable(ImagePin pin) {
     return isConfirmed(pin, OUTAGE);
+  }
+
+  boolean isRefused(ImagePin pin) {
+    return pin.source().filter(file.get().refused()::containsKey).isPresent();
   }
 
   private boolean isConfirmed(ImagePin pin, Duration within) {
@@ -71,20 +85,22 @@ public final class ImageEvidence {
         if (answer == Availability.UNKNOWN) {
           silent.add(registry);
         } else {
-          note(source, answer == Availability.AVAILABLE && !runsHere(engine, registry));
+          boolean refused = answer == Availability.REFUSED;
+          boolean available = !refused && !runsHere(engine, registry);
+          file.change(
+              it ->
+                  new Confirmed(
+                      noted(it.at(), source, available), noted(it.refused(), source, refused)));
         }
       }
     }
   }
 
-  private void note(String source, boolean available) {
-    file.change(
-        before -> {
-          Map<String, Long> at = new TreeMap<>(before.at());
-          at.values().removeIf(time -> !isRecent(time, LASTS));
-          at.compute(source, (key, old) -> available ? Instant.now().getEpochSecond() : null);
-          return new Confirmed(at);
-        });
+  private static Map<String, Long> noted(Map<String, Long> before, String source, boolean isSo) {
+    Map<String, Long> at = new TreeMap<>(before);
+    at.values().removeIf(time -> !isRecent(time, LASTS));
+    at.compute(source, (key, old) -> isSo ? Instant.now().getEpochSecond() : null);
+    return at;
   }
 
   /** A registry in a container of this box would be lost with it. */

@@ -85,13 +85,16 @@ public record OwnImages(Engine engine, Stacks stacks) {
   /** Returns the pins whose images are to be saved, those of one image together. */
   private Collection<List<ImagePin>> withoutSource(List<ImagePin> pins, String reason) {
     ImageEvidence evidence = new ImageEvidence(stacks);
-    // A standby fetches its images ahead, and what is discarded is not meant for a new box.
-    boolean strict = !reason.equals(Manifest.REPLICA) && !Manifest.isDiscarded(reason);
+    // A standby fetches its images ahead if it can, and what is discarded is not meant for a new
+    // box.
+    boolean isReplica = reason.equals(Manifest.REPLICA);
+    boolean strict = !isReplica && !Manifest.isDiscarded(reason);
     if (strict) {
       evidence.refresh(engine, pins);
     }
     return pins.stream()
-        .filter(pin -> !evidence.isAvailable(pin) && (strict || !wasFetched(pin)))
+        .filter(pin -> !evidence.isAvailable(pin))
+        .filter(pin -> strict || !wasFetched(pin) || (isReplica && evidence.isRefused(pin)))
         .collect(
             Collectors.groupingBy(
                 pin -> pin.name() + " " + pin.id(), TreeMap::new, Collectors.toList()))

@@ -370,6 +370,24 @@ final class PinnedImagesIT {
   }
 
   @Test
+  void aReplicaCarriesAnImageThatItsRegistryHasLost() throws Exception {
+    release("gone", "one");
+    stacks.create("app", files("gone"), "ana", Progress.NONE);
+    String old = imageId();
+    Files.move(
+        temp.resolve("engine/registry/docker/registry/v2/repositories/gone"), temp.resolve("gone"));
+    String unused = backUp();
+    Parcel parcel = node.backups().parcel("replica", "p".repeat(43));
+    Parcel.Copy copy = parcel.pack("app", progress);
+    stacks.remove("app", false, progress);
+    docker("rmi", "-f", old);
+
+    parcel.start(copy, "app", progress);
+
+    assertThat(imageId()).isEqualTo(old);
+  }
+
+  @Test
   void aSilentRegistryIsBelievedOnlyIfItHadTheImageLately() throws Exception {
     release("silent", "one");
     stacks.create("app", files("silent"), "ana", Progress.NONE);
