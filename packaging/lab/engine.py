@@ -5,6 +5,7 @@ import gzip
 import hashlib
 import json
 import shutil
+import threading
 from pathlib import Path
 from typing import Any
 
@@ -75,7 +76,8 @@ class Registry:
         key = name, content
         if key not in self.blobs:
             self.blobs[key] = digest(content)
-            self.host.path("/root/blob").write_bytes(content)
+            file = f"/root/blob-{threading.get_ident()}"
+            self.host.path(file).write_bytes(content)
             to = self.host.sh(f"curl -fsS -X POST -w '%header{{location}}' {self.url}/{name}/blobs/uploads/")
-            self.host.sh(f"curl -fsS -T blob '{to}&digest={self.blobs[key]}'")
+            self.host.sh(f"curl -fsS -T {file} '{to}&digest={self.blobs[key]}'")
         return {"mediaType": MEDIA + kind, "size": len(content), "digest": self.blobs[key]}

@@ -4,6 +4,7 @@ from __future__ import annotations
 import re
 import shutil
 from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
 
 from lab import Failure, disk, until
 from lab.box import Box
@@ -13,6 +14,7 @@ from lab.rest import Refusal
 from . import checks
 from .app import App
 from .home import SECOND_DISK, Home, Json, finish, has_ended
+from .plans import APPS_IN_A_HOME
 
 STANDBY = "/v1/modules/standin/apps"
 NODE_KEYS = "cd /var/lib/cloudy/identity; sha256sum node.key node.pub"
@@ -126,11 +128,15 @@ class Story:
         app.close()
         self.apps.remove(app)
 
-    def each(self, action: Callable[[App], None]) -> None:
-        for app in list(self.apps):
+    def each(self, action: Callable[[App], None], at_once: int = APPS_IN_A_HOME) -> None:
+        """At once, so that apps' operations meet, and the boxes do not idle through each one's waits."""
+        def act(app: App) -> None:
             with app.busy():
                 self.attempt(app, action)
                 self.require_open(app)
+
+        with ThreadPoolExecutor(at_once) as threads:
+            list(threads.map(act, list(self.apps)))
 
     def require_open(self, app: App) -> bool:
         """An app that stays away leaves the story."""
@@ -274,7 +280,7 @@ STEPS: dict[str, Callable[[Story], None]] = {
     "update": lambda story: story.each(update),
     "fail-update": lambda story: story.each(fail_update),
     "cancel-update": lambda story: story.each(cancel_update),
-    "kill-update": lambda story: story.each(kill_update),
+    "kill-update": lambda story: story.each(kill_update, at_once=1),
     "reboot": Story.reboot,
     "cut-power": Story.cut_power,
     "fail-over": Story.fail_over,
