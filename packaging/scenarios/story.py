@@ -71,6 +71,8 @@ def merge_override_file(app: App) -> None:
         attic = app.home.attic
         remedy = f"cloudy stack apply {app.name} -f compose.yaml -f compose.override.yaml"
         until("the doctor names the override file", lambda: attic.sh(f"cloudy doctor | grep -F '{remedy}'"))
+        attic.sh(f"cloudy box open /srv/{app.name}")
+        until("Docker answers the agent", lambda: attic.api("/v1/containers"))
         attic.sh(remedy)
 
 
@@ -176,7 +178,7 @@ class Story:
         if self.home.runs_release:
             self.home.attic.install(self.home.software.package)
             self.home.runs_release = False
-            self.each(merge_override_file)
+            self.each(merge_override_file, at_once=1)
 
     def reboot(self) -> None:
         self.home.attic.shut_down()
