@@ -91,7 +91,7 @@ class Home:
         """Returns a box that is on, as the install script leaves it."""
         box = self.lab.add(Box(name, self.lab.folder, self.connect))
         disk.clone(installed(package or self.software.package), box.image)
-        if name == "cellar" and "70-full" in self.plan.home:  # For the replicas of two full disks.
+        if name in ("cellar", "spare") and "70-full" in self.plan.home:  # For the data of two full disks.
             disk.grow(box.image, "10G")
         if self.has_app("second-disk") and name in ("attic", "spare"):
             box.mounts[SECOND_DISK] = disk.create(box.folder / "second.img", "2g")
