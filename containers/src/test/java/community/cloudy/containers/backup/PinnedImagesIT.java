@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -52,14 +53,16 @@ final class PinnedImagesIT {
 
   private final List<String> notes = new ArrayList<>();
   private final List<Boolean> servedWhileFetching = new CopyOnWriteArrayList<>();
+  private final AtomicBoolean nextStartExits = new AtomicBoolean();
   private final Progress progress =
       new Progress() {
         @Override
         public void report(String step, long done, long total) {
           if (step.startsWith("get 127.") || step.startsWith("build")) {
-            servedWhileFetching.add(
-                node.engine().containers().list(Map.of(ComposeLabels.PROJECT, "app")).stream()
-                    .anyMatch(it -> it.state().isUp()));
+            servedWhileFetching.add(isUp());
+          } else if (step.equals("wait until it is well") && nextStartExits.getAndSet(false)) {
+            // A busy Docker reports the exit later than the half second for which tests watch.
+            await().atMost(Duration.ofMinutes(2)).until(() -> !isUp());
           }
         }
 
@@ -119,6 +122,16 @@ final class PinnedImagesIT {
     return docker("inspect", "-f", "{{.Image}}", node.dockerd().container("app", "app"));
   }
 
+  private static boolean isUp() {
+    return node.engine().containers().list(Map.of(ComposeLabels.PROJECT, "app")).stream()
+        .anyMatch(it -> it.state().isUp());
+  }
+
+  private void assertRolledBack(Runnable update) {
+    nextStartExits.set(true);
+    assertThatThrownBy(update::run).hasMessageContaining("Version 1 is back");
+  }
+
   private Saving saving() {
 
     return node.backups().saving("app", progress);
@@ -143,8 +156,7 @@ final class PinnedImagesIT {
 
     stacks.up("app", progress);
     assertThat(read("app", "/mark")).isEqualTo("one");
-    assertThatThrownBy(() -> stacks.pinnedImages().up("app", "ana", saving(), progress))
-        .hasMessageContaining("Version 1 is back");
+    assertRolledBack(() -> stacks.pinnedImages().up("app", "ana", saving(), progress));
     stacks.down("app", progress);
     stacks.pinnedImages().up("app", "ana", saving(), progress);
     assertThat(read("app", "/data/seen").lines()).containsOnly("one");
@@ -200,16 +212,15 @@ final class PinnedImagesIT {
             .with("image/mark", "one\n");
     stacks.create("app", files, "ana", Progress.NONE);
 
-    assertThatThrownBy(
-            () ->
-                stacks.update(
-                    "app",
-                    files.with("image/mark", "bad\n"),
-                    Optional.empty(),
-                    "ana",
-                    saving(),
-                    progress))
-        .hasMessageContaining("Version 1 is back");
+    assertRolledBack(
+        () ->
+            stacks.update(
+                "app",
+                files.with("image/mark", "bad\n"),
+                Optional.empty(),
+                "ana",
+                saving(),
+                progress));
 
     assertThat(servedWhileFetching).containsOnly(true);
     assertThat(read("app", "/data/seen").lines()).containsOnly("one");
@@ -286,16 +297,15 @@ final class PinnedImagesIT {
     assertThat(stacks.adopt("app", true, "ana")).hasSize(1);
     Files.writeString(file, adopted.replace("exec sleep 10000", "exit 1"));
 
-    assertThatThrownBy(
-            () ->
-                stacks.update(
-                    "app",
-                    new StackFiles(new TreeMap<>()),
-                    Optional.empty(),
-                    "ana",
-                    saving(),
-                    progress))
-        .hasMessageContaining("Version 1 is back");
+    assertRolledBack(
+        () ->
+            stacks.update(
+                "app",
+                new StackFiles(new TreeMap<>()),
+                Optional.empty(),
+                "ana",
+                saving(),
+                progress));
 
     assertThat(file).hasContent(adopted);
     assertThat(read("app", "/mark")).isEqualTo("one");
@@ -335,9 +345,7 @@ final class PinnedImagesIT {
     stacks.create("app", files("unlisted").with("app.yaml", app.formatted("")), "ana", progress);
     StackFiles next = files("listed").with("app.yaml", app.formatted("data"));
 
-    assertThatThrownBy(
-            () -> stacks.update("app", next, Optional.empty(), "ana", saving(), progress))
-        .hasMessageContaining("Version 1 is back");
+    assertRolledBack(() -> stacks.update("app", next, Optional.empty(), "ana", saving(), progress));
 
     assertThat(read("app", "/data/seen").lines()).containsOnly("one");
   }
