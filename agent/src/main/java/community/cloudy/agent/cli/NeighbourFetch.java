@@ -12,6 +12,7 @@ import community.cloudy.containers.backup.DiskFloor;
 import community.cloudy.containers.backup.FetchedBackups;
 import community.cloudy.containers.backup.PlainBackups;
 import community.cloudy.containers.backup.SavedStack;
+import community.cloudy.containers.stacks.StackStorage;
 import community.cloudy.services.spi.cli.CliException;
 import community.cloudy.services.spi.restore.Copies;
 import community.cloudy.services.spi.restore.Copy;
@@ -198,11 +199,12 @@ final class NeighbourFetch {
   /** A stack that the node did not know any more was removed; one that is newer it did not yet. */
   private static RestorePlan planned(
       RestorePlan plan, Copy node, Map<String, Copy> newest, Path state) {
-    Path known = state.resolve("stacks").resolve(".state");
+    Path root = state.resolve("stacks");
     List<RestorePlan.Part> stacks = new ArrayList<>();
     for (Copy copy : newest.values()) {
       if (!copy.isNode()
-          && (copy.made().isAfter(node.made()) || Files.exists(known.resolve(copy.name())))) {
+          && (copy.made().isAfter(node.made())
+              || Files.exists(StackStorage.recordFolder(root, copy.name())))) {
         stacks.add(
             new RestorePlan.Part(copy.name(), copy.id(), copy.made(), Optional.empty(), false));
       }
