@@ -39,20 +39,14 @@ public record Survey(
       StackFiles files,
       BiFunction<List<Place>, Counting, SavedStack> save) {
     stacks.storage().requireVolumes(stack);
-    if (!reason.equals(Backups.BEFORE_UPDATE)) {
-      stacks.storage().layers().check(stack);
-    }
     List<Place> wanted = wanted(stack, files);
     Counting counting = new Counting(wanted);
     List<Place> places =
         wanted.stream().distinct().filter(it -> fits(stack, it, counting)).toList();
-    for (Place place : wanted) {
-      // A rollback would start the old version on data that the new one has migrated.
-      if (reason.equals(Backups.BEFORE_UPDATE) && !places.contains(place)) {
-        throw new BackupException(
-            RefusedException.Code.FULL,
-            Message.of("backup-place-too-large", place, stack, place.source()));
-      }
+    if (reason.equals(Backups.BEFORE_UPDATE)) {
+      requireAll(stack, wanted, places);
+    } else {
+      stacks.storage().layers().check(stack);
     }
     List<Place> vanished = coverage.vanished(stack);
     SavedStack saved = save.apply(places, counting);
@@ -62,6 +56,17 @@ public record Survey(
     Baseline.file(stacks, stack).changeIfIntact(it -> it.after(saved.made(), reason, census));
     coverage.saved(stack, shelf.manifest(saved.id()));
     return saved;
+  }
+
+  /** Otherwise a rollback would start the old version on data that the new one has migrated. */
+  private static void requireAll(String stack, List<Place> wanted, List<Place> fitting) {
+    for (Place place : wanted) {
+      if (!fitting.contains(place)) {
+        throw new BackupException(
+            RefusedException.Code.FULL,
+            Message.of("backup-place-too-large", place, stack, place.source()));
+      }
+    }
   }
 
   public List<Place> wanted(String stack, StackFiles files) {
