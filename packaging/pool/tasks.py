@@ -113,7 +113,8 @@ class Module:
             home = "-Duser.home=" + self.compose.partition("=")[2]
             agents += f" {home}"
             options += [self.compose, home]
-        options += ["-ea", "-XX:+UseSerialGC", LARGE_PAGES]
+        # Java would wake twenty times a second to update counters that nobody reads.
+        options += ["-ea", "-XX:+UseSerialGC", LARGE_PAGES, "-XX:-UsePerfData"]
         # All but a thousand simulated nodes are over before much is worth compiling well.
         options += [] if name.endswith("Simulation") else ["-XX:TieredStopAtLevel=1"]
         options += [] if "IT" in name else ["-Xmx4g"]
