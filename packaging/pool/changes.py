@@ -11,6 +11,13 @@ import subprocess
 from pathlib import Path
 
 CLASS = re.compile(rb"community\.cloudy(?:\.[a-z0-9]+)+\.[A-Z]\w*")
+# Stands for a folder with every file but the Java of service modules, which the rest does not depend on.
+CORE = "the core"
+SERVICE_JAVA = re.compile(r"services/(?!spi/)[^/]+/src/.*\.java")
+
+
+def is_in(name: str, folder: str) -> bool:
+    return not SERVICE_JAVA.fullmatch(name) if folder == CORE else name.startswith(folder + "/")
 
 
 def git(root: Path, *arguments: str) -> str:
@@ -26,7 +33,8 @@ class Changes:
         self.passed: dict[str, str] = json.loads(notes.read_text()) if notes.exists() else {}
         self.base = git(root, "merge-base", "HEAD", "origin/HEAD").strip()
         changed = git(root, "diff", "-z", "--name-only", "--no-renames", self.base) if self.base else ""
-        self.changed = (changed + git(root, "ls-files", "-z", "--others", "--exclude-standard")).split("\0")
+        changed += git(root, "ls-files", "-z", "--others", "--exclude-standard")
+        self.changed = changed.split("\0")[:-1]
         listed = git(root, "ls-files", "-z", "--cached", "--others", "--exclude-standard").split("\0")
         self.files = {name for name in listed if (root / name).is_file()}
         self.classes = {
@@ -37,7 +45,7 @@ class Changes:
 
     def needs(self, folder: str) -> set[str]:
         """Returns the files that make a folder what it is."""
-        own = {name for name in self.files if name.startswith(folder + "/")}
+        own = {name for name in self.files if is_in(name, folder)}
         sources = ((self.root / name).read_bytes() for name in own if name.endswith(".java"))
         named = {name for source in sources for name in CLASS.findall(source)}
         return own | {self.classes[name] for name in named if name in self.classes}
@@ -46,7 +54,7 @@ class Changes:
         if folder in self.passed:
             return self.passed[folder] != self.hash(folder)
         needed = self.needs(folder)
-        return not self.base or any(name.startswith(folder + "/") or name in needed for name in self.changed)
+        return not self.base or any(is_in(name, folder) or name in needed for name in self.changed)
 
     def hash(self, folder: str) -> str:
         found = hashlib.sha256()

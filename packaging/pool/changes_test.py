@@ -7,7 +7,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from changes import Changes
+from changes import CORE, Changes
 from tags import modules_of
 
 WELL = "base/src/main/java/community/cloudy/base/Well.java"
@@ -82,6 +82,16 @@ class ChangesTest(unittest.TestCase):
         self.assertEqual(self.differing(), [])
         self.git("restore", WELL)
         self.assertEqual(self.differing(), ["base/src", "garden/src"])
+
+    def test_the_core_differs_by_any_file_but_the_java_of_a_service(self) -> None:
+        self.write("services/squid/src/main/java/Rules.java", "")
+        self.assertFalse(self.changes().differs(CORE))
+        for name in ("services/spi/src/main/java/A.java", "services/squid/pom.xml", "services/squid/src/run"):
+            self.write(name, "")
+            self.assertTrue(self.changes().differs(CORE), name)
+            self.changes().keep({CORE: self.changes().hash(CORE)})
+        self.write("services/squid/src/main/java/Rules.java", "class Rules {}")
+        self.assertFalse(self.changes().differs(CORE))
 
     def test_tags_name_this_projects_modules_and_leave_none_out(self) -> None:
         project = Path(__file__).resolve().parents[2]

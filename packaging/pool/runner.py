@@ -8,7 +8,8 @@ has, for root, a network of its own (packaging/test-alone), and with it all port
 a module share one; where there are many other classes, some of a module follow each other in one. The
 linters and the install test run beside them. Only what packaging/pool/test-retries lists is run again when
 it fails. A PATTERN chooses by name, as in 'containers/*' or '*/SyncIT'.
-With --change, the tests of every day are run, and all of what differs from when they last passed.
+With --change, all tests of what differs from when they last passed are run; also those of every day, unless
+only the Java of service modules differs.
 With --quick, the unit tests and `./run --check` are run, which is all that an unchanged clone needs.
 With --early, those that need only the first module are run, and with --late all others.
 Without --change or --quick, a skipped test fails unless packaging/pool/test-skips lists it.
@@ -30,7 +31,7 @@ from pathlib import Path
 
 import times
 from batches import Task, batched, to_blame
-from changes import Changes
+from changes import CORE, Changes
 from pacing import Cores, paced
 from tags import Tag
 from tasks import MAY_UNSHARE, ROOT, tasks
@@ -40,6 +41,8 @@ from verdict import CANNOT, Verdict, listed, may_retry
 EARLY = ["gossip/serf/*Simulation"]
 QUICK = ["*/units", "packaging/*_test.py", "packaging/run"]
 EVERY_DAY = [*QUICK, "packaging/pool/lint*"]
+# They read every module.
+ALWAYS = ["agent/units", "packaging/deb/units", "packaging/pool/lint-java"]
 # The engine starts itself anew for each archive and network, and collects its garbage for half of that time.
 GO = {"GOGC": "400", "GOMAXPROCS": "1"}
 RETRIES = listed(ROOT / "packaging/pool/test-retries")
@@ -134,6 +137,12 @@ def matches(task: Task, patterns: list[str]) -> bool:
     return any(fnmatch(task.name, each) for each in patterns)
 
 
+def with_core(task: Task) -> Task:
+    """Has a change of the core select the task, if that is one of every day."""
+    is_every_day = Tag.EVERY_DAY in task.tags or matches(task, EVERY_DAY)
+    return replace(task, uses=(*task.uses, CORE)) if is_every_day else task
+
+
 def note_passed(changes: Changes, all_tasks: list[Task], passed: set[str], hashes: dict[str, str]) -> None:
     """Notes the folders of which all tests were run and passed."""
     left = {folder for task in all_tasks if task.name not in passed for folder in task.tested}
@@ -159,7 +168,7 @@ def main() -> int:
     chosen = parser.parse_args()
     recorded = times.read()
     found = tasks(chosen.restic, chosen.compose, chosen.change or chosen.quick)
-    all_tasks = times.longest_first(found, recorded)
+    all_tasks = times.longest_first([with_core(it) for it in found], recorded)
     (ROOT / "target/pool").mkdir(parents=True, exist_ok=True)
     changes = Changes(ROOT, ROOT / "target/pool/passed.json")
     hashes = {folder: changes.hash(folder) for folder in {it for task in all_tasks for it in task.tested}}
@@ -170,9 +179,8 @@ def main() -> int:
         wanted = [it if it.name in first else replace(it, command=["nice", *it.command]) for it in wanted]
     if chosen.change:
         changed = {folder for folder in hashes if changes.differs(folder)}
-        print("Every day's tests" + "".join(f", all of {folder}" for folder in sorted(changed)), flush=True)
-        wanted = [task for task in wanted
-                  if task.tested & changed or Tag.EVERY_DAY in task.tags or matches(task, EVERY_DAY)]
+        print(f"Changed: {', '.join(sorted(changed)) or 'nothing'}", flush=True)
+        wanted = [task for task in wanted if task.tested & changed or matches(task, ALWAYS)]
     early = [task for task in wanted if matches(task, EARLY)]
     covered = {task.name for task in (early if chosen.early else wanted)}
     if chosen.early or chosen.late:
