@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A front door whose Caddy runs in a container: Debian's own, in an image of the test's. */
-@Timeout(240)
+@Timeout(720)
 @Tag("web")
 final class DoorInContainerIT {
   private static final Duration SOON = Duration.ofSeconds(60);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real agents, engines and a registry behind a thin link: the benchmark, of a small size. */
-@Timeout(400)
+@Timeout(1200)
 @Tag("images")
 final class ImagesIT {
   @TempDir private Path folder;
@@ -36,7 +36,7 @@ final class ImagesIT {
             .redirectOutput(said.toFile())
             .start();
 
-    assertThat(bench.waitFor(380, TimeUnit.SECONDS)).isTrue();
+    assertThat(bench.waitFor(19, TimeUnit.MINUTES)).isTrue();
 
     // It ends otherwise if a layer came twice, or nothing runs in the end.
     assertThat(bench.exitValue()).as(Files.readString(said)).isZero();

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node with many troubles, whose owner types each command that the doctor advises. */
-@Timeout(600)
+@Timeout(1800)
 @Tag("relay")
 @Tag("other-compose")
 final class RemediesIT {

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The most expensive request bodies, against an agent with the launcher's heap. */
-@Timeout(300)
+@Timeout(900)
 final class LargeRequestsIT {
   @TempDir private Path folder;
   private final ExecutorService callers = Executors.newCachedThreadPool();

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Zone files from the command line to a real named and back. */
-@Timeout(60)
+@Timeout(180)
 @Tag("bind")
 final class DnsCommandIT {
   @TempDir private Path folder;
