@@ -93,12 +93,17 @@ final class Connection implements AutoCloseable {
    * @param grace how long the engine may take over the usual timeout
    */
   <T> T change(Message action, Duration grace, Function<DockerClient, T> command) {
-    ask(action, client -> client.pingCmd().exec());
-    return once(action, config.timeout().plus(grace), opened -> command.apply(opened.requests));
+    return changeOn(action, grace, opened -> command.apply(opened.requests));
   }
 
   <T> T change(Message action, Function<DockerClient, T> command) {
     return change(action, Duration.ZERO, command);
+  }
+
+  /** Has something changed, once, by any of the clients. */
+  <T> T changeOn(Message action, Duration grace, Function<Opened, T> command) {
+    ask(action, client -> client.pingCmd().exec());
+    return once(action, config.timeout().plus(grace), command);
   }
 
   /** Asks by a client of its own, so that a timeout cuts off no other request. */

@@ -187,8 +187,13 @@ public final class ImageApi {
 
   /** Takes in images like the other, for which the engine may take longer by {@code grace}. */
   public void load(InputStream tar, Duration grace) {
-    connection.change(
-        Message.of("action-load-image"), grace, client -> client.loadImageCmd(tar).exec() == null);
+    connection.changeOn(
+        Message.of("action-load-image"),
+        grace,
+        opened -> {
+          ImageLoad.run(opened.http(), tar);
+          return true;
+        });
   }
 
   /**

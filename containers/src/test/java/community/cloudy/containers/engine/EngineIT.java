@@ -6,7 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import community.cloudy.containers.Dockerd;
 import community.cloudy.containers.engine.EngineException.Code;
+import java.io.ByteArrayInputStream;
 import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -17,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -78,6 +81,40 @@ class EngineIT {
     assertThat(info.root()).isEqualTo(folder.resolve("data").toString());
     assertThat(info.limitsMemory()).isTrue();
     assertThat(info.version().api()).startsWith("1.");
+  }
+
+  @Test
+  void anImageThatTheEngineCannotLoadFailsWithItsReason() throws Exception {
+    byte[] start;
+    try (InputStream tar = engine.images().save(Dockerd.BUSYBOX, Duration.ZERO)) {
+      start = tar.readNBytes(100_000);
+    }
+
+    assertThatThrownBy(() -> engine.images().load(new ByteArrayInputStream(start)))
+        .isInstanceOfSatisfying(
+            EngineException.class, e -> assertThat(e.code()).isEqualTo(Code.FAILED))
+        .hasMessageContaining("unexpected EOF");
+  }
+
+  @Test
+  void everyNameMeansTheLoadedImageWhenTheLoadReturns() throws Exception {
+    ImageApi images = engine.images();
+    String loaded = images.inspect(Dockerd.BUSYBOX).id();
+    String other = dockerd.docker("commit", engine.containers().create(busybox("true").build()));
+    // The engine starts to answer before it moves the first name.
+    List<String> names = IntStream.range(0, 50).mapToObj(it -> "moved:" + it).toList();
+    Path tar = folder.resolve("moved.tar");
+    names.forEach(name -> images.tag(loaded, ImageReference.parse(name)));
+    dockerd.docker("save", "-o", tar.toString(), "moved");
+    names.forEach(name -> images.tag(other, ImageReference.parse(name)));
+
+    try (InputStream content = Files.newInputStream(tar)) {
+      images.load(content);
+      assertThat(images.inspect(loaded).tags()).containsAll(names);
+    } finally {
+      names.forEach(name -> images.remove(name, false));
+      images.remove(other, false);
+    }
   }
 
   @Test
