@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import community.cloudy.containers.Dockerd;
 import community.cloudy.containers.Progress;
-import community.cloudy.containers.engine.ComposeLabels;
+import community.cloudy.containers.StackExits;
 import community.cloudy.containers.images.UnusedImages;
 import community.cloudy.containers.stacks.ImagePin;
 import community.cloudy.containers.stacks.Saving;
@@ -22,7 +22,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -59,10 +58,9 @@ final class PinnedImagesIT {
         @Override
         public void report(String step, long done, long total) {
           if (step.startsWith("get 127.") || step.startsWith("build")) {
-            servedWhileFetching.add(isUp());
+            servedWhileFetching.add(StackExits.isUp(node.engine(), "app"));
           } else if (step.equals("wait until it is well") && nextStartExits.getAndSet(false)) {
-            // A busy Docker reports the exit later than the half second for which tests watch.
-            await().atMost(Duration.ofMinutes(2)).until(() -> !isUp());
+            StackExits.awaitExit(node.engine(), "app");
           }
         }
 
@@ -120,11 +118,6 @@ final class PinnedImagesIT {
 
   private static String imageId() throws Exception {
     return docker("inspect", "-f", "{{.Image}}", node.dockerd().container("app", "app"));
-  }
-
-  private static boolean isUp() {
-    return node.engine().containers().list(Map.of(ComposeLabels.PROJECT, "app")).stream()
-        .anyMatch(it -> it.state().isUp());
   }
 
   private void assertRolledBack(Runnable update) {

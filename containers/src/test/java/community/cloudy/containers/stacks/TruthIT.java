@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import community.cloudy.containers.Dockerd;
 import community.cloudy.containers.Progress;
-import community.cloudy.containers.engine.ComposeLabels;
+import community.cloudy.containers.StackExits;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.engine.EngineConfig;
 import community.cloudy.containers.policy.Policy;
@@ -23,7 +23,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -304,16 +303,10 @@ final class TruthIT {
             "entrypoint: [sh, -c, \"test ! -e /again || exit 5; touch /again;"
                 + " trap 'exit 0' TERM; sleep 10000 & wait\"]"));
 
-    // A busy Docker reports the exit later than the half second for which tests watch.
     Progress untilExit =
         (step, done, total) -> {
           if (step.equals("wait until it is well")) {
-            await()
-                .atMost(Duration.ofMinutes(2))
-                .until(
-                    () ->
-                        engine.containers().list(Map.of(ComposeLabels.PROJECT, "s")).stream()
-                            .noneMatch(it -> it.state().isUp()));
+            StackExits.awaitExit(engine, "s");
           }
         };
 
