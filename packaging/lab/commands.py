@@ -9,6 +9,7 @@ from collections.abc import Callable
 from pathlib import Path
 
 NETWORK = str(Path(__file__).resolve().with_name("network"))
+POST = Path(__file__).resolve().with_name("post.py")
 OWN_MOUNTS = str(Path(__file__).resolve().with_name("own-mounts"))
 
 

@@ -1,4 +1,4 @@
-"""Reads the reports that JUnit leaves in a task's folder."""
+"""Reads the reports that JUnit and pytest leave in a task's folder."""
 from __future__ import annotations
 
 import xml.etree.ElementTree as ElementTree
@@ -30,4 +30,6 @@ def parse(case: ElementTree.Element) -> Case:
 
 def cases_in(folder: Path) -> list[Case]:
     files = folder.glob("TEST-*.xml")
-    return [parse(case) for file in files for case in ElementTree.parse(file).iter("testcase")]
+    # An interrupted pytest leaves a case without a name.
+    named = ".//testcase[@classname]"
+    return [parse(case) for file in files for case in ElementTree.parse(file).iterfind(named)]

@@ -21,6 +21,7 @@ from __future__ import annotations
 import argparse
 import os
 import re
+import shlex
 import shutil
 import subprocess
 import sys
@@ -74,10 +75,11 @@ def run(task: Task, attempt: int = 1) -> Run:
     command = task.command + ([f"--reports-dir={folder}"] if "execute" in task.command else [])
     if Tag.FAST_CLOCK in task.tags and os.geteuid() == 0:
         command = ["nice", "-n", "-10", *command]
+    report = {"PYTEST_ADDOPTS": shlex.quote(f"--junitxml={folder}/TEST-pytest.xml")}
     begun = time.monotonic()
     with open(folder / "output", "wb") as output:
         process = subprocess.Popen(
-            REAPER + OWN_MOUNTS + command, cwd=task.folder, env={**os.environ, **GO},
+            REAPER + OWN_MOUNTS + command, cwd=task.folder, env={**os.environ, **GO, **report},
             stdin=subprocess.DEVNULL, stdout=output, stderr=subprocess.STDOUT,
         )
         _, status, used = os.wait4(process.pid, 0)

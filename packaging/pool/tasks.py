@@ -40,7 +40,7 @@ def script(name: str, sources: str, *options: str) -> Task:
 def village() -> Task:
     """Some days in it; the same each time, since a change is to be judged by them."""
     command = ["python3", "packaging/village", "--days", "3", "--seed", "1", "--patience", "600"]
-    return Task("packaging/village", ROOT, command, "packaging/village", uses=LAB, tags=FAST_CLOCK)
+    return Task("packaging/village", ROOT, command, "packaging/scenarios/village", uses=LAB, tags=FAST_CLOCK)
 
 
 def life() -> Task:
@@ -61,8 +61,8 @@ def networks() -> list[Task]:
     runs = {"both": ["both"], "others": ["forwarded", "ipv6", "--membership"]}
     command = ["env", HEAP, "packaging/networks/matrix.py", "--networks"]
     return [
-        Task(f"packaging/networks-{name}", ROOT, command + options, "packaging/networks", uses=LAB,
-             tags=FAST_CLOCK if name == "both" else frozenset())
+        Task(f"packaging/networks-{name}", ROOT, command + options, "packaging/scenarios/networks",
+             uses=LAB, tags=FAST_CLOCK if name == "both" else frozenset())
         for name, options in runs.items()
     ]
 

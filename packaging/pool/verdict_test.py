@@ -36,6 +36,11 @@ class VerdictTest(unittest.TestCase):
         self.verdict.add("packaging/pool/lint", CANNOT, self.folder)
         self.assertEqual(len(self.verdict.forbid_skips({})), 1)
 
+    def test_an_interrupted_pytest_has_passed_nothing(self) -> None:
+        (self.folder / "TEST-pytest.xml").write_text('<testsuites><testcase time="0.0"/></testsuites>')
+        self.verdict.add("packaging/life", 2, self.folder)
+        self.assertEqual(str(self.verdict), "0 passed, 1 failed, 0 skipped")
+
     def test_a_crash_fails_though_all_reported_tests_passed(self) -> None:
         self.verdict.add("batch", 137, self.report(A=""))
         self.assertEqual(str(self.verdict), "1 passed, 1 failed, 0 skipped")

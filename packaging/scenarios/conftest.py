@@ -1,7 +1,8 @@
-"""The options and fixtures of all scenarios."""
+"""The fixtures of all scenarios."""
 from __future__ import annotations
 
 import re
+import signal
 import tempfile
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, closing
@@ -14,8 +15,9 @@ from lab.commands import may_unshare
 
 from .home import Home, Software
 from .ledger import build_layer
+from .options import add_options
 from .plans import Plan
-from .story import STEPS, Story
+from .story import Story
 from .street import Street
 
 CANNOT = 77  # As the pool reads it.
@@ -23,15 +25,31 @@ Begin = Callable[[Plan], Story]
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
-    add = parser.getgroup("lab").addoption
-    add("--package", type=Path, help="the .deb to test (default: that in packaging/deb/target)")
-    add("--released-package", type=Path, help="the .deb with which upgraded homes begin")
-    add("--repository", type=Path, help="a release's folder, from which test_upgrade upgrades")
-    add("--suite", default="bookworm", help="the Debian of test_sandbox and test_manual, such as trixie")
-    add("--home", type=Plan.parse, action="append", help="a home for test_life, as in nat+tenant+host-folder")
-    add("--all-pairs", action="store_true", help="runs test_life in homes that hold all pairs of values")
-    add("--seed", type=int, default=1, help="chooses those homes")
-    add("--steps", nargs="+", choices=list(STEPS)[1:], help="only these steps of test_life, after installing")
+    add_options(parser)
+
+
+def pytest_configure() -> None:
+    signal.signal(signal.SIGTERM, signal.default_int_handler)  # So that fixtures still clean up.
+
+
+@pytest.fixture(scope="session")
+def tree(pytestconfig: pytest.Config) -> Path:
+    built: Path = pytestconfig.option.tree.resolve()
+    if not may_unshare():
+        pytest.exit("The lab needs root and namespaces.", CANNOT)
+    if not (built / "bin/cloudy").exists():
+        pytest.exit(f"There is no build in {built}. Make one: mvn -DskipTests package", CANNOT)
+    return built
+
+
+@pytest.fixture
+def tree_lab(tree: Path, request: pytest.FixtureRequest) -> Iterator[Lab]:
+    """A lab whose hosts have the built tree."""
+    failed_before = request.session.testsfailed
+    for lab in logged_lab(request.node.name, tree):
+        yield lab
+        for host in lab.hosts if request.session.testsfailed > failed_before else []:
+            print(host.name, *host.log("agent").splitlines()[-12:], sep="\n  ")
 
 
 @pytest.fixture(scope="session")
@@ -58,17 +76,19 @@ def street(software: Software, request: pytest.FixtureRequest) -> Iterator[Stree
         yield Street(lab, software, request.config.getoption("suite"))
 
 
-def logged_lab(name: str) -> Iterator[Lab]:
+def logged_lab(name: str, tree: Path | None = None) -> Iterator[Lab]:
     logs = PROJECT / "target/lab/logs" / re.sub(r"\W+", "-", name)[:200].strip("-")
     logs.mkdir(parents=True, exist_ok=True)
     # Disks are too large for a /tmp that is in memory.
     with tempfile.TemporaryDirectory(prefix="lab", dir="/var/tmp") as folder:
-        with closing(Lab(Path(folder))) as lab:
+        with closing(Lab(Path(folder), tree)) as lab:
             yield lab
-            boxes = [host for host in lab.hosts if isinstance(host, Box)]
-            for box in boxes:
-                (logs / f"{box.name}.log").write_text(box.log("cloudy"))
-    print(f"\nThe boxes took {sum(box.core_seconds for box in boxes):.0f} s of a core. Their logs: {logs}")
+            for host in lab.hosts:
+                log = host.log("cloudy" if isinstance(host, Box) else "agent")
+                (logs / f"{host.name}.log").write_text(log)
+    print(f"\nThe agents' logs: {logs}")
+    if boxes := [host for host in lab.hosts if isinstance(host, Box)]:
+        print(f"The boxes took {sum(box.core_seconds for box in boxes):.0f} s of a core.")
 
 
 @pytest.fixture

@@ -5,7 +5,8 @@ import json
 from itertools import permutations
 
 from lab import Failure, Lab, link, until
-from lab.box import PROJECT, Box
+from lab.box import Box
+from lab.commands import POST
 from lab.engine import docker
 
 from .app import App
@@ -65,7 +66,7 @@ class SuppliedApp(App):
 def test_every_order_ends_with_the_apps_open(lab: Lab, software: Software) -> None:
     home = LateHome(lab, software, Plan.parse("+owner+tenant"))
     attic, street = home.attic, home.street
-    street.sh("cat >post.py", (PROJECT / "packaging/village/post.py").read_text())
+    street.sh("cat >post.py", POST.read_text())
     street.start("post", f"python3 post.py {street.ip} alerts.log")
     config = {"alerts": {"to": [f"http://{street.ip}:8025/attic"]},
               "api": {"listen": "0.0.0.0:7000", "insecure": True}}

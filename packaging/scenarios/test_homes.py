@@ -7,7 +7,6 @@ from __future__ import annotations
 import json
 import os
 import re
-import sys
 import time
 from pathlib import Path
 
@@ -18,10 +17,8 @@ from lab.engine import Registry, start_docker
 from lab.link import add_address, make_switch
 from lab.router import GATEWAY, forward, live_behind, make_router
 
-sys.path.append(str(PROJECT / "packaging/networks"))
-
-from features import COMPOSE, PUSH  # noqa: E402
-from street import CHAINS, MINIUPNPD, agree, agreed, reached  # noqa: E402
+from .networks.features import COMPOSE, PUSH
+from .networks.street import CHAINS, MINIUPNPD, agree, agreed, reached
 
 TREE = Path(os.environ.get("CLOUDY_HOME", PROJECT / "agent/target/cloudy"))
 MESH = "44.128.0."  # Debian 12's miniupnpd refuses a private outer address.

@@ -57,7 +57,7 @@ final class OutagesIT {
                 "nsenter",
                 network,
                 "python3",
-                "../packaging/village/post.py",
+                "../packaging/lab/post.py",
                 "127.0.0.1",
                 folder + "/alerts")
             .redirectErrorStream(true)

@@ -14,7 +14,8 @@ from urllib.parse import urlencode, urljoin
 from lab import Failure, Host, Lab, until
 from lab.engine import Registry
 from lab.router import live_behind
-from street import Street, agree
+
+from .street import Street, agree
 
 APPS = "/v1/modules/standin/apps"
 PASSWORD = "maria-of-the-attic"

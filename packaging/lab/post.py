@@ -1,4 +1,4 @@
-"""Takes the alerts of the village, a line of JSON each: post.py ADDRESS FILE"""
+"""Takes alerts as a webhook, a line of JSON each: post.py ADDRESS FILE"""
 from __future__ import annotations
 
 import http.server

@@ -8,13 +8,13 @@ from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor, wait
 from contextlib import contextmanager
 
-import people
-import usb
-from box import Box
-from first_day import upgrade
 from lab.commands import run, within
-from losses import bit_rot, dead_disk, wiped_volume
-from village import DAY, ZONE, Complaint, Village
+
+from . import people, usb
+from .box import Box
+from .first_day import upgrade
+from .losses import bit_rot, dead_disk, wiped_volume
+from .village import DAY, ZONE, Complaint, Village
 
 PROGRAMS = {
     "attic": ["cloudy.agent", "caddy", "syncthing", "dockerd"],

@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import json
 
-from features import APP, all_alive, browse, opens
 from lab import Failure, until
 from lab.link import add_address, plug
-from street import Street
+
+from .features import APP, all_alive, browse, opens
+from .street import Street
 
 CALLER = "#!/bin/sh\necho Content-Type: text/plain; echo; echo $HTTP_X_FORWARDED_FOR\n"
 NTP = """

@@ -4,11 +4,12 @@ from __future__ import annotations
 from pathlib import Path
 from typing import Any
 
-from features import COMPOSE, PUSH
-from household import becomes, found, standing
 from lab import Host, Lab, until
 from lab.engine import Registry
-from street import Street
+
+from .features import COMPOSE, PUSH
+from .household import becomes, found, standing
+from .street import Street
 
 APP_OF = {"attic": "garden", "cellar": "orchard"}
 

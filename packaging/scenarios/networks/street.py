@@ -7,6 +7,7 @@ from pathlib import Path
 from typing import Any
 
 from lab import Failure, Host, Lab, until
+from lab.commands import POST
 from lab.engine import REGISTRY, start_docker
 from lab.link import make_switch, plug
 from lab.router import forward, live_behind, make_router
@@ -21,7 +22,6 @@ NETWORKS: dict[str, list[str]] = {
     "dual": [],
 }
 OLD_PORTS = "5481,5482,6180,7047,7048"
-POST = Path(__file__).resolve().parent.parent / "village/post.py"
 MINIUPNPD = """
 ext_ifname=eth0
 listening_ip=br0

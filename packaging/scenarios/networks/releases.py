@@ -6,7 +6,8 @@ from pathlib import Path
 
 from lab import Host, Lab, until
 from lab.link import make_switch, plug
-from street import agreed
+
+from .street import agreed
 
 
 def has(box: Host, module: str) -> bool:

@@ -11,10 +11,10 @@ from collections.abc import Callable, Iterator
 from datetime import datetime
 from typing import Any
 
-import usb
-from box import Box
-from first_day import PASSWORD, PHOTOS, compose
-from village import ZONE, Village
+from . import usb
+from .box import Box
+from .first_day import PASSWORD, PHOTOS, compose
+from .village import ZONE, Village
 
 NOTES, DIARY, DOOR = f"notes.attic.{ZONE}", f"diary.attic.{ZONE}", f"attic.{ZONE}"
 HOUR = 3600

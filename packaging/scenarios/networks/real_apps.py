@@ -7,11 +7,12 @@ import re
 import shutil
 from pathlib import Path
 
-from household import Household, Phone, found, url
 from lab import Host, until
 from lab.engine import REGISTRY
 
-SOURCE = Path(__file__).resolve().parents[2]
+from .household import Household, Phone, found, url
+
+SOURCE = Path(__file__).resolve().parents[3]
 SHIPPED = SOURCE / "containers/src/main/resources/community/cloudy/containers/apps/shipped"
 ROOTS = Path(os.environ.get("CLOUDY_ROOTS", "/var/tmp/cloudy-roots"), "apps")
 ALL = ["dokuwiki", "forgejo", "matrix", "wordpress"]

@@ -4,10 +4,11 @@ from __future__ import annotations
 import shutil
 import subprocess
 
-import usb
-from box import Box
 from lab.commands import Failure, run, within
-from village import NETWORK, SERVICES, Village
+
+from . import usb
+from .box import Box
+from .village import NETWORK, SERVICES, Village
 
 IMAGE = "village/app:1"
 # What the agents do by themselves every minute, they do every four seconds: a day is over sooner.

@@ -8,8 +8,10 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
-from box import HERE, Box, Bridge
 from lab import clock
+from lab.commands import POST
+
+from .box import Box, Bridge
 
 NETWORK = "10.66.7"
 ZONE = "cloudy.internal"
@@ -64,7 +66,7 @@ class Village:
         clock.build_library(folder / "clock.so")
         village = Village(folder, Bridge(folder / "network", NETWORK))
         try:
-            village.has("python3", str(HERE / "post.py"), f"{NETWORK}.254", str(folder / "alerts"))
+            village.has("python3", str(POST), f"{NETWORK}.254", str(folder / "alerts"))
             village.has_a_mast()
             for number, name in enumerate(SERVICES, 1):
                 tree = chance.choice([made.newest, *made.older])

@@ -9,7 +9,8 @@ from lab import Failure, Host, until
 from lab.engine import REGISTRY, Registry
 from lab.link import limit
 from lab.router import live_behind
-from street import Street, agree, agreed, reached
+
+from .street import Street, agree, agreed, reached
 
 APP = "garden.attic.cloudy.internal"
 IMAGE = f"{REGISTRY}/street/app:1"

@@ -6,12 +6,12 @@ import re
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 
-import people
-import usb
-from box import SIZE
 from lab import disk
 from lab.commands import within
-from village import DAY, Complaint, Village
+
+from . import people, usb
+from .box import SIZE
+from .village import DAY, Complaint, Village
 
 
 def bit_rot(village: Village, chance: random.Random) -> Iterator[str]:

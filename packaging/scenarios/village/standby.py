@@ -5,11 +5,12 @@ import random
 import re
 from collections.abc import Callable, Iterator
 
-import people
-from box import Box
-from first_day import must, upgrade
 from lab.commands import within
-from village import Complaint, Village
+
+from . import people
+from .box import Box
+from .first_day import must, upgrade
+from .village import Complaint, Village
 
 
 def expect(what: str, is_so: Callable[[], bool]) -> str:

@@ -3,9 +3,10 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from box import Box
 from lab import disk
 from lab.commands import run
+
+from .box import Box
 
 NAME, PLACE = "usb", "/media/usb"
 

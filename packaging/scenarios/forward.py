@@ -1,0 +1,23 @@
+"""Runs scenarios for the commands in packaging/networks and packaging/village."""
+from __future__ import annotations
+
+import argparse
+import os
+import sys
+from pathlib import Path
+from typing import NoReturn
+
+HERE = Path(__file__).resolve().parent
+
+
+def is_given(option: str) -> bool:
+    return any(word.partition("=")[0] == option for word in sys.argv)
+
+
+def forward(test: str, *defaults: str, parts: tuple[str, ...] = ()) -> NoReturn:
+    """Becomes pytest. With `parts`, the test's name has {} for each that --parts chooses."""
+    parser = argparse.ArgumentParser(add_help=False, allow_abbrev=False)
+    parser.add_argument("--parts", nargs="+", choices=parts, default=parts or [""])
+    chosen, options = parser.parse_known_args()
+    tests = [f"{HERE}/{test.format(part)}" for part in chosen.parts]
+    os.execvp("pytest-3", ["pytest-3", "-sv", "-c", str(HERE / "pytest.ini"), *tests, *defaults, *options])

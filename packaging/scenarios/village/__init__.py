@@ -1,0 +1,1 @@
+"""Fault injection: three boxes with real programs and simulated users, for days."""
