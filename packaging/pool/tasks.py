@@ -126,7 +126,7 @@ class Module:
 
 
 def tasks(restic: str, compose: str, change: bool) -> list[Task]:
-    found = [replace(script("install-test", "packaging/deb"), uses=LAB)]
+    found = [replace(script("install-test", "packaging/deb"), uses=(*LAB, "packaging/scenarios/install"))]
     found += [village(), *networks(), example(change), life()]
     found += [script("pool/lint", "packaging"), script("pool/lint-api", "packaging")]
     found.append(script("pool/lint-java", "packaging", *(["--change"] if change else [])))

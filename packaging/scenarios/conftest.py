@@ -53,13 +53,18 @@ def tree_lab(tree: Path, request: pytest.FixtureRequest) -> Iterator[Lab]:
 
 
 @pytest.fixture(scope="session")
-def software(pytestconfig: pytest.Config) -> Software:
+def package(pytestconfig: pytest.Config) -> Path:
     built = next((PROJECT / "packaging/deb/target").glob("cloudy_*_all.deb"), None)
-    package = pytestconfig.getoption("package") or built
+    chosen: Path | None = pytestconfig.getoption("package") or built
     if not may_unshare() or not Path("/dev/loop-control").exists():
         pytest.exit("The lab needs root, namespaces and loop devices.", CANNOT)
-    if not package:
+    if not chosen:
         pytest.exit("There is no package. Build it: mvn -DskipTests package", CANNOT)
+    return chosen.resolve()
+
+
+@pytest.fixture(scope="session")
+def software(package: Path, pytestconfig: pytest.Config) -> Software:
     with tempfile.TemporaryDirectory() as folder:
         return Software(package, pytestconfig.getoption("released_package"), build_layer(Path(folder)))
 

@@ -24,7 +24,7 @@ def add_options(parser: pytest.Parser) -> None:
     add("--package", type=Path, help="the .deb to test (default: that in packaging/deb/target)")
     add("--released-package", type=Path, help="the .deb with which upgraded homes begin")
     add("--repository", type=Path, help="a release's folder, from which test_upgrade upgrades")
-    add("--suite", default="bookworm", help="the Debian of test_sandbox and test_manual, such as trixie")
+    add("--suite", default="bookworm", help="or trixie, for test_install, test_sandbox and test_manual")
     add("--home", type=Plan.parse, action="append", help="a home for test_life, as in nat+tenant+host-folder")
     add("--all-pairs", action="store_true", help="runs test_life in homes that hold all pairs of values")
     add("--seed", type=int, default=1, help="chooses those homes, and the village's troubles")

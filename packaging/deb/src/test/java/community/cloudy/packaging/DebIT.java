@@ -184,8 +184,8 @@ final class DebIT {
             "../install-test")) {
       ok("dash", "-n", script);
     }
-    ok("dash", "-n", "../install-test.d/steps");
-    ok("dash", "-n", "../install-test.d/tutorial");
+    ok("dash", "-n", "../scenarios/install/steps");
+    ok("dash", "-n", "../scenarios/install/tutorial");
   }
 
   private void apparmor(String what) throws Exception {
