@@ -255,6 +255,7 @@
             <configuration>
               <inputSpec>${project.build.directory}/openapi.json</inputSpec>
               <output>${project.build.directory}/generated-client</output>
+              <skipIfSpecIsUnchanged>true</skipIfSpecIsUnchanged>
               <generatorName>java</generatorName>
               <library>native</library>
               <addCompileSourceRoot>false</addCompileSourceRoot>
