@@ -55,6 +55,16 @@ def batch(members: list[Task]) -> Task:
     return replace(first, name=f"{first.name}+{len(others)}", command=command, members=tuple(members))
 
 
+def halves(units: Task) -> list[Task]:
+    """Splits the units of a module by the first letter of their classes, for two cores."""
+    others = {"A-I": "[^A-I.]", "J-Z": "[A-I]"}
+    return [
+        replace(units, name=f"{units.name}-{name}", members=(units,),
+                command=[*units.command, rf"--exclude-classname=.*\.{letter}[^.]*"])
+        for name, letter in others.items()
+    ]
+
+
 def to_blame(failed: Task, reports: Path) -> list[Task]:
     """Returns the members of a batch that failed in it: all, if its reports do not say which."""
     classes = {case.owner for case in cases_in(reports) if case.failure is not None}

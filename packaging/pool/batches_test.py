@@ -2,11 +2,12 @@
 """Which tests share a Java, and which of them are run again."""
 from __future__ import annotations
 
+import re
 import tempfile
 import unittest
 from pathlib import Path
 
-from batches import CLASS, Task, batch, batched, to_blame
+from batches import CLASS, Task, batch, batched, halves, to_blame
 
 
 def task(name: str, option: str = "-ea", alone: bool = False) -> Task:
@@ -21,6 +22,13 @@ class BatchesTest(unittest.TestCase):
         if cases is not None:
             (self.reports / "TEST-junit.xml").write_text(f"<testsuite>{cases}</testsuite>")
         return "".join(each.name for each in to_blame(batch([*map(task, "ABC")]), self.reports))
+
+    def test_each_class_is_in_one_half_and_a_failed_half_fails_the_whole(self) -> None:
+        units = task("units")
+        left_out = [it.command[-1].removeprefix("--exclude-classname=") for it in halves(units)]
+        for name in ("a.ATest", "z.ITest$Zoo", "a.b.JTest", "a.ZTest$Ant"):
+            self.assertEqual(sum(not re.fullmatch(it, name) for it in left_out), 1, name)
+        self.assertEqual([to_blame(it, self.reports) for it in halves(units)], [[units], [units]])
 
     def test_each_class_is_run_once_and_the_longest_apart(self) -> None:
         commands = [" ".join(each.command) for each in batched([*map(task, "ABCDE")], 3)]

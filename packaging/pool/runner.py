@@ -31,7 +31,7 @@ from fnmatch import fnmatch
 from pathlib import Path
 
 import times
-from batches import Task, batched, to_blame
+from batches import Task, batched, halves, to_blame
 from changes import CORE, Changes
 from pacing import Cores, paced
 from tags import Tag
@@ -196,6 +196,8 @@ def main() -> int:
     least, most = chosen.at_once or 2 * cores, chosen.at_once or 4 * cores
     # Five batches or more for each that runs, so that they end at about the same time.
     batches = batched(wanted, len(wanted) if chosen.early else max(1, len(wanted) // (5 * least)))
+    if chosen.change:  # After a small change, the agent's units take longer than all the rest.
+        batches = [part for it in batches for part in (halves(it) if it.name == "agent/units" else [it])]
     runs = paced(with_retries, times.longest_first(batches, recorded), least, most, Cores().idle)
     measured = (times.measured(first.task, first.seconds, first.folder) for first, *_ in runs)
     times.write({name: it for each in measured for name, it in each.items()}, ROOT / "target/pool/times.tsv")
