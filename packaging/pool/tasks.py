@@ -45,7 +45,7 @@ def village() -> Task:
 
 def life() -> Task:
     """The fixed home, through the steps that other tests tell least of."""
-    files = [f"packaging/scenarios/test_{name}.py" for name in ("plans", "life")]
+    files = [f"packaging/scenarios/test_{name}.py" for name in ("plans", "options", "life")]
     command = ["pytest-3", "-q", *files, "--steps", "fail-update", "reboot", "lose-box"]
     return Task("packaging/life", ROOT, command, "packaging/scenarios", uses=LAB)
 

@@ -15,7 +15,7 @@ from lab.commands import may_unshare
 
 from .home import Home, Software
 from .ledger import build_layer
-from .options import add_options
+from .options import add_options, refuse_unused
 from .plans import Plan
 from .story import Story
 from .street import Street
@@ -29,7 +29,19 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 
 
 def pytest_configure() -> None:
-    signal.signal(signal.SIGTERM, signal.default_int_handler)  # So that fixtures still clean up.
+    for number in (signal.SIGTERM, signal.SIGHUP):  # So that fixtures still clean up.
+        if signal.getsignal(number) == signal.SIG_DFL:  # Not under nohup.
+            signal.signal(number, signal.default_int_handler)
+
+
+def pytest_collection_finish(session: pytest.Session) -> None:
+    refuse_unused(session.config, [it for it in session.items if isinstance(it, pytest.Function)])
+
+
+def pytest_sessionfinish(session: pytest.Session) -> None:
+    outcomes = session.config.pluginmanager.getplugin("terminalreporter").stats
+    if session.exitstatus == pytest.ExitCode.OK and "skipped" in outcomes and "passed" not in outcomes:
+        session.exitstatus = CANNOT
 
 
 @pytest.fixture(scope="session")
@@ -60,7 +72,7 @@ def package(pytestconfig: pytest.Config) -> Path:
         pytest.exit("The lab needs root, namespaces and loop devices.", CANNOT)
     if not chosen:
         pytest.exit("There is no package. Build it: mvn -DskipTests package", CANNOT)
-    return chosen.resolve()
+    return chosen
 
 
 @pytest.fixture(scope="session")

@@ -8,9 +8,46 @@ import pytest
 from lab.box import PROJECT
 
 from .networks.street import NETWORKS
-from .plans import Plan
+from .plans import NOT_OFFERED, Plan, pairs
 from .story import STEPS
 from .village.troubles import TROUBLES
+
+# By fixture, test or file.
+USED_BY = {
+    "package": "--package",
+    "software": "--released-package",
+    "street": "--suite",
+    "tree": "--tree",
+    "test_upgrade.py": "--repository",
+    "test_install": "--suite",
+    "test_life": "--home --all-pairs --seed --steps",
+    "test_network": "--networks --minutes --membership --megabytes --mbit --older",
+    "test_beside_releases": "--releases",
+    "test_upgrade": "--older",
+    "test_village": "--seed --days --patience --older --debian --troubles --failover",
+}
+
+
+def existing(text: str) -> Path:
+    if not Path(text).exists():
+        raise ArgumentTypeError(f"{text} does not exist")
+    return Path(text).resolve()
+
+
+def home(text: str) -> Plan:
+    try:
+        plan = Plan.parse(text)
+    except ValueError as wrong:
+        raise ArgumentTypeError(wrong) from wrong
+    if refused := pairs(plan.home, plan.apps).intersection(NOT_OFFERED):
+        raise ArgumentTypeError(f"Cloudy does not offer {' with '.join(min(refused))}")
+    return plan
+
+
+def days(text: str) -> int:
+    if int(text) < 1:
+        raise ArgumentTypeError("must be at least 1")
+    return int(text)
 
 
 def minutes(text: str) -> float:
@@ -21,16 +58,16 @@ def minutes(text: str) -> float:
 
 def add_options(parser: pytest.Parser) -> None:
     add = parser.getgroup("lab").addoption
-    add("--package", type=Path, help="the .deb to test (default: that in packaging/deb/target)")
-    add("--released-package", type=Path, help="the .deb with which upgraded homes begin")
-    add("--repository", type=Path, help="a release's folder, from which test_upgrade upgrades")
+    add("--package", type=existing, help="the .deb to test (default: that in packaging/deb/target)")
+    add("--released-package", type=existing, help="the .deb with which upgraded homes begin")
+    add("--repository", type=existing, help="a release's folder, from which test_upgrade upgrades")
     add("--suite", default="bookworm", help="or trixie, for test_install, test_sandbox and test_manual")
-    add("--home", type=Plan.parse, action="append", help="a home for test_life, as in nat+tenant+host-folder")
+    add("--home", type=home, action="append", help="a home for test_life, as in nat+tenant+host-folder")
     add("--all-pairs", action="store_true", help="runs test_life in homes that hold all pairs of values")
     add("--seed", type=int, default=1, help="chooses those homes, and the village's troubles")
     add("--steps", nargs="+", choices=list(STEPS)[1:], help="only these steps of test_life, after installing")
     add("--tree", type=Path, default=PROJECT / "agent/target/cloudy", help="for networks and the village")
-    add("--older", type=Path, nargs="*", default=[], help="released trees, with which some boxes begin")
+    add("--older", type=existing, nargs="*", default=[], help="released trees for some of their boxes")
 
     add = parser.getgroup("networks").addoption
     add("--networks", nargs="+", choices=list(NETWORKS), default=list(NETWORKS))
@@ -38,11 +75,21 @@ def add_options(parser: pytest.Parser) -> None:
     add("--membership", action="store_true", help="checks only that, without modules")
     add("--megabytes", type=int, help="only times an off-site backup of this size")
     add("--mbit", type=int, default=100, help="the rate of the links for that")
-    add("--releases", type=Path, nargs="+", help="released trees for test_beside_releases")
+    add("--releases", type=existing, nargs="+", help="released trees for test_beside_releases")
 
     add = parser.getgroup("village").addoption
-    add("--days", type=int, default=7)
+    add("--days", type=days, default=7)
     add("--patience", type=float, default=300, help="seconds in which all must be well again")
-    add("--debian", type=Path, nargs="*", default=[], help="roots from packaging/village/debian")
-    add("--troubles", nargs="*", choices=[it.__name__ for it in TROUBLES], default=[], help="only these")
+    add("--debian", type=existing, nargs="*", default=[], help="roots from packaging/village/debian")
+    add("--troubles", nargs="*", choices=sorted({it.__name__ for it in TROUBLES}), default=[])
     add("--failover", action="store_true", help="at the end, kills a box that has a standby")
+
+
+def refuse_unused(config: pytest.Config, items: list[pytest.Function]) -> None:
+    """A run that ignores --package or --suite would pass for something that it has not tested."""
+    given = {word.partition("=")[0] for word in config.invocation_params.args}
+    chosen = {name for it in items for name in (it.originalname, it.path.name, *it.fixturenames)}
+    known = {option for options in USED_BY.values() for option in options.split()}
+    used = {option for name in chosen for option in USED_BY.get(name, "").split()}
+    if items and (unused := (given & known) - used):
+        raise pytest.UsageError(f"No chosen scenario uses {', '.join(sorted(unused))}.")

@@ -15,14 +15,19 @@ FIXED_HOME = "new-address+host-folder,odd-files,moving-tag"
 def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
     options = metafunc.config.option
     plans = all_pairs(options.seed) if options.all_pairs else options.home or [Plan.parse(FIXED_HOME)]
+    if options.all_pairs and options.home:
+        pytest.fail("Choose either --home or --all-pairs.", pytrace=False)
+    if "upgrade" in (options.steps or []) and not any("upgraded" in it.home for it in plans):
+        pytest.fail("The step upgrade needs an upgraded home.", pytrace=False)
     metafunc.parametrize("plan", plans, ids=str)
 
 
 def replay_command(config: pytest.Config, plan: Plan) -> str:
-    words = ["pytest-3", "packaging/scenarios/test_life.py", "-s", f"--home={plan}"]
+    words = ["pytest-3", __file__, "-s", f"--home={plan}"]
     for option in ("--package", "--released-package"):
         words += [f"{option}={config.getoption(option)}"] if config.getoption(option) else []
-    return shlex.join(words + (["--steps", *config.option.steps] if config.option.steps else []))
+    steps = [it for it in config.option.steps or [] if it != "upgrade" or "upgraded" in plan.home]
+    return shlex.join(words + (["--steps", *steps] if steps else []))
 
 
 def test_life(begin: Begin, plan: Plan, pytestconfig: pytest.Config) -> None:
@@ -33,11 +38,10 @@ def test_life(begin: Begin, plan: Plan, pytestconfig: pytest.Config) -> None:
         story.tell("install", *(pytestconfig.option.steps or list(STEPS)[1:]))
         if story.home.runs_release:
             raise Failure("an upgraded home is checked only after the step upgrade")
-        if not (pytestconfig.option.steps and pytestconfig.option.package):
-            # A node backup has undeclared files too, so the restored box also shows those of the lost one.
-            found = json.loads(story.home.attic.sh("cloudy state check -o json 2>/dev/null || true"))
-            for how in ("undeclared", "damaged"):
-                faults += [f"The state file {name} is {how}" for name in found[how]]
+        # A node backup has undeclared files too, so the restored box also shows those of the lost one.
+        found = json.loads(story.home.attic.sh("cloudy state check -o json 2>/dev/null | grep ."))
+        for how in ("undeclared", "damaged"):
+            faults += [f"The state file {name} is {how}" for name in found[how]]
     except Failure as failure:
         faults.append(f"The story could not go on: {failure}")
     if faults:

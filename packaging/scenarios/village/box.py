@@ -10,6 +10,7 @@ import os
 import shutil
 import signal
 import subprocess
+from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
@@ -124,7 +125,8 @@ class Box:
 
     def end(self, how: signal.Signals) -> None:
         if self.first is not None:
-            os.kill(self.pid, how)
+            with suppress(ProcessLookupError):  # Ctrl-C has reached it too.
+                os.kill(self.pid, how)
             self.first.wait()
             self.first = None
 

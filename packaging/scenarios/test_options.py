@@ -1,0 +1,31 @@
+"""A run that would not check what its command says is refused. These start no lab."""
+import os
+import subprocess
+from pathlib import Path
+
+import pytest
+
+
+def run(arguments: str) -> subprocess.CompletedProcess[str]:
+    return subprocess.run(["pytest-3", *arguments.split()], cwd=Path(__file__).parent, text=True,
+                          env=os.environ | {"PYTEST_ADDOPTS": ""}, capture_output=True)
+
+
+@pytest.mark.parametrize("arguments, reason", [
+    ("networks --package=pytest.ini", "No chosen scenario uses --package"),
+    ("test_life.py --suite=trixie", "No chosen scenario uses --suite"),
+    ("test_life.py --home=nat --all-pairs", "either --home or --all-pairs"),
+    ("test_life.py --home=flat+tenant,adopted", "does not offer tenant with adopted"),
+    ("test_life.py --home=flat+privat", "'private'"),
+    ("test_life.py --steps upgrade", "needs an upgraded home"),
+    ("village --days=0", "at least 1"),
+    ("village --older missing", "missing does not exist"),
+])
+def test_is_refused(arguments: str, reason: str) -> None:
+    done = run(f"--collect-only {arguments}")
+    assert done.returncode != 0 and reason in done.stdout + done.stderr
+
+
+def test_a_run_of_skips_alone_fails_and_says_why() -> None:
+    done = run("networks -k beside_releases")
+    assert done.returncode != 0 and "needs --releases" in done.stdout
