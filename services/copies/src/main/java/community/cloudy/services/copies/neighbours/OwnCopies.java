@@ -197,7 +197,6 @@ public final class OwnCopies implements AutoCloseable {
   /** Ends what is being done; the next start goes on from there. */
   @Override
   public void close() {
-    works.close();
-    transfer.stop();
+    works.close(transfer::stop);
   }
 }

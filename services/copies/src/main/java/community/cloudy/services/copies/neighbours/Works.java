@@ -28,10 +28,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** What is done for copies, one thing after the other, and what happened. Thread-safe. */
-final class Works implements AutoCloseable {
+final class Works {
   private static final Logger LOG = LoggerFactory.getLogger(Works.class);
   private static final int MOST_WAITING = 20;
   private static final int MOST_LINES = 500;
+  private static final int CLOSE_SECONDS = 10;
 
   private final ThreadPoolExecutor thread;
   private final InstantSource clock;
@@ -174,10 +175,23 @@ final class Works implements AutoCloseable {
     return doing;
   }
 
-  @Override
-  public void close() {
+  /**
+   * Ends all work, and waits for that: it would otherwise still write the state file, over that of
+   * the module's next start.
+   *
+   * @param stop ends what waits for a program
+   */
+  void close(Runnable stop) {
     for (Runnable waiting : thread.shutdownNow()) {
       ((Future<?>) waiting).cancel(false);
+    }
+    stop.run();
+    try {
+      if (!thread.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS)) {
+        LOG.warn("work on copies has not ended doing={}", doing);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     }
   }
 }
