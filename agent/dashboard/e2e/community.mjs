@@ -1,5 +1,6 @@
 // A community of real agents on loopback, for the dashboard to show.
 import { execFile, spawn } from 'node:child_process';
+import { randomInt } from 'node:crypto';
 import { existsSync, mkdirSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 import { request } from 'node:http';
 import { connect, createServer } from 'node:net';
@@ -15,18 +16,26 @@ export const run = promisify(execFile);
 /** Ports that somebody was given, and may not have opened yet. */
 const given = new Set();
 
-/** Returns ports of loopback that nobody has, all different. */
+function isFree(port) {
+  return new Promise((answer) => {
+    const server = createServer().on('error', () => answer(false));
+    server.listen(port, '127.0.0.1', () => server.close(() => answer(true)));
+  });
+}
+
+/**
+ * Returns ports of loopback that nobody has, all different. They are below the ephemeral ones,
+ * which the kernel may give to another program before they are opened.
+ */
 export async function freePorts(count) {
-  const servers = Array.from({ length: count + given.size }, () => createServer());
-  await Promise.all(
-    servers.map((server) => new Promise((listening) => server.listen(0, '127.0.0.1', listening))),
-  );
-  const ports = servers
-    .map((server) => server.address().port)
-    .filter((port) => !given.has(port))
-    .slice(0, count);
-  ports.forEach((port) => given.add(port));
-  await Promise.all(servers.map((server) => new Promise((closed) => server.close(closed))));
+  const ports = [];
+  while (ports.length < count) {
+    const port = randomInt(12_000, 18_000); // Apps and video have higher ones.
+    if ((await isFree(port)) && !given.has(port)) {
+      given.add(port);
+      ports.push(port);
+    }
+  }
   return ports;
 }
 
