@@ -186,12 +186,7 @@ final class Works {
       ((Future<?>) waiting).cancel(false);
     }
     stop.run();
-    try {
-      if (!thread.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS)) {
-        LOG.warn("work on copies has not ended doing={}", doing);
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    DaemonThreads.awaitEnd(
+        thread, CLOSE_SECONDS, () -> LOG.warn("work on copies has not ended doing={}", doing));
   }
 }
