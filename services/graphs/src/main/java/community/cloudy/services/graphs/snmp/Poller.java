@@ -1,6 +1,7 @@
 package community.cloudy.services.graphs.snmp;
 
 import community.cloudy.base.TaskQueue;
+import community.cloudy.gossip.serf.DaemonThreads;
 import community.cloudy.services.graphs.model.Device;
 import community.cloudy.services.graphs.model.Inventory;
 import community.cloudy.services.graphs.model.Sample;
@@ -174,13 +175,6 @@ public final class Poller implements AutoCloseable {
     loop.execute(session::close);
     loop.execute(() -> next.ifPresent(it -> it.cancel(false)));
     loop.shutdown();
-    try {
-      if (!loop.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS)) {
-        loop.shutdownNow();
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      loop.shutdownNow();
-    }
+    DaemonThreads.awaitEnd(loop, STOP_SECONDS, loop::shutdownNow);
   }
 }
