@@ -54,6 +54,11 @@ def tree(pytestconfig: pytest.Config) -> Path:
     return built
 
 
+@pytest.fixture(scope="session")
+def older(pytestconfig: pytest.Config) -> Path | None:
+    return next(iter(pytestconfig.option.older), None)
+
+
 @pytest.fixture
 def tree_lab(tree: Path, request: pytest.FixtureRequest) -> Iterator[Lab]:
     """A lab whose hosts have the built tree."""

@@ -18,12 +18,12 @@ USED_BY = {
     "software": "--released-package",
     "street": "--suite",
     "tree": "--tree",
+    "older": "--older",
     "test_upgrade.py": "--repository",
     "test_install": "--suite",
     "test_life": "--home --all-pairs --seed --steps",
-    "test_network": "--networks --minutes --membership --megabytes --mbit --older",
+    "test_network": "--networks --minutes --membership --megabytes --mbit",
     "test_beside_releases": "--releases",
-    "test_upgrade": "--older",
     "test_village": "--seed --days --patience --older --debian --troubles --failover",
 }
 
@@ -93,3 +93,5 @@ def refuse_unused(config: pytest.Config, items: list[pytest.Function]) -> None:
     used = {option for name in chosen for option in USED_BY.get(name, "").split()}
     if items and (unused := (given & known) - used):
         raise pytest.UsageError(f"No chosen scenario uses {', '.join(sorted(unused))}.")
+    if "older" in chosen and len(config.option.older) > 1:
+        raise pytest.UsageError("Only the village uses more than one --older.")

@@ -1,18 +1,13 @@
-"""Every box is behind a router without hairpin NAT, and every home uses 192.168.1.0/24.
-
-Runs the build in agent/target/cloudy, or that in $CLOUDY_HOME. $CLOUDY_OLDER names a released build.
-"""
+"""Every box is behind a router without hairpin NAT, and every home uses 192.168.1.0/24."""
 from __future__ import annotations
 
 import json
-import os
 import re
 import time
 from pathlib import Path
 
 import pytest
 from lab import Host, Lab, until
-from lab.box import PROJECT
 from lab.engine import Registry, start_docker
 from lab.link import add_address, make_switch
 from lab.router import GATEWAY, forward, live_behind, make_router
@@ -20,7 +15,6 @@ from lab.router import GATEWAY, forward, live_behind, make_router
 from .networks.features import COMPOSE, PUSH
 from .networks.street import CHAINS, MINIUPNPD, agree, agreed, reached
 
-TREE = Path(os.environ.get("CLOUDY_HOME", PROJECT / "agent/target/cloudy"))
 MESH = "44.128.0."  # Debian 12's miniupnpd refuses a private outer address.
 
 
@@ -40,7 +34,7 @@ class Homes:
         make_router(router, self.mesh, f"{MESH}{number}")
         return router
 
-    def box(self, name: str, router: Host, number: int, tree: Path = TREE) -> Host:
+    def box(self, name: str, router: Host, number: int, tree: Path | None = None) -> Host:
         box = self.lab.host(name, tree)
         live_behind(box, router, f"192.168.1.{number}")
         box.sh(f"echo {self.mesh.ip} registry.test >>/etc/hosts")
@@ -49,6 +43,11 @@ class Homes:
     def forward(self, *ports: str) -> None:
         for port in ports:
             forward(self.here, port, self.first.ip)
+
+
+@pytest.fixture
+def homes(tree_lab: Lab) -> Homes:
+    return Homes(tree_lab)
 
 
 def invitation(box: Host) -> str:
@@ -119,8 +118,7 @@ def fail_over(homes: Homes, box: Host, standby: Host) -> None:
     until("it serves the app", lambda: "tomatoes" in standby.sh(curl))
 
 
-def test_all_invite_back_up_and_fail_over(lab: Lab) -> None:
-    homes = Homes(lab)
+def test_all_invite_back_up_and_fail_over(homes: Homes) -> None:
     first, twin, second = homes.first, homes.box("twin", homes.here, 51), homes.box("second", homes.there, 50)
     start(first, apps=True, pace=10)
     start(twin, invitation(first))
@@ -158,8 +156,7 @@ def test_all_invite_back_up_and_fail_over(lab: Lab) -> None:
     fail_over(homes, second, first)
 
 
-def test_a_second_box_announces_the_ports_that_the_router_grants(lab: Lab) -> None:
-    homes = Homes(lab)
+def test_a_second_box_announces_the_ports_that_the_router_grants(homes: Homes) -> None:
     attic, shed = homes.box("attic", homes.there, 50), homes.box("shed", homes.there, 51)
     homes.there.sh(CHAINS + "cat >upnp.conf", MINIUPNPD.format(natpmp="yes", upnp="no"))
     homes.there.sh("miniupnpd -f /root/upnp.conf")
@@ -183,8 +180,7 @@ def test_a_second_box_announces_the_ports_that_the_router_grants(lab: Lab) -> No
 
 
 @pytest.mark.parametrize("protocol", ["natpmp", "upnp"])
-def test_two_boxes_swap_their_leases(lab: Lab, protocol: str) -> None:
-    homes = Homes(lab)
+def test_two_boxes_swap_their_leases(homes: Homes, protocol: str) -> None:
     boxes = attic, shed = homes.box("attic", homes.there, 50), homes.box("shed", homes.there, 51)
     switches = {it: "yes" if it == protocol else "no" for it in ("natpmp", "upnp")}
     homes.there.sh(CHAINS + "cat >upnp.conf", MINIUPNPD.format(**switches))
@@ -209,8 +205,7 @@ def test_two_boxes_swap_their_leases(lab: Lab, protocol: str) -> None:
     stay_alive(homes.first, *boxes)
 
 
-def test_a_forwarded_port_leads_to_the_other_box(lab: Lab) -> None:
-    homes = Homes(lab)
+def test_a_forwarded_port_leads_to_the_other_box(homes: Homes) -> None:
     homes.forward("7800:7863/tcp", "7800:7863/udp")
     attic, shed = homes.box("attic", homes.there, 50), homes.box("shed", homes.there, 51)
 
@@ -235,8 +230,7 @@ def test_a_forwarded_port_leads_to_the_other_box(lab: Lab) -> None:
     until("and no longer announces them", lambda: announced(attic) == f"{attic.ip}:7946")
 
 
-def test_an_outsider_checks_the_tunnel_that_a_housemate_lends(lab: Lab) -> None:
-    homes = Homes(lab)
+def test_an_outsider_checks_the_tunnel_that_a_housemate_lends(homes: Homes) -> None:
     homes.forward("7800:7863/tcp", "7800:7863/udp")
     attic, shed = homes.box("attic", homes.there, 50), homes.box("shed", homes.there, 51)
     for port in ("7945:7947/tcp", "7946/udp"):
@@ -260,8 +254,7 @@ def test_an_outsider_checks_the_tunnel_that_a_housemate_lends(lab: Lab) -> None:
     stay_alive(homes.first, attic, shed)
 
 
-def test_a_housemate_is_no_proof_of_a_way_in(lab: Lab) -> None:
-    homes = Homes(lab)
+def test_a_housemate_is_no_proof_of_a_way_in(homes: Homes) -> None:
     homes.forward("7800:7863/tcp", "7800:7863/udp")
     attic, shed = homes.box("attic", homes.there, 50), homes.box("shed", homes.there, 51)
     for protocol in ("tcp", "udp"):  # Also for calls from within the home.
@@ -288,8 +281,7 @@ def test_a_housemate_is_no_proof_of_a_way_in(lab: Lab) -> None:
     until("shed changes to its second tunnel", lambda: shed.api("/v1/network").get("through") == "first")
 
 
-def test_a_box_with_an_isp_names_its_mesh_cable(lab: Lab) -> None:
-    homes = Homes(lab)
+def test_a_box_with_an_isp_names_its_mesh_cable(homes: Homes) -> None:
     attic = homes.box("attic", homes.there, 50)
     attic.sh("""ip link add isp up type veth peer name modem; ip link set modem up
         ip address add 192.168.0.20/24 dev isp""")
@@ -300,15 +292,14 @@ def test_a_box_with_an_isp_names_its_mesh_cable(lab: Lab) -> None:
     until("it names the cable", lambda: "eth0 has no connection" in str(attic.api("/v1/issues")))
 
 
-@pytest.mark.skipif("CLOUDY_OLDER" not in os.environ, reason="needs a released build")
-def test_a_host_reaches_a_guest_of_an_older_release(lab: Lab) -> None:
-    homes = Homes(lab)
-    first, older = homes.first, homes.box("older", homes.there, 50, Path(os.environ["CLOUDY_OLDER"]))
+@pytest.mark.skipif("not config.option.older", reason="needs --older")
+def test_a_host_reaches_a_guest_of_an_older_release(homes: Homes, older: Path) -> None:
+    first, guest = homes.first, homes.box("older", homes.there, 50, older)
     homes.forward("7800:7863/tcp", "7800:7863/udp")
     start(first)
-    start(older, re.sub(r"\+.*/", "/", invitation(first)))
-    agree(older, first, "tunnel")
-    reached(older, "tunnel")
-    stay_alive(first, older)
-    back_up(first, older)
-    back_up(older, first)
+    start(guest, re.sub(r"\+.*/", "/", invitation(first)))
+    agree(guest, first, "tunnel")
+    reached(guest, "tunnel")
+    stay_alive(first, guest)
+    back_up(first, guest)
+    back_up(guest, first)

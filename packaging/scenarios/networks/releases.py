@@ -73,7 +73,7 @@ def upgrade(old: Host, today: Host, switch: Host) -> None:
     until("and end at both nodes", lambda: states() == ["ended"] * 4)
 
 
-def run(lab: Lab, trees: list[Path], passed: list[str]) -> None:
+def run(lab: Lab, trees: list[Path]) -> None:
     """Checks both directions, with the modules' own commands and ports."""
     switch = lab.host("switch")
     today, *released = join(lab, switch, trees)
@@ -83,7 +83,5 @@ def run(lab: Lab, trees: list[Path], passed: list[str]) -> None:
             check(old, today)
             if check is not discovery:
                 until("it is among the agreements", lambda: agreed(today, old, check.__name__, "granted"))
-            passed.append(f"{old.name} {check.__name__}")
         if has(old, "watch"):
             upgrade(old, today, switch)
-            passed.append(f"{old.name} upgrade")

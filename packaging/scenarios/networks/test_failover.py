@@ -6,6 +6,7 @@
 from __future__ import annotations
 
 import html
+from pathlib import Path
 
 import pytest
 from lab import Failure, Lab, until
@@ -150,5 +151,5 @@ def test_readiness(home: Household) -> None:
 
 
 @pytest.mark.skipif("not config.option.older", reason="needs --older")
-def test_upgrade(tree_lab: Lab, pytestconfig: pytest.Config) -> None:
-    failover_upgrade.run(tree_lab, pytestconfig.option.older[0])
+def test_upgrade(tree_lab: Lab, older: Path) -> None:
+    failover_upgrade.run(tree_lab, older)

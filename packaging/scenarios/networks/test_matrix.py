@@ -11,6 +11,8 @@ Every box drops connections to the five ports that the peer port replaces.
 """
 from __future__ import annotations
 
+from pathlib import Path
+
 import pytest
 from lab import Lab
 
@@ -23,10 +25,10 @@ def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
         metafunc.parametrize("network", metafunc.config.option.networks)
 
 
-def test_network(tree_lab: Lab, network: str, pytestconfig: pytest.Config) -> None:
+def test_network(tree_lab: Lab, network: str, older: Path | None, pytestconfig: pytest.Config) -> None:
     options = pytestconfig.option
     has_modules = not (options.membership or options.megabytes)
-    street = Street(tree_lab, network, has_modules, next(iter(options.older), None))
+    street = Street(tree_lab, network, has_modules, older)
     street.set_up()
     if options.megabytes:
         print(features.throughput(street, options.megabytes, options.mbit))
@@ -51,6 +53,4 @@ def test_network(tree_lab: Lab, network: str, pytestconfig: pytest.Config) -> No
 
 @pytest.mark.skipif("not config.option.releases", reason="needs --releases")
 def test_beside_releases(tree_lab: Lab, pytestconfig: pytest.Config) -> None:
-    passed: list[str] = []
-    releases.run(tree_lab, pytestconfig.option.releases, passed)
-    print(", ".join(passed))
+    releases.run(tree_lab, pytestconfig.option.releases)
