@@ -40,7 +40,8 @@ def script(name: str, sources: str, *options: str) -> Task:
 def village() -> Task:
     """Some days in it; the same each time, since a change is to be judged by them."""
     command = ["python3", "packaging/village", "--days", "3", "--seed", "1", "--patience", "600"]
-    return Task("packaging/village", ROOT, command, "packaging/scenarios/village", uses=LAB, tags=FAST_CLOCK)
+    return Task("packaging/village", ROOT, command, "packaging/scenarios/village",
+                uses=(*LAB, "packaging/village"), tags=FAST_CLOCK)
 
 
 def life() -> Task:
@@ -62,7 +63,7 @@ def networks() -> list[Task]:
     command = ["env", HEAP, "packaging/networks/matrix.py", "--networks"]
     return [
         Task(f"packaging/networks-{name}", ROOT, command + options, "packaging/scenarios/networks",
-             uses=LAB, tags=FAST_CLOCK if name == "both" else frozenset())
+             uses=(*LAB, "packaging/networks"), tags=FAST_CLOCK if name == "both" else frozenset())
         for name, options in runs.items()
     ]
 
