@@ -19,11 +19,12 @@ from .link import make_switch, plug
 
 HERE = Path(__file__).resolve().parent
 PROJECT = HERE.parents[1]
-KEPT_IMAGES = 4
+KEPT_IMAGES = 8
 MIRROR = "/media/debian"
-# Servers that the install test's root has for other purposes, and what needs hardware.
-MASKED = """serf.service named.service ssh.service getty.target systemd-udevd.service systemd-logind.service
-systemd-binfmt.service e2scrub_reap.service""".split()
+NEED_HARDWARE = """getty.target systemd-udevd.service systemd-logind.service systemd-binfmt.service
+e2scrub_reap.service""".split()
+# What install-root has installed for other purposes.
+SERVERS = ["serf.service", "named.service", "ssh.service"]
 # Each clone becomes a node of its own at its first start.
 FORGET_IDENTITY = """
 systemctl stop cloudy; find /var/lib/cloudy -mindepth 1 -delete
@@ -38,6 +39,7 @@ class Box(Host):
         self.image, self.connect = self.folder / "system.img", connect
         self.mounts: dict[str, Path] = {}  # More disk images, and folders of this machine, by mount point.
         self.mirror: Path | None = None  # A folder of Debian's packages: apt's only source at each boot.
+        self.masked = SERVERS
         self.group: ControlGroup | None = None
         self.core_seconds = 0.0
 
@@ -50,7 +52,8 @@ class Box(Host):
         self.group = ControlGroup(f"cloudy-lab-{self.pid}", self.pid)
         self.sh(f"""echo {self.name} >/etc/hostname; echo 127.0.0.1 localhost {self.name} >/etc/hosts
             echo nameserver 127.0.0.1 >/etc/resolv.conf
-            for unit in {' '.join(MASKED)}; do ln -sf /dev/null /etc/systemd/system/$unit; done""")
+            cd /etc/systemd/system
+            for unit in {' '.join(NEED_HARDWARE + self.masked)}; do ln -sf /dev/null $unit; done""")
         if self.mirror:
             self.sh(f"echo 'deb [trusted=yes] file:{MIRROR} ./' >/etc/apt/sources.list")
         self.connect(self)
@@ -60,6 +63,9 @@ class Box(Host):
 
     def shut_down(self) -> None:
         self.sh("kill -s RTMIN+4 1")  # As `systemctl poweroff`, which may be killed before it exits.
+        self.await_power_off()
+
+    def await_power_off(self) -> None:
         until(f"{self.name} is off", lambda: not self.is_on)
         self.cut_power()
 
@@ -81,6 +87,12 @@ class Box(Host):
         for image in self.disks().values():
             disk.await_release(image)
 
+    def see_only(self, *drives: disk.Drive) -> None:
+        """Until the next boot, the box can open no other disk, and so cannot erase one of another box."""
+        self.sh("rm -f /dev/loop[0-9]*")
+        for drive in drives:
+            self.sh(f"mknod {drive.device} b {disk.LOOP} {drive.number}")
+
     def install(self, package: Path) -> None:
         """Installs or upgrades, by the script that owners run."""
         self.sh("rm -rf release; mkdir release")
@@ -100,33 +112,47 @@ def debian_mirror(suite: str = "bookworm", *more: str) -> Path:
 
 
 @cache
+def debian(suite: str, is_bare: bool = False) -> Path:
+    """Returns the disk of a box without Cloudy, to be cloned. A bare one has no Java, Python or Docker."""
+    bare = debian_mirror(suite).with_name("root")
+    root = bare if is_bare else Path(run(HERE / "install-root", suite).strip())
+    return _kept((root / "var/lib/dpkg/status").read_bytes(), lambda it: disk.create(it / "new", "5g", root))
+
+
+@cache
 def installed(package: Path, suite: str = "bookworm") -> Path:
-    """Returns the disk of a box with that package, to be cloned. The last few are kept in target/lab."""
-    root = Path(run(PROJECT / "packaging/lab/install-root", suite).strip())
-    inputs = (package, root / "var/lib/dpkg/status", PROJECT / "install", Path(__file__))
-    key = hashlib.sha256(b"".join(it.read_bytes() for it in inputs)).hexdigest()[:16]
+    """Returns the disk of a box with that package, to be cloned."""
+    system = debian(suite)
+    inputs = system.name.encode() + package.read_bytes() + (PROJECT / "install").read_bytes()
+    return _kept(inputs, lambda folder: _install(package, system, debian_mirror(suite), folder))
+
+
+def _kept(inputs: bytes, make: Callable[[Path], Path]) -> Path:
+    """Has an image made in a folder, once for these inputs. The last few are kept in target/lab."""
+    key = hashlib.sha256(inputs + Path(__file__).read_bytes()).hexdigest()[:16]
     image = PROJECT / f"target/lab/{key}.img"
     image.parent.mkdir(parents=True, exist_ok=True)
     with open(image.with_name("lock"), "w") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
         if not image.exists():
-            _install(package, root, debian_mirror(suite), image)
+            with tempfile.TemporaryDirectory(dir=image.parent) as folder:
+                make(Path(folder)).rename(image)
         image.touch()
         for old in sorted(image.parent.glob("*.img"), key=os.path.getmtime)[:-KEPT_IMAGES]:
             old.unlink()
     return image
 
 
-def _install(package: Path, root: Path, mirror: Path, image: Path) -> None:
-    with tempfile.TemporaryDirectory(dir=image.parent) as folder, closing(Lab(Path(folder))) as lab:
+def _install(package: Path, system: Path, mirror: Path, folder: Path) -> Path:
+    with closing(Lab(folder)) as lab:
         switch = lab.host("switch")
         make_switch(switch, "10.138.0.254")
         box = lab.add(Box("debian", lab.folder, lambda it: plug(it, switch, "10.138.0.1")))
-        disk.create(box.image, "5g", root)
+        disk.clone(system, box.image)
         box.mirror = mirror
         box.power_on()
         box.sh("echo force-unsafe-io >/etc/dpkg/dpkg.cfg.d/lab")
         box.install(package)
         box.sh(FORGET_IDENTITY + ": >/etc/apt/sources.list; apt-get clean; sync -f /; fstrim / || true")
         box.shut_down()
-        box.image.rename(image)
+    return box.image

@@ -5,13 +5,15 @@ import fcntl
 import os
 import shutil
 import struct
+from contextlib import suppress
+from itertools import count
 from pathlib import Path
 
 from .commands import Failure, run, within
 
 # What ext4 has for tests of exactly this: nothing more reaches the disk, not even its journal.
 SHUTDOWN, AND_LOSE_ALL = 0x8004587D, 2
-LOOP = 7
+LOOP, LOOP_ADD, LOOP_REMOVE = 7, 0x4C80, 0x4C81
 
 
 def create(image: Path, size: str, content: Path | None = None) -> Path:
@@ -23,6 +25,11 @@ def create(image: Path, size: str, content: Path | None = None) -> Path:
 
 def clone(image: Path, to: Path) -> None:
     run("cp", "--reflink=auto", image, to)
+
+
+def extract(image: Path, folder: str, to: Path) -> None:
+    """Copies a folder out of an image that is not mounted."""
+    run("debugfs", "-R", f'rdump "{folder}" "{to}"', image)
 
 
 def grow(image: Path, size: str) -> None:
@@ -50,3 +57,40 @@ def bytes_until(mounted: Path, share: float) -> int:
     """Returns how much more makes a disk that full."""
     usage = shutil.disk_usage(mounted)
     return max(0, int(usage.total * share) - usage.used)
+
+
+def _control_loop(request: int, number: int) -> bool:
+    with open("/dev/loop-control") as control, suppress(FileExistsError):
+        fcntl.ioctl(control, request, number)
+        return True
+    return False
+
+
+class Drive:
+    """A device that disk images are plugged into, as into a USB port."""
+
+    def __init__(self) -> None:
+        # The kernel hands out the lowest free device that exists, which must not be this one.
+        for number in range(64):
+            _control_loop(LOOP_ADD, number)
+        self.number = next(it for it in count(1000) if _control_loop(LOOP_ADD, it))
+        self.name = f"loop{self.number}"
+        self.device = f"/dev/{self.name}"
+
+    def is_empty(self) -> bool:
+        return not Path("/sys/block", self.name, "loop").exists()
+
+    def attach(self, image: Path) -> None:
+        within(120, self.is_empty)
+        run("losetup", self.device, image)
+
+    def detach(self) -> None:
+        """The kernel does it when the disk is no longer in use."""
+        run("losetup", "--detach", self.device)
+
+    def remove(self) -> None:
+        with suppress(Failure):  # It may be empty.
+            self.detach()
+        within(120, self.is_empty)
+        with suppress(OSError):  # Somebody has it open. An empty device does no harm.
+            _control_loop(LOOP_REMOVE, self.number)

@@ -7,11 +7,13 @@ import shlex
 import shutil
 import signal
 import subprocess
+from contextlib import suppress
 from pathlib import Path
 from typing import Any, NamedTuple, TypeVar
 
 from . import rest
 from .commands import NETWORK, Failure, until, within
+from .disk import Drive
 
 AGENT_SOCKET = "/run/cloudy/cloudy.sock"
 PATH = "/run/cloudy-tree/bin:/usr/sbin:/usr/bin:/sbin:/bin"
@@ -71,11 +73,12 @@ class Host:
         """Starts it with the files that it had, and without a network."""
         self.unshare("bash", "-ec", BOOT, "boot", self.name, self.folder, *(self.tree or ()))
 
-    def unshare(self, *init: str | Path) -> None:
+    def unshare(self, *init: str | Path, network: Host | None = None) -> None:
         """Starts the first process, and waits for its file "up". It ends with the calling thread."""
         (self.folder / "up").unlink(missing_ok=True)
         spaces = "--mount --uts --ipc --pid --fork --mount-proc --kill-child".split()
-        command = [*"setpriv --pdeathsig KILL".split(), NETWORK, "private", *spaces, *map(str, init)]
+        unshare = network.in_network("unshare") if network else [NETWORK, "private"]
+        command = [*"setpriv --pdeathsig KILL".split(), *unshare, *spaces, *map(str, init)]
         with open(self.folder / "boot.log", "w") as log:
             self.first = subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=log, stderr=log)
         if not within(120, lambda: (self.folder / "up").exists() or not self.is_on) or not self.is_on:
@@ -104,8 +107,8 @@ class Host:
     def start(self, name: str, command: str) -> None:
         self.sh(f"setsid {command} </dev/null >>{name}.log 2>&1 & echo $! >{name}.pid")
 
-    def stop(self, name: str) -> None:
-        self.sh(f"kill $(cat {name}.pid); tail --pid=$(cat {name}.pid) -f /dev/null")
+    def stop(self, name: str, how: str = "TERM") -> None:
+        self.sh(f"kill -{how} $(cat {name}.pid); tail --pid=$(cat {name}.pid) -f /dev/null")
 
     def log(self, name: str) -> str:
         file = self.folder / f"home/{name}.log"
@@ -121,7 +124,8 @@ class Host:
 
     def cut_power(self) -> None:
         if self.first and self.is_on:
-            os.kill(self.pid, signal.SIGKILL)
+            with suppress(ProcessLookupError):  # Ctrl-C has reached it too.
+                os.kill(self.pid, signal.SIGKILL)
             self.first.wait()
 
 
@@ -135,6 +139,7 @@ class Lab:
         self.folder, self.tree = folder, tree
         self.copies: dict[Path, Tree] = {}
         self.hosts: list[Host] = []
+        self.drives: list[Drive] = []
 
     def host(self, name: str, tree: Path | None = None) -> Host:
         built = tree or self.tree
@@ -149,6 +154,12 @@ class Lab:
         self.hosts.append(host)
         return host
 
+    def drive(self) -> Drive:
+        self.drives.append(Drive())
+        return self.drives[-1]
+
     def close(self) -> None:
         for host in self.hosts:
             host.cut_power()
+        while self.drives:
+            self.drives.pop().remove()
