@@ -1,20 +1,16 @@
-"""A box of the village: its own network, disk, clock and processes.
+"""A box of the village: a host of the lab with a disk and a clock.
 
-The disk is a file system of its own in a file. `cut_power` ends it as a power cut does: what was not
-synced by then is lost, and the next start finds what a disk would have.
+It runs a built tree without systemd, so that each box can have any release, and boots in a moment.
 """
 from __future__ import annotations
 
 import json
-import os
 import shutil
-import signal
 import subprocess
-from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
-from lab import Failure, Lab, disk, link, rest, router
+from lab import Failure, Host, Lab, disk, link, rest, router
 from lab.clock import Clock
 from lab.commands import run, within
 from lab.engine import DAEMON
@@ -50,10 +46,9 @@ class Box:
         self.ip = f"{bridge.network}.{number}"
         self.network = bridge.lab.host(name)  # It outlasts power cuts, and so do the faults of its link.
         self.edge = self.network  # What is plugged into the village: the box, or its router.
-        self.first: subprocess.Popen[bytes] | None = None
+        self.host = bridge.lab.add(Host(name, folder))
         self.programs: dict[str, list[str]] = {}
         self.disks: dict[str, Path] = {}  # Those beside its own, by where they are mounted.
-        self.folder.mkdir(parents=True)
         self.image = disk.create(folder / f"{name}.img", SIZE)
         self.clock = Clock(self.folder / "clock")
         link.plug(self.network, bridge.switch, self.ip)
@@ -61,7 +56,7 @@ class Box:
 
     @property
     def is_on(self) -> bool:
-        return self.first is not None
+        return self.host.is_on
 
     @property
     def disk(self) -> Path:
@@ -69,8 +64,8 @@ class Box:
         return self.path("/mnt")
 
     def path(self, place: str) -> Path:
-        assert self.first is not None
-        return Path(f"/proc/{self.pid}/root{place}")
+        assert self.is_on
+        return self.host.path(place)
 
     def mount(self, place: str) -> None:
         run(*self.inside("mount", "--mkdir", "-o", "loop", str(self.disks[place]), place))
@@ -79,32 +74,8 @@ class Box:
 
     def turn_on(self) -> None:
         """Boots: with the disk as it is, and the programs that are meant to run."""
-        (self.folder / "up").unlink(missing_ok=True)
-        with open(self.folder / "boot.log", "ab") as log:
-            self.first = subprocess.Popen(
-                [
-                    *self.network.in_network("unshare"),
-                    "--mount",
-                    "--uts",
-                    "--pid",
-                    "--fork",
-                    "--kill-child",
-                    "python3",
-                    str(HERE / "init.py"),
-                    str(self.image),
-                    str(self.folder),
-                    self.name,
-                    str(self.debian),
-                    *{str(self.tree), str(self.newest)},
-                ],
-                stdin=subprocess.DEVNULL,
-                stdout=log,
-                stderr=log,
-            )
-        if not within(60, lambda: (self.folder / "up").exists()):
-            raise Failure(f"{self.name} does not boot: see {self.folder}/boot.log")
-        children = Path(f"/proc/{self.first.pid}/task/{self.first.pid}/children").read_text().split()
-        self.pid = int(children[0])
+        self.host.unshare("python3", HERE / "init.py", self.image, self.folder, self.name, self.debian,
+                          *{self.tree, self.newest}, network=self.network)
         for place in self.disks:
             self.mount(place)
         for name in self.programs:
@@ -114,21 +85,14 @@ class Box:
         """Ends all at once. What was written and not synced is gone."""
         for mounted in (self.disk, *map(self.path, self.disks)):
             disk.lose_unsynced(mounted)
-        self.end(signal.SIGKILL)
+        self.host.cut_power()
 
     def turn_off(self) -> None:
         """Shuts down in order."""
         for name in reversed(list(self.programs)):
             self.stop(name)
         run("sync", "-f", str(self.disk))
-        self.end(signal.SIGKILL)
-
-    def end(self, how: signal.Signals) -> None:
-        if self.first is not None:
-            with suppress(ProcessLookupError):  # Ctrl-C has reached it too.
-                os.kill(self.pid, how)
-            self.first.wait()
-            self.first = None
+        self.host.cut_power()
 
     # Programs.
 
@@ -139,7 +103,7 @@ class Box:
             "CLOUDY_API=unix:/run/cloudy.sock",
             "DOCKER_HOST=unix:///run/docker.sock",
         ]
-        return ["nsenter", "-t", str(self.pid), "-m", "-u", "-n", "-p", "env", *environment, *command]
+        return self.host.in_network("-m", "-u", "-p", "env", *environment, *command)
 
     def ask(self, *command: str, seconds: float = 120) -> subprocess.CompletedProcess[str]:
         """Runs a command on the box, as its owner would."""
@@ -161,7 +125,7 @@ class Box:
     def api(self, path: str) -> Any:
         """Returns what the agent answers; nothing if it does not."""
         try:
-            return json.loads(rest.request(Path(f"/proc/{self.pid}/root/run/cloudy.sock"), path, seconds=60))
+            return json.loads(rest.request(self.host.path("/run/cloudy.sock"), path, seconds=60))
         except Failure:
             return {}
 
@@ -172,9 +136,9 @@ class Box:
 
     def run_docker(self) -> None:
         script = shutil.copy(DAEMON, self.folder)  # The box does not see the sources.
-        self.run("dockerd", script, "run", "/run/docker.sock", "/mnt/engine", "moby")
+        self.run("docker", script, "run", "/run/docker.sock", "/mnt/engine", "moby")
         if self.ask(script, "wait", "/run/docker.sock", seconds=600).returncode:
-            raise Failure(f"the engine of {self.name} does not start: {self.log('dockerd')[-500:]}")
+            raise Failure(f"the engine of {self.name} does not start: {self.log('docker')[-500:]}")
 
     def start(self, name: str) -> None:
         log = open(self.folder / f"{name}.log", "ab")
@@ -220,5 +184,5 @@ class Box:
         self.bridge.switch.sh(f"ip link set dev {self.edge.name} {'up' if is_in else 'down'}")
 
     def close(self) -> None:
-        self.end(signal.SIGKILL)
+        self.host.cut_power()
         self.image.unlink(missing_ok=True)

@@ -204,7 +204,7 @@ def moved(village: Village, chance: random.Random) -> Iterator[str]:
 def read_only(village: Village, chance: random.Random) -> Iterator[str]:
     """The kernel found a fault of the disk, and lets nobody write any more until the next start."""
     box = any_box(village, chance)
-    device = run("findmnt", "-n", "-o", "SOURCE", "-N", str(box.pid), "/mnt").strip().rpartition("/")[2]
+    device = run("findmnt", "-no", "SOURCE", "-N", str(box.host.pid), "/mnt").strip().rpartition("/")[2]
     box.ask("sh", "-c", f"echo 1 >/sys/fs/ext4/{device}/trigger_fs_error")
     yield f"the disk of {box.name} takes no more changes"
     # Released ones believe the kernel, and newer kernels say that all is well.
