@@ -3,7 +3,7 @@ from __future__ import annotations
 
 import sys
 from collections.abc import Iterator
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from pathlib import Path
 
 from batches import CLASS, Task
@@ -42,6 +42,12 @@ def village() -> Task:
     command = ["python3", "packaging/village", "--days", "3", "--seed", "1", "--patience", "600"]
     return Task("packaging/village", ROOT, command, "packaging/scenarios/village",
                 uses=(*LAB, "packaging/village"), tags=FAST_CLOCK)
+
+
+def install(name: str) -> Task:
+    command = ["pytest-3", "-q", f"packaging/scenarios/install/test_{name.replace('-', '_')}.py"]
+    return Task(f"packaging/install-{name}", ROOT, command, "packaging/deb",
+                uses=(*LAB, "packaging/scenarios/install"))
 
 
 def life() -> Task:
@@ -127,7 +133,7 @@ class Module:
 
 
 def tasks(restic: str, compose: str, change: bool) -> list[Task]:
-    found = [replace(script("install-test", "packaging/deb"), uses=(*LAB, "packaging/scenarios/install"))]
+    found = [install(it) for it in ("package", "box-care", "tutorial", "usb-disk")]
     found += [village(), *networks(), example(change), life()]
     found += [script("pool/lint", "packaging"), script("pool/lint-api", "packaging")]
     found.append(script("pool/lint-java", "packaging", *(["--change"] if change else [])))

@@ -1,4 +1,4 @@
-"""Runs scenarios for the commands in packaging/networks and packaging/village."""
+"""Runs scenarios for the commands packaging/install-test, networks/* and village."""
 from __future__ import annotations
 
 import argparse
@@ -19,5 +19,9 @@ def forward(test: str, *defaults: str, parts: tuple[str, ...] = ()) -> NoReturn:
     parser = argparse.ArgumentParser(add_help=False, allow_abbrev=False)
     parser.add_argument("--parts", nargs="+", choices=parts, default=parts or [""])
     chosen, options = parser.parse_known_args()
-    tests = [f"{HERE}/{test.format(part)}" for part in chosen.parts]
-    os.execvp("pytest-3", ["pytest-3", "-sv", "-c", str(HERE / "pytest.ini"), *tests, *defaults, *options])
+    become_pytest([test.format(part) for part in chosen.parts], [*defaults, *options])
+
+
+def become_pytest(tests: list[str], options: list[str]) -> NoReturn:
+    paths = [f"{HERE}/{test}" for test in tests]
+    os.execvp("pytest-3", ["pytest-3", "-sv", "-c", str(HERE / "pytest.ini"), *paths, *options])

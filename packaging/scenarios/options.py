@@ -20,7 +20,8 @@ USED_BY = {
     "tree": "--tree",
     "older": "--older",
     "test_upgrade.py": "--repository",
-    "test_install": "--suite",
+    "lan": "--suite",
+    "test_package.py": "--cuts --released-package",
     "test_life": "--home --all-pairs --seed --steps",
     "test_network": "--networks --minutes --membership --megabytes --mbit",
     "test_beside_releases": "--releases",
@@ -44,7 +45,7 @@ def home(text: str) -> Plan:
     return plan
 
 
-def days(text: str) -> int:
+def positive(text: str) -> int:
     if int(text) < 1:
         raise ArgumentTypeError("must be at least 1")
     return int(text)
@@ -61,7 +62,8 @@ def add_options(parser: pytest.Parser) -> None:
     add("--package", type=existing, help="the .deb to test (default: that in packaging/deb/target)")
     add("--released-package", type=existing, help="the .deb with which upgraded homes begin")
     add("--repository", type=existing, help="a release's folder, from which test_upgrade upgrades")
-    add("--suite", default="bookworm", help="or trixie, for test_install, test_sandbox and test_manual")
+    add("--suite", default="bookworm", help="or trixie, for install, test_sandbox and test_manual")
+    add("--cuts", type=positive, default=3, help="how many power cuts install/test_package has")
     add("--home", type=home, action="append", help="a home for test_life, as in nat+tenant+host-folder")
     add("--all-pairs", action="store_true", help="runs test_life in homes that hold all pairs of values")
     add("--seed", type=int, default=1, help="chooses those homes, and the village's troubles")
@@ -78,7 +80,7 @@ def add_options(parser: pytest.Parser) -> None:
     add("--releases", type=existing, nargs="+", help="released trees for test_beside_releases")
 
     add = parser.getgroup("village").addoption
-    add("--days", type=days, default=7)
+    add("--days", type=positive, default=7)
     add("--patience", type=float, default=300, help="seconds in which all must be well again")
     add("--debian", type=existing, nargs="*", default=[], help="roots from packaging/village/debian")
     add("--troubles", nargs="*", choices=sorted({it.__name__ for it in TROUBLES}), default=[])

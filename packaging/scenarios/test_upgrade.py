@@ -2,19 +2,17 @@
 from __future__ import annotations
 
 import shutil
-import tempfile
-from collections.abc import Iterator
 from contextlib import closing
 from dataclasses import replace
 from pathlib import Path
 
 import pytest
 from lab import Lab, until
-from lab.box import PROJECT, Box
-from lab.commands import run
+from lab.box import Box
 
 from .home import Home, Json, Software
 from .plans import Plan
+from .repository import Repository, last_release, version_of
 from .story import NODE_KEYS, Story
 from .street import Street
 
@@ -22,22 +20,10 @@ PORT = 8080
 
 
 @pytest.fixture
-def repository(software: Software, pytestconfig: pytest.Config) -> Iterator[Path]:
+def repository(lab: Lab, software: Software, pytestconfig: pytest.Config) -> Path:
     """The release's folder, or else one with today's package and a new key."""
-    if given := pytestconfig.getoption("repository"):
-        yield given
-        return
-    with tempfile.TemporaryDirectory() as folder, tempfile.TemporaryDirectory() as keys:
-        shutil.copy(software.package, folder)
-        gpg = ("env", f"GNUPGHOME={keys}")
-        run(*gpg, "gpg", "-q", "--batch", "--passphrase", "", "--quick-gen-key", "lab@cloudy.test", "ed25519")
-        run(*gpg, PROJECT / "packaging/publish/apt-repository", folder)
-        run(*gpg, "gpgconf", "--kill", "all")
-        yield Path(folder)
-
-
-def last_release() -> Path:
-    return Path(run(PROJECT / "packaging/publish/released", "last").strip(), "cloudy.deb")
+    given: Path | None = pytestconfig.option.repository
+    return given or Repository(lab.folder, software.package).folder
 
 
 def serve(home: Home, repository: Path) -> str:
@@ -66,7 +52,7 @@ def test_the_last_release_upgrades_from_the_repository_and_keeps_everything(
     lab: Lab, software: Software, repository: Path
 ) -> None:
     released = software.released or last_release()
-    version = run("dpkg-deb", "--field", software.package, "Version").strip()
+    version = version_of(software.package)
     older = replace(software, package=released, released=released)
     home = Home(lab, older, Plan.parse("flat+private+tenant,sso"))
     with closing(Story(home)) as story:

@@ -8,7 +8,7 @@ import { until } from './community.mjs';
 import { words } from './words.mjs';
 
 const [home, step] = process.argv.slice(2);
-const ADDRESS = `192.168.${home}.50`;
+const ADDRESS = '192.168.1.50';
 const BOX = `https://${ADDRESS}:7000/`;
 const PASSWORD = 'four words of the valley';
 const PATIENCE = Number(process.env.CLOUDY_PATIENCE ?? 600_000);
@@ -310,7 +310,7 @@ const STEPS = {
   },
   async alerts() {
     await openStep(t.alerts.title);
-    await field(page, t.alerts.to).fill('http://10.66.0.1/cgi-bin/alerts');
+    await field(page, t.alerts.to).fill('http://10.1.2.254:8025/');
     await press(button(page, t.alerts.send));
     await field(page, t.alerts.code).fill('0000');
     await button(page, t.alerts.confirm).click();
@@ -333,11 +333,11 @@ const STEPS = {
     await press(button(page, t.network.inviteOne));
     await page.getByText(t.network.inviteForward('7947', ADDRESS)).waitFor();
     await look('invite');
-    await field(page, t.network.inviteRouter).fill('10.66.0.2');
+    await field(page, t.network.inviteRouter).fill('10.1.2.2');
     await press(button(page, t.network.inviteUse));
     writeFileSync(
       'invitation',
-      await page.locator('code', { hasText: '10.66.0.2:' }).textContent(),
+      await page.locator('code', { hasText: '10.1.2.2:' }).textContent(),
     );
   },
   async join() {

@@ -1,4 +1,4 @@
-"""Asks a test box for each root action in the wrong ways. Run by the part "box"; fails if one is let in."""
+"""Asks a test box for each root action in the wrong ways. Run by test_box_care; fails if one is let in."""
 import json
 import os
 import pwd

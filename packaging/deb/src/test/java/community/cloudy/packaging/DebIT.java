@@ -176,16 +176,9 @@ final class DebIT {
       ok("dash", "-n", "debian/" + script);
     }
     for (String script :
-        List.of(
-            "build",
-            "../publish/released",
-            "../publish/sign",
-            "../site/build",
-            "../install-test")) {
+        List.of("build", "../publish/released", "../publish/sign", "../site/build")) {
       ok("dash", "-n", script);
     }
-    ok("dash", "-n", "../scenarios/install/steps");
-    ok("dash", "-n", "../scenarios/install/tutorial");
   }
 
   private void apparmor(String what) throws Exception {

@@ -1,0 +1,1 @@
+"""The package on a clean Debian, from installation to purge."""

@@ -1,0 +1,58 @@
+"""A disk on USB is plugged in, gets backups, is unplugged, comes back, and restores its box."""
+from lab.box import Box
+from lab.disk import LOOP, Drive
+
+from ..story import NODE_KEYS
+from .expect import fails, never, says, sees, soon
+from .lan import APT, AS_AGENT, PACKAGE, Lan
+from .usb import identity, new_disk, plug_in, pull_out
+
+THERE = "/media/cloudy/Ana-films"
+
+
+def install(lan: Lan, barn: Box, drive: Drive) -> None:
+    """A loop device is on no bus, so the agent and the udev rule are told to take it for USB."""
+    barn.see_only(drive)
+    barn.sh(f"""mkdir -p /run/devices/usb1/disk; ln -s usb1/disk /run/devices/{LOOP}:{drive.number}
+        install -Dm 644 /dev/stdin /etc/systemd/system/cloudy.service.d/loop.conf""",
+            "[Service]\nEnvironment=JAVA_OPTS=-Dcloudy.devices=/run/devices\n")
+    lan.lend_class_archives(barn)
+    barn.sh(f"{APT} {PACKAGE} restic")
+    rules = barn.sh("cat /usr/lib/udev/rules.d/80-cloudy-disk.rules")
+    rules = rules.replace('SUBSYSTEMS=="usb"', f'KERNEL=="{drive.name}"')
+    barn.sh("cat >/etc/udev/rules.d/81-loop.rules", rules)
+    soon(sees, barn, "barn")
+
+
+def test_usb_disk(lan: Lan) -> None:
+    barn, drive = lan.debian_box("barn", lan.at(3)), lan.lab.drive()
+    films = new_disk(barn.folder / "films", "1500M", "Ana & films")
+    install(lan, barn, drive)
+    barn.sh("cloudy module enable copies")
+    plug_in(barn, drive, films)
+    says(barn, f"udevadm test /sys/block/{drive.name}", f"SYSTEMD_WANTS=cloudy-disk@{drive.name}.service")
+    barn.sh(f"mountpoint -q {THERE}; {AS_AGENT} test -w {THERE}/cloudy-copies")
+    fails(barn, f"{AS_AGENT} touch {THERE}/x", "Permission denied")
+    soon(says, barn, "cloudy copies", f"A disk is plugged in: {THERE}")
+    barn.sh("cloudy copies add films")
+    says(barn, "cloudy copies now", "films: has copies")
+
+    pull_out(barn, drive)
+    never(barn, f"test -e {THERE}")
+    says(barn, "cloudy copies now", "is not there since")
+    plug_in(barn, drive, films)
+    soon(says, barn, "cloudy copies now", "films: has copies")
+
+    barn.sh(f"cloudy box enable; cloudy box eject {drive.name}")
+    fails(barn, f"cloudy box erase {drive.name} {identity(barn, drive)}", "is the backup destination films")
+    barn.sh("cloudy copies sheet >sheet")
+    keys = barn.sh(NODE_KEYS)
+    pull_out(barn, drive)
+
+    barn.sh("dpkg --purge cloudy; rm -rf /var/lib/cloudy /etc/cloudy")
+    lan.lend_class_archives(barn)
+    barn.sh(f"dpkg --install {PACKAGE}")
+    plug_in(barn, drive, films)
+    barn.sh("cloudy restore --from films --sheet /root/sheet --yes")
+    assert barn.sh(NODE_KEYS) == keys
+    soon(says, barn, "cloudy copies now", "films: has copies")
