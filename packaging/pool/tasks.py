@@ -53,7 +53,7 @@ def install(name: str) -> Task:
 def life() -> Task:
     """The fixed home, through the steps that other tests tell least of."""
     files = [f"packaging/scenarios/test_{name}.py" for name in ("plans", "options", "life")]
-    command = ["pytest-3", "-q", *files, "--steps", "fail-update", "reboot", "lose-box"]
+    command = ["pytest-3", "-q", *files, "--steps", "upgrade", "fail-update", "reboot", "lose-box"]
     return Task("packaging/life", ROOT, command, "packaging/scenarios", uses=LAB)
 
 

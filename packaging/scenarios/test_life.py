@@ -9,7 +9,7 @@ from .conftest import Begin
 from .plans import Plan, all_pairs
 from .story import STEPS
 
-FIXED_HOME = "new-address+host-folder,odd-files,moving-tag"
+FIXED_HOME = "new-address,upgraded+host-folder,odd-files,moving-tag"
 
 
 def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
@@ -35,9 +35,10 @@ def test_life(begin: Begin, plan: Plan, pytestconfig: pytest.Config) -> None:
     try:
         story = begin(plan)
         faults = story.faults
-        story.tell("install", *(pytestconfig.option.steps or list(STEPS)[1:]))
-        if story.home.runs_release:
-            raise Failure("an upgraded home is checked only after the step upgrade")
+        steps = pytestconfig.option.steps or list(STEPS)[1:]
+        if story.home.runs_release and "upgrade" not in steps:  # Nothing is checked before it.
+            steps = ["upgrade", *steps]
+        story.tell("install", *steps)
         # A node backup has undeclared files too, so the restored box also shows those of the lost one.
         found = json.loads(story.home.attic.sh("cloudy state check -o json 2>/dev/null | grep ."))
         for how in ("undeclared", "damaged"):

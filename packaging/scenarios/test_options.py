@@ -17,7 +17,7 @@ def run(arguments: str) -> subprocess.CompletedProcess[str]:
     ("test_life.py --home=nat --all-pairs", "either --home or --all-pairs"),
     ("test_life.py --home=flat+tenant,adopted", "does not offer tenant with adopted"),
     ("test_life.py --home=flat+privat", "'private'"),
-    ("test_life.py --steps upgrade", "needs an upgraded home"),
+    ("test_life.py --home=new --steps upgrade", "needs an upgraded home"),
     ("test_homes.py --package=pytest.ini", "No chosen scenario uses --package"),
     ("networks --older . ..", "more than one --older"),
     ("village --days=0", "at least 1"),
