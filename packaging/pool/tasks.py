@@ -133,7 +133,7 @@ class Module:
 
 
 def tasks(restic: str, compose: str, change: bool) -> list[Task]:
-    found = [install(it) for it in ("package", "box-care", "tutorial", "usb-disk")]
+    found = [install(it) for it in ("first-day", "package", "box-care", "tutorial", "usb-disk")]
     found += [village(), *networks(), example(change), life()]
     found += [script("pool/lint", "packaging"), script("pool/lint-api", "packaging")]
     found.append(script("pool/lint-java", "packaging", *(["--change"] if change else [])))
