@@ -27,6 +27,8 @@ class Tag(Enum):
     FAST_CLOCK = "fast-clock"
     # A change of the dashboard selects it, and not one of its module's Java.
     OF_DASHBOARD = "of-dashboard"
+    # packaging/test-apps runs it with more apps.
+    REAL_APPS = "real-apps"
 
 
 def modules_of(source: str) -> tuple[str, ...]:

@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * cloudy.apps} to run more than two; it may also be a list of ids.
  */
 @Tag("web")
+@Tag("real-apps")
 @Timeout(value = 4, unit = TimeUnit.HOURS)
 final class RealAppsIT {
   static final List<String> PACKAGED =
