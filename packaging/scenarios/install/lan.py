@@ -108,6 +108,8 @@ def add_httpd_image(box: Box) -> None:
     shutil.copytree(PROJECT / "agent/src/test/resources/real-apps", box.path("/root/build"))
     template = next((PROJECT / "containers/src/main/resources").rglob("static-site/compose.yaml"))
     image = re.findall("image: (.*)", template.read_text())[0]
-    box.sh(f"""docker import apache.tar apache
+    # Half of it, which each backup, copy and restore would carry.
+    unused = "'./usr/lib/*/perl' ./usr/share/perl '*/libperl*' '*/libicu*' '*/gconv' ./usr/share/man"
+    box.sh(f"""tar --delete --wildcards {unused} <apache.tar | docker import - apache
         docker build -q --network=none -t {image} --build-arg=ROOT=apache '--build-arg=IMAGE=httpd 2.4' build
         rm -r apache.tar build""")

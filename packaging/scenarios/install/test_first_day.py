@@ -7,13 +7,13 @@ from __future__ import annotations
 import re
 from pathlib import Path
 
-from lab import Host, until
+from lab import Host
 from lab.box import PROJECT, Box
 from lab.commands import OWN_MOUNTS, POST, run
 from lab.router import GATEWAY, forward, live_behind, make_router
 
 from ..home import BEHIND_ROUTER
-from .expect import has, lacks, soon, succeeds
+from .expect import has, lacks, says, soon, succeeds
 from .lan import NETWORK, Lan, add_httpd_image, run_install_script, setup_code
 
 
@@ -82,6 +82,13 @@ def browser_files(lan: Lan) -> Path:
     return files
 
 
+def new_box(lan: Lan, home: Household, name: str) -> Box:
+    box, banner = lan.complete_box(name, home.connect), "sh /usr/lib/cloudy/banner"
+    soon(says, box, banner, f"(?s){BEHIND_ROUTER}.*Setup code")
+    home.scan_code(box, box.sh(banner))
+    return box
+
+
 def open_an_app_with_the_family(home: Household, relative: Host) -> None:
     home.does("begin", "app")
     assert home.presses() <= 10
@@ -135,10 +142,7 @@ def back_up_to_a_neighbour(lan: Lan, home: Household, relative: Host) -> None:
 
 
 def restore(lan: Lan, home: Household, relative: Host) -> None:
-    spare = lan.complete_box("spare", home.connect)
-    banner = "sh /usr/lib/cloudy/banner"
-    until("the new box shows its code", lambda: "Setup code" in spare.sh(banner))
-    home.scan_code(spare, spare.sh(banner))
+    spare = new_box(lan, home, "spare")
     home.does("restore")
     home.does("relativeAgain", on=relative)
     spare.sh("cloudy module config web home.enabled=false")
@@ -149,8 +153,7 @@ def restore(lan: Lan, home: Household, relative: Host) -> None:
 def test_first_day(lan: Lan) -> None:
     home = Household(lan, browser_files(lan), 1)
     relative = home.device("relative", 21)
-    joan = lan.bare_box("joan", home.connect)
-    home.scan_code(joan, run_install_script(joan))
+    joan = new_box(lan, home, "joan")
     add_httpd_image(joan)
     open_an_app_with_the_family(home, relative)
     keep_others_out(home, joan)
