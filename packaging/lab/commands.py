@@ -2,10 +2,12 @@
 from __future__ import annotations
 
 import os
+import signal
 import subprocess
 import sys
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from pathlib import Path
 
 NETWORK = str(Path(__file__).resolve().with_name("network"))
@@ -35,6 +37,17 @@ def restart_in_private_network(*options: str) -> None:
     if not os.environ.pop(mark, ""):  # A child that inherited it would get no network of its own.
         os.environ[mark] = "yes"
         os.execl(NETWORK, NETWORK, "private", *options, sys.executable, *sys.argv)
+
+
+@contextmanager
+def uninterrupted() -> Iterator[None]:
+    """Ignores Ctrl-C and its like, also in the programs that are started meanwhile. For the main thread."""
+    before = {it: signal.signal(it, signal.SIG_IGN) for it in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)}
+    try:
+        yield
+    finally:
+        for number, handler in before.items():
+            signal.signal(number, handler)
 
 
 def within(seconds: float, is_so: Callable[[], object]) -> bool:

@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import Any, NamedTuple, TypeVar
 
 from . import rest
-from .commands import NETWORK, Failure, until, within
+from .commands import NETWORK, Failure, uninterrupted, until, within
 from .disk import Drive
 
 AGENT_SOCKET = "/run/cloudy/cloudy.sock"
@@ -158,6 +158,7 @@ class Lab:
         self.drives.append(Drive())
         return self.drives[-1]
 
+    @uninterrupted()
     def close(self) -> None:
         for host in self.hosts:
             host.cut_power()
