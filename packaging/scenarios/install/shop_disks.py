@@ -10,7 +10,7 @@ from lab.disk import Drive, clone
 from .care import is_refused
 from .expect import fails, has_no_issue, never, soon, succeeds, tells
 from .lan import AS_AGENT
-from .usb import identity, new_disk, notify, plug_in, pull_out
+from .usb import identity, mount_unit, new_disk, plug_in, pull_out
 
 THERE = "/media/cloudy/Elements"
 HAS_PHOTOS = f"test -d {THERE}/photos"
@@ -77,8 +77,7 @@ class ShopDisks:
         self.create_app("moved", "photos", volumes={"photos": {}})
         self.box.sh(f"cloudy stack move moved --to {THERE}")
         self.is_not_ejected(self.one)
-        for event in ("unplugged", "plugged-in"):  # The volume stays mounted meanwhile.
-            notify(self.box, event, self.one)
+        mount_unit(self.box, "restart", self.one)  # The volume stays mounted meanwhile.
         self.box.sh(HAS_PHOTOS)
 
     def does_not_mount(self) -> None:
@@ -91,7 +90,7 @@ class ShopDisks:
     def has_ntfs(self, drive: Drive) -> None:
         box, place = self.box, "/media/cloudy/holidays"
         box.sh(f"mknod /dev/fuse c 10 229; mkntfs --fast --force --quiet --label holidays {drive.device}")
-        notify(box, "plugged-in", drive)
+        mount_unit(box, "start", drive)
         box.sh(f"{AS_AGENT} mkdir -p {place}/Beach {place}/cloudy-copies/attic")
         fails(box, f"cloudy stack move moved --to {place}", "have no owners")
         soon(succeeds, box, "cloudy stack rm moved --data --no-backup")

@@ -3,7 +3,7 @@ from lab.box import Box
 from lab.disk import LOOP, Drive
 
 from ..story import NODE_KEYS
-from .expect import fails, never, says, sees, soon
+from .expect import fails, lacks, never, says, sees, soon
 from .lan import APT, AS_AGENT, PACKAGE, Lan
 from .usb import identity, new_disk, plug_in, pull_out
 
@@ -11,17 +11,23 @@ THERE = "/media/cloudy/Ana-films"
 
 
 def install(lan: Lan, barn: Box, drive: Drive) -> None:
-    """A loop device is on no bus, so the agent and the udev rule are told to take it for USB."""
+    """A loop device is on no bus, so the agent is told to take it for USB."""
     barn.see_only(drive)
     barn.sh(f"""mkdir -p /run/devices/usb1/disk; ln -s usb1/disk /run/devices/{LOOP}:{drive.number}
         install -Dm 644 /dev/stdin /etc/systemd/system/cloudy.service.d/loop.conf""",
             "[Service]\nEnvironment=JAVA_OPTS=-Dcloudy.devices=/run/devices\n")
     lan.lend_class_archives(barn)
     barn.sh(f"{APT} {PACKAGE} restic")
+    soon(sees, barn, "barn")
+
+
+def udev_takes_only_usb(barn: Box, drive: Drive) -> None:
+    udev, wanted = f"udevadm test /sys/block/{drive.name}", f"SYSTEMD_WANTS=cloudy-disk@{drive.name}.service"
+    lacks(barn, udev, wanted)
     rules = barn.sh("cat /usr/lib/udev/rules.d/80-cloudy-disk.rules")
     rules = rules.replace('SUBSYSTEMS=="usb"', f'KERNEL=="{drive.name}"')
     barn.sh("cat >/etc/udev/rules.d/81-loop.rules", rules)
-    soon(sees, barn, "barn")
+    says(barn, udev, wanted)
 
 
 def test_usb_disk(lan: Lan) -> None:
@@ -30,8 +36,9 @@ def test_usb_disk(lan: Lan) -> None:
     install(lan, barn, drive)
     barn.sh("cloudy module enable copies")
     plug_in(barn, drive, films)
-    says(barn, f"udevadm test /sys/block/{drive.name}", f"SYSTEMD_WANTS=cloudy-disk@{drive.name}.service")
-    barn.sh(f"mountpoint -q {THERE}; {AS_AGENT} test -w {THERE}/cloudy-copies")
+    udev_takes_only_usb(barn, drive)
+    says(barn, f"findmnt -no OPTIONS {THERE}", "nosuid,nodev,noexec")
+    barn.sh(f"{AS_AGENT} test -w {THERE}/cloudy-copies")
     fails(barn, f"{AS_AGENT} touch {THERE}/x", "Permission denied")
     soon(says, barn, "cloudy copies", f"A disk is plugged in: {THERE}")
     barn.sh("cloudy copies add films")

@@ -1,4 +1,4 @@
-"""Disks on USB. A box of the lab has no udev, so what its rule would start is run by hand."""
+"""Disks on USB. A box of the lab has no udev, so the unit that its rule asks for is started here."""
 from pathlib import Path
 
 from lab.box import Box
@@ -11,17 +11,22 @@ def new_disk(image: Path, size: str, label: str) -> Path:
     return image
 
 
-def notify(box: Box, event: str, drive: Drive) -> None:
-    box.sh(f"sh /usr/lib/cloudy/disk {event} {drive.name}")
+def mount_unit(box: Box, action: str, drive: Drive) -> None:
+    """Starts or stops the package's unit, without its tie to a device that only udev would announce."""
+    unit = "systemd/system/cloudy-disk@.service"
+    box.sh(f"""if [ ! -e /run/{unit} ]; then
+          grep -vxE '(BindsTo|After)=dev-%i.device' /usr/lib/{unit} >/run/{unit}; systemctl daemon-reload
+        fi
+        systemctl {action} cloudy-disk@{drive.name}""")
 
 
 def plug_in(box: Box, drive: Drive, image: Path) -> None:
     drive.attach(image)
-    notify(box, "plugged-in", drive)
+    mount_unit(box, "start", drive)
 
 
 def pull_out(box: Box, drive: Drive) -> None:
-    notify(box, "unplugged", drive)
+    mount_unit(box, "stop", drive)
     drive.detach()
 
 
