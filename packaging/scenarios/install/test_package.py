@@ -295,6 +295,8 @@ def test_package(lan: Lan, pytestconfig: pytest.Config) -> None:
     with unnoticed(attic, cellar), same_syncthing(attic):
         upgrade(attic)
         soon(sees, cellar, "attic")
+    is_installed(attic)
+    has_few_rights(attic)
     for step in (reload, change_bind_and_java, save_a_mistake, crash):
         with same_syncthing(attic):
             step(attic)
