@@ -15,14 +15,13 @@ from .village.troubles import TROUBLES
 # By fixture, test or file.
 USED_BY = {
     "package": "--package",
-    "software": "--released-package",
     "street": "--suite",
     "tree": "--tree",
     "older": "--older",
-    "test_upgrade.py": "--repository",
+    "repository": "--repository --released-package",
     "lan": "--suite",
     "test_package.py": "--cuts --released-package",
-    "test_life": "--home --all-pairs --seed --steps",
+    "test_life": "--home --all-pairs --steps --released-package",
     "test_network": "--networks --minutes --membership --megabytes --mbit",
     "test_beside_releases": "--releases",
     "test_village": "--seed --days --patience --older --debian --troubles --failover",
@@ -62,7 +61,8 @@ def add_options(parser: pytest.Parser) -> None:
     add("--package", type=existing, help="the .deb to test (default: that in packaging/deb/target)")
     add("--released-package", type=existing, help="the .deb with which upgraded homes begin")
     add("--repository", type=existing, help="a release's folder, from which test_upgrade upgrades")
-    add("--suite", default="bookworm", help="or trixie, for install, test_sandbox and test_manual")
+    add("--suite", choices=["bookworm", "trixie"], default="bookworm",
+        help="for install, test_sandbox and test_manual")
     add("--cuts", type=positive, default=3, help="how many power cuts install/test_package has")
     add("--home", type=home, action="append", help="a home for test_life, as in nat+tenant+host-folder")
     add("--all-pairs", action="store_true", help="runs test_life in homes that hold all pairs of values")
@@ -93,6 +93,7 @@ def refuse_unused(config: pytest.Config, items: list[pytest.Function]) -> None:
     chosen = {name for it in items for name in (it.originalname, it.path.name, *it.fixturenames)}
     known = {option for options in USED_BY.values() for option in options.split()}
     used = {option for name in chosen for option in USED_BY.get(name, "").split()}
+    used |= {"--seed"} if config.option.all_pairs else set()
     if items and (unused := (given & known) - used):
         raise pytest.UsageError(f"No chosen scenario uses {', '.join(sorted(unused))}.")
     if "older" in chosen and len(config.option.older) > 1:

@@ -17,14 +17,15 @@ def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
     plans = all_pairs(options.seed) if options.all_pairs else options.home or [Plan.parse(FIXED_HOME)]
     if options.all_pairs and options.home:
         pytest.fail("Choose either --home or --all-pairs.", pytrace=False)
-    if "upgrade" in (options.steps or []) and not any("upgraded" in it.home for it in plans):
-        pytest.fail("The step upgrade needs an upgraded home.", pytrace=False)
+    upgrades = "upgrade" in (options.steps or []) or options.released_package
+    if upgrades and not any("upgraded" in it.home for it in plans):
+        pytest.fail("The step upgrade, like --released-package, needs an upgraded home.", pytrace=False)
     metafunc.parametrize("plan", plans, ids=str)
 
 
 def replay_command(config: pytest.Config, plan: Plan) -> str:
     words = ["pytest-3", __file__, "-s", f"--home={plan}"]
-    for option in ("--package", "--released-package"):
+    for option in ["--package", "--released-package"] if "upgraded" in plan.home else ["--package"]:
         words += [f"{option}={config.getoption(option)}"] if config.getoption(option) else []
     steps = [it for it in config.option.steps or [] if it != "upgrade" or "upgraded" in plan.home]
     return shlex.join(words + (["--steps", *steps] if steps else []))

@@ -18,6 +18,8 @@ def run(arguments: str) -> subprocess.CompletedProcess[str]:
     ("test_life.py --home=flat+tenant,adopted", "does not offer tenant with adopted"),
     ("test_life.py --home=flat+privat", "'private'"),
     ("test_life.py --home=new --steps upgrade", "needs an upgraded home"),
+    ("test_life.py --home=new --released-package=pytest.ini", "needs an upgraded home"),
+    ("test_life.py --seed=5", "No chosen scenario uses --seed"),
     ("test_homes.py --package=pytest.ini", "No chosen scenario uses --package"),
     ("networks --older . ..", "more than one --older"),
     ("village --days=0", "at least 1"),

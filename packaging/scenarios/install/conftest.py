@@ -10,5 +10,6 @@ from .lan import Lan
 
 @pytest.fixture
 def lan(package: Path, request: pytest.FixtureRequest) -> Iterator[Lan]:
+    print(f"Testing {package} on {request.config.option.suite}.")
     for lab in logged_lab(request.node.name):
         yield Lan(lab, package, request.config.option.suite)
