@@ -5,6 +5,7 @@ import os
 import signal
 import subprocess
 import sys
+import threading
 import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
@@ -41,8 +42,10 @@ def restart_in_private_network(*options: str) -> None:
 
 @contextmanager
 def uninterrupted() -> Iterator[None]:
-    """Ignores Ctrl-C and its like, also in the programs that are started meanwhile. For the main thread."""
-    before = {it: signal.signal(it, signal.SIG_IGN) for it in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP)}
+    """Ignores Ctrl-C and its like, which only ever interrupt the main thread."""
+    is_main = threading.current_thread() is threading.main_thread()
+    endings = [signal.SIGINT, signal.SIGTERM, signal.SIGHUP] if is_main else []
+    before = {it: signal.signal(it, signal.SIG_IGN) for it in endings}
     try:
         yield
     finally:
