@@ -136,9 +136,9 @@ class Box:
 
     def run_docker(self) -> None:
         script = shutil.copy(DAEMON, self.folder)  # The box does not see the sources.
-        self.run("docker", script, "run", "/run/docker.sock", "/mnt/engine", "moby")
+        self.run("engine", script, "run", "/run/docker.sock", "/mnt/engine", "moby")
         if self.ask(script, "wait", "/run/docker.sock", seconds=600).returncode:
-            raise Failure(f"the engine of {self.name} does not start: {self.log('docker')[-500:]}")
+            raise Failure(f"the engine of {self.name} does not start: {self.log('engine')[-500:]}")
 
     def start(self, name: str) -> None:
         log = open(self.folder / f"{name}.log", "ab")

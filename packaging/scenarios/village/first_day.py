@@ -63,7 +63,7 @@ def configure(box: Box) -> None:
         f"node: {{name: {box.name}, data: /mnt/cloudy, community: village}}",
         f'gossip: {{bind: "0.0.0.0:7946", join: [{joined}]}}',
         "discovery: {mdns: false}",
-        f"""containers: {{engine: "{'unix:///run/docker.sock' if 'docker' in box.programs else ''}"}}""",
+        f"""containers: {{engine: "{'unix:///run/docker.sock' if 'engine' in box.programs else ''}"}}""",
         'api: {listen: "127.0.0.1:7000", socket: /run/cloudy.sock}',
         "services:",
         *("  " + line for line in services),

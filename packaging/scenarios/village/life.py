@@ -79,8 +79,8 @@ class Life:
             box = self.village.boxes[name]
             if "systemctl restart docker" in str(told) and box.is_on:
                 self.village.has_seen_to(box)
-                box.stop("docker")
-                box.start("docker")
+                box.stop("engine")
+                box.start("engine")
                 self.say(f"the engine of {name} is started anew, as its alert says")
 
     def well(self) -> list[str]:
