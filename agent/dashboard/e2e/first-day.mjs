@@ -335,10 +335,7 @@ const STEPS = {
     await look('invite');
     await field(page, t.network.inviteRouter).fill('10.1.2.2');
     await press(button(page, t.network.inviteUse));
-    writeFileSync(
-      'invitation',
-      await page.locator('code', { hasText: '10.1.2.2:' }).textContent(),
-    );
+    writeFileSync('invitation', await page.locator('code', { hasText: '10.1.2.2:' }).textContent());
   },
   async join() {
     await openStep(t.backupNeighbour.title);
