@@ -33,10 +33,11 @@ rm -rf /var/log/journal/* /etc/docker/key.json; : >/etc/machine-id
 
 
 class Box(Host):
-    def __init__(self, name: str, folder: Path, connect: Callable[[Box], None]) -> None:
-        """`connect` gives it its network at each boot, before systemd starts."""
+    def __init__(self, name: str, folder: Path, system: Path, connect: Callable[[Box], None]) -> None:
+        """Its disk is a clone of `system`. `connect` gives it its network at each boot, before systemd."""
         super().__init__(name, folder)
         self.image, self.connect = self.folder / "system.img", connect
+        disk.clone(system, self.image)
         self.mounts: dict[str, Path] = {}  # More disk images, and folders of this machine, by mount point.
         self.mirror: Path | None = None  # A folder of Debian's packages: apt's only source at each boot.
         self.masked = SERVERS
@@ -147,8 +148,7 @@ def _install(package: Path, system: Path, mirror: Path, folder: Path) -> Path:
     with closing(Lab(folder)) as lab:
         switch = lab.host("switch")
         make_switch(switch, "10.138.0.254")
-        box = lab.add(Box("debian", lab.folder, lambda it: plug(it, switch, "10.138.0.1")))
-        disk.clone(system, box.image)
+        box = lab.add(Box("debian", lab.folder, system, lambda it: plug(it, switch, "10.138.0.1")))
         box.mirror = mirror
         box.power_on()
         box.sh("echo force-unsafe-io >/etc/dpkg/dpkg.cfg.d/lab")

@@ -89,8 +89,8 @@ class Home:
 
     def new_box(self, name: str, package: Path | None = None) -> Box:
         """Returns a box that is on, as the install script leaves it."""
-        box = self.lab.add(Box(name, self.lab.folder, self.connect))
-        disk.clone(installed(package or self.software.package), box.image)
+        system = installed(package or self.software.package)
+        box = self.lab.add(Box(name, self.lab.folder, system, self.connect))
         if name in ("cellar", "spare") and "70-full" in self.plan.home:  # For the data of two full disks.
             disk.grow(box.image, "10G")
         if self.has_app("second-disk") and name in ("attic", "spare"):

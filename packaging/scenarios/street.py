@@ -5,7 +5,7 @@ import json
 import re
 from functools import cached_property
 
-from lab import Lab, disk, link, until
+from lab import Lab, link, until
 from lab.box import Box, debian_mirror, installed
 from lab.engine import REGISTRY, Registry
 
@@ -37,8 +37,7 @@ class Street:
                 mkdir -p /etc/docker; cat >/etc/docker/daemon.json""",
                    json.dumps({"insecure-registries": [REGISTRY]}))
 
-        box = self.lab.add(Box(name, self.lab.folder, connect))
-        disk.clone(installed(self.software.package, self.suite), box.image)
+        box = self.lab.add(Box(name, self.lab.folder, installed(self.software.package, self.suite), connect))
         box.mirror = debian_mirror(self.suite, *PACKAGES)
         box.power_on()
         box.sh(f"""apt-get update -qq

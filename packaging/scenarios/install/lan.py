@@ -43,14 +43,9 @@ class Lan:
 
         return connect
 
-    def _clone(self, name: str, connect: Connect, image: Path) -> Box:
-        box = self.lab.add(Box(name, self.lab.folder, connect))
-        disk.clone(image, box.image)
-        return box
-
     def debian_box(self, name: str, connect: Connect, *units: str) -> Box:
         """Has Java and the modules' programs, and the file PACKAGE. Of its servers, only those units run."""
-        box = self._clone(name, connect, debian(self.suite))
+        box = self.lab.add(Box(name, self.lab.folder, debian(self.suite), connect))
         box.masked = [it for it in SERVERS + DOCKER if it not in units]
         box.power_on()
         shutil.copy(self.package, box.path(f"/root/{PACKAGE}"))
@@ -59,7 +54,7 @@ class Lan:
     def bare_box(self, name: str, connect: Connect, suite: str = "") -> Box:
         """Has no Java, Python or Docker. Its apt has a mirror, and the release is in /srv/release."""
         suite = suite or self.suite
-        box = self._clone(name, connect, debian(suite, is_bare=True))
+        box = self.lab.add(Box(name, self.lab.folder, debian(suite, is_bare=True), connect))
         box.masked, box.mirror = [], debian_mirror(suite)
         box.mounts["/srv/release"] = self.repository.folder
         box.power_on()
@@ -70,7 +65,7 @@ class Lan:
 
     def complete_box(self, name: str, connect: Connect) -> Box:
         """Is as the install script leaves it."""
-        box = self._clone(name, connect, installed(self.package, self.suite))
+        box = self.lab.add(Box(name, self.lab.folder, installed(self.package, self.suite), connect))
         box.power_on()
         return box
 
