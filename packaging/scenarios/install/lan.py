@@ -1,7 +1,6 @@
 """Boxes of the lab on one switch, and the ways in which they get the package."""
 from __future__ import annotations
 
-import os
 import re
 import shutil
 from collections.abc import Callable
@@ -12,6 +11,7 @@ from lab import Lab, disk, link
 from lab.box import PROJECT, SERVERS, Box, debian, debian_mirror, installed
 from lab.commands import run
 
+from ..networks.real_apps import ROOTS
 from ..repository import Repository
 
 NETWORK = "10.1.2"  # As in the tutorial.
@@ -98,8 +98,7 @@ def add_busybox_image(box: Box) -> None:
 def add_httpd_image(box: Box) -> None:
     """The static site's image, made of Debian's Apache."""
     run(PROJECT / "packaging/test-app-roots", "apache")
-    roots = Path(os.environ.get("CLOUDY_ROOTS", "/var/tmp/cloudy-roots"))
-    shutil.copy(roots / "apps/apache.tar", box.path("/root"))
+    shutil.copy(ROOTS / "apache.tar", box.path("/root"))
     shutil.copytree(PROJECT / "agent/src/test/resources/real-apps", box.path("/root/build"))
     template = next((PROJECT / "containers/src/main/resources").rglob("static-site/compose.yaml"))
     image = re.findall("image: (.*)", template.read_text())[0]
