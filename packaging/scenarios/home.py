@@ -41,8 +41,15 @@ def has_ended(job: Json) -> bool:
 
 def await_job(box: Host, job: Json) -> Json:
     path = f"/v1/jobs/{job['id']}"
-    until(f"{job['action']} {job['object']} ends", lambda: has_ended(box.api(path)), 900)
-    return dict(box.api(path))
+    latest: Json = {}
+
+    def is_over() -> bool:
+        nonlocal latest
+        latest = box.api(path)
+        return has_ended(latest)
+
+    until(f"{job['action']} {job['object']} ends", is_over, 900)
+    return latest
 
 
 def finish(box: Host, job: Json) -> Json:
