@@ -6,8 +6,8 @@ from itertools import permutations
 
 from lab import Failure, Lab, link, until
 from lab.box import Box
-from lab.commands import POST
 from lab.engine import docker
+from lab.webhook import receive_alerts
 
 from .app import App
 from .home import Home, Software
@@ -66,8 +66,7 @@ class SuppliedApp(App):
 def test_every_order_ends_with_the_apps_open(lab: Lab, software: Software) -> None:
     home = LateHome(lab, software, Plan.parse("+owner+tenant"))
     attic, street = home.attic, home.street
-    street.sh("cat >post.py", POST.read_text())
-    street.start("post", f"python3 post.py {street.ip} alerts.log")
+    receive_alerts(street)
     config = {"alerts": {"to": [f"http://{street.ip}:8025/attic"]},
               "api": {"listen": "0.0.0.0:7000", "insecure": True}}
     attic.sh("cat >/etc/cloudy/conf.d/zz.yaml; systemctl restart cloudy", json.dumps(config))

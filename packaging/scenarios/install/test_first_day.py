@@ -9,8 +9,9 @@ from pathlib import Path
 
 from lab import Host
 from lab.box import PROJECT, Box
-from lab.commands import OWN_MOUNTS, POST, run
+from lab.commands import OWN_MOUNTS, run
 from lab.router import GATEWAY, forward, live_behind, make_router
+from lab.webhook import receive_alerts
 
 from ..home import BEHIND_ROUTER
 from .expect import has, lacks, says, soon, succeeds
@@ -77,8 +78,7 @@ def browser_files(lan: Lan) -> Path:
     (files / ".pki/nssdb").mkdir(parents=True)
     run("certutil", "-d", f"sql:{files}/.pki/nssdb", "-N", "--empty-password")
     (files / "resolv.conf").write_text(f"nameserver {GATEWAY}\n")
-    lan.switch.sh("cat >post.py", POST.read_text())
-    lan.switch.start("alerts", f"python3 post.py {lan.switch.ip} {files}/alerts")
+    receive_alerts(lan.switch, files / "alerts")
     return files
 
 

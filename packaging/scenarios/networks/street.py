@@ -7,10 +7,10 @@ from pathlib import Path
 from typing import Any
 
 from lab import Failure, Host, Lab, until
-from lab.commands import POST
 from lab.engine import REGISTRY, start_docker
 from lab.link import make_switch, plug
 from lab.router import forward, live_behind, make_router
+from lab.webhook import receive_alerts
 
 # The homes that are behind a router, by network.
 NETWORKS: dict[str, list[str]] = {
@@ -126,8 +126,7 @@ class Street:
 
     def set_up(self) -> None:
         hub = self.hubs[0]
-        self.visitor.sh("cat >post.py", POST.read_text())
-        self.visitor.start("post", f"python3 post.py {self.visitor.ip} alerts.log")
+        receive_alerts(self.visitor)
         for box in (*self.hubs, *self.homes):
             how = "--community street"
             if box is not hub:
