@@ -6,7 +6,6 @@ import signal
 import tempfile
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, closing
-from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -18,7 +17,6 @@ from .home import Home, Software
 from .ledger import build_layer
 from .options import add_options, refuse_unused
 from .plans import Plan
-from .repository import last_release
 from .story import Story
 from .street import Street
 
@@ -119,9 +117,7 @@ def logged_lab(name: str, tree: Path | None = None) -> Iterator[Lab]:
 def begin(lab: Lab, software: Software) -> Iterator[Begin]:
     """Sets a home up, without its apps."""
     def story(plan: Plan) -> Story:
-        needs_release = "upgraded" in plan.home and not software.released
-        used = replace(software, released=last_release()) if needs_release else software
-        return stories.enter_context(closing(Story(Home(lab, used, plan))))
+        return stories.enter_context(closing(Story(Home(lab, software, plan))))
 
     with ExitStack() as stories:
         yield story

@@ -16,6 +16,7 @@ from lab.engine import Layer, Registry
 from lab.router import forward, live_behind, make_router
 
 from .plans import Plan
+from .repository import last_release
 
 NETWORK, BEHIND_ROUTER = "10.138.0", "192.168.1.50"
 NODE = "attic.cloudy.internal"
@@ -31,8 +32,13 @@ Json = dict[str, Any]
 @dataclass(frozen=True)
 class Software:
     package: Path
-    released: Path | None
+    chosen_release: Path | None
     ledger: Layer
+
+    @cached_property
+    def released(self) -> Path:
+        """The package that upgrades begin with."""
+        return self.chosen_release or last_release()
 
 
 def has_ended(job: Json) -> bool:
@@ -110,7 +116,7 @@ class Home:
             make_router(box.router, self.street, next(self.addresses))
             for port in FORWARDED:
                 forward(box.router, port, BEHIND_ROUTER)
-        if self.software.released:  # An upgrade may need more of Debian's packages.
+        if package:  # Its upgrade may need more of Debian's packages.
             box.mirror = debian_mirror()
         box.power_on()
         if BACKUP_DISK in box.mounts:

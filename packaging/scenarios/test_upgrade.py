@@ -3,7 +3,6 @@ from __future__ import annotations
 
 import shutil
 from contextlib import closing
-from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -12,11 +11,18 @@ from lab.box import Box
 
 from .home import Home, Json, Software
 from .plans import Plan
-from .repository import Repository, last_release, version_of
+from .repository import Repository, version_of
 from .story import NODE_KEYS, Story
 from .street import Street
 
 PORT = 8080
+
+
+class ReleasedHome(Home):
+    """The neighbour too begins with the release. Only the box that replaces a lost one is new."""
+
+    def new_box(self, name: str, package: Path | None = None) -> Box:
+        return super().new_box(name, package if name == "spare" else self.software.released)
 
 
 @pytest.fixture
@@ -51,10 +57,8 @@ def belongings(box: Box) -> Json:
 def test_the_last_release_upgrades_from_the_repository_and_keeps_everything(
     lab: Lab, software: Software, repository: Path
 ) -> None:
-    released = software.released or last_release()
     version = version_of(software.package)
-    older = replace(software, package=released, released=released)
-    home = Home(lab, older, Plan.parse("flat+private+tenant,sso"))
+    home = ReleasedHome(lab, software, Plan.parse("flat+private+tenant,sso"))
     with closing(Story(home)) as story:
         story.tell("install")
         story.secure_off_site()
@@ -66,7 +70,6 @@ def test_the_last_release_upgrades_from_the_repository_and_keeps_everything(
             story.check()
             assert belongings(box) == before
             until("the copies go on", lambda: "has copies of all" in home.attic.sh("cloudy copies now"))
-        home.software = software
         story.tell("lose-box")
         assert not story.faults
 
