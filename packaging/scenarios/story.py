@@ -13,6 +13,7 @@ from lab.rest import Refusal
 
 from . import checks
 from .app import App
+from .expect import sees, soon
 from .home import SECOND_DISK, Home, Json, finish, has_ended
 from .plans import APPS_IN_A_HOME
 
@@ -78,10 +79,6 @@ def merge_override_file(app: App) -> None:
 
 def back_up(app: App) -> None:
     finish(app.home.attic, app.call("/v1/backups", {"stack": app.name}))
-
-
-def status_of_attic(box: Box) -> str:
-    return next((it["status"] for it in box.api("/v1/members")["members"] if it["name"] == "attic"), "")
 
 
 def standby_status(box: Box, app: App, *states: str) -> Json:
@@ -246,7 +243,7 @@ class Story:
         keys = home.attic.sh(NODE_KEYS)
         home.attic.cut_power()
         home.attic = home.new_box("spare")
-        until("cellar misses attic", lambda: status_of_attic(home.cellar) == "failed")
+        soon(sees, home.cellar, "attic", "failed")
         # As its owner types them: the key, where the copies are, and that the old box is off.
         answers = [*re.findall("^(?:Key: *|Copies: *cellar at )(.*)", sheet, re.MULTILINE), "yes\n"]
         print(home.attic.sh("cloudy restore --from cellar 2>&1 || echo exit code $?", "\n".join(answers)))
@@ -266,7 +263,7 @@ class Story:
         attic, cellar = self.home.attic, self.home.cellar
         if attic.sh(NODE_KEYS) != keys:
             raise Failure("the new box has other keys than the lost one")
-        until("cellar sees attic again", lambda: status_of_attic(cellar) == "alive")
+        soon(sees, cellar, "attic")
         until("its copies go on", lambda: "cellar: has copies of all" in attic.sh("cloudy copies now"))
         until("the doctor agrees", lambda: attic.sh("cloudy doctor | grep -E 'copies +ok'"))
 

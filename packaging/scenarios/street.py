@@ -57,10 +57,5 @@ def restart(box: Box) -> None:
     until("Docker answers the agent", lambda: box.sh("cloudy ps"))
 
 
-def refusal(box: Box, command: str) -> str:
-    """Returns what a command says that must fail."""
-    return box.sh(f"if ({command}) 2>&1; then echo but it succeeded; exit 1; fi")
-
-
 def issues(box: Box) -> str:
     return box.sh("cloudy doctor || true")

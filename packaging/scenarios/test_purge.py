@@ -1,7 +1,7 @@
 """A node's state is purged or replaced while its apps run."""
 from .conftest import Begin
+from .expect import fails
 from .plans import Plan
-from .street import refusal
 
 
 def test_purge_keeps_data_and_the_box_can_be_restored(begin: Begin) -> None:
@@ -10,7 +10,7 @@ def test_purge_keeps_data_and_the_box_can_be_restored(begin: Begin) -> None:
     attic = story.home.attic
     attic.sh("cat >sheet", story.secure_off_site())
     attic.sh("systemctl stop docker.socket docker")
-    assert "start Docker first" in refusal(attic, "dpkg --purge cloudy")
+    fails(attic, "dpkg --purge cloudy", "start Docker first")
     attic.sh("systemctl start docker; dpkg --purge cloudy; systemctl restart docker")
     assert attic.sh(f"docker ps -qf name={story.apps[0].name}; find /var/lib -maxdepth 1 -name cloudy") == ""
     attic.sh("cd /var/lib/cloudy.purged-*; find stacks | grep PG_VERSION; ls backups/* identity/backups.key")

@@ -10,7 +10,8 @@ import pytest
 from lab import until
 from lab.box import Box
 
-from .street import IMAGE, Street, configure, issues, refusal, restart
+from .expect import fails, says
+from .street import IMAGE, Street, configure, issues, restart
 
 DROP_INS = "/etc/systemd/system/cloudy.service.d"
 AS_AGENT = ("nsenter -t $(cat /run/cloudy-agent.pid) -m"
@@ -32,9 +33,9 @@ def opened(box: Box) -> list[str]:
     return [it["path"] for it in json.loads(box.sh("cloudy box paths -o json"))["paths"]]
 
 
-def follow_advice(box: Box, said: str, cause: str, path: str) -> None:
+def follow_advice(box: Box, said: str, path: str) -> None:
     """Checks a refusal, and types the command that it names."""
-    assert cause in said and "may be failing" not in said and "log says why" not in said, said
+    assert "may be failing" not in said and "log says why" not in said, said
     advised = re.findall(r'Run "(cloudy box open .*?)" as root', said)
     command = [it for it in advised if shlex.split(it)[-1] == path]
     assert command, said
@@ -69,14 +70,14 @@ def test_backups_on_a_disk_that_comes_and_goes(box: Box) -> None:
     box.sh("cat >/etc/cloudy/conf.d/90-b.yaml", json.dumps({"containers": {"backups": {"folder": folder}}}))
     restart(box)
     box.sh("cloudy stack create notes -f notes.yaml")
-    doctor, said = issues(box), refusal(box, "cloudy backup create notes")
+    doctor, said = issues(box), fails(box, "cloudy backup create notes", "sandbox of cloudy.service")
     assert f"cloudy box open {folder}" in said and f"cloudy box open {folder}" in doctor, said + doctor
-    follow_advice(box, said, "sandbox of cloudy.service", folder)
+    follow_advice(box, said, folder)
     box.sh(f"cloudy backup create notes; test -d {folder}/repository")
-    assert "Read-only" in refusal(box, f"{AS_AGENT} touch /mnt/disk/beside")
+    fails(box, f"{AS_AGENT} touch /mnt/disk/beside", "Read-only")
 
     box.sh("mount -o remount,ro /mnt/disk")
-    assert "can only be read" in refusal(box, "cloudy backup create notes")
+    fails(box, "cloudy backup create notes", "can only be read")
     assert "can only be read" in issues(box) and "box open" not in issues(box)
     box.sh("mount -o remount,rw /mnt/disk; umount /mnt/disk")
     until("the agent lets go of the disk", lambda: not box.sh("losetup -j disk.img"), 90)
@@ -109,13 +110,13 @@ def test_a_project_is_adopted_and_updated(box: Box, folder: str, owner: str) -> 
     until("it is listed", lambda: box.api(f"/v1/stacks/{name}"))
     if owner == "ana":
         assert status(box, f"/v1/stacks/{name}/adopt", {}) == "409"
-        follow_advice(box, refusal(box, f"cloudy stack adopt {name}"), "cloudy.service hides", folder)
+        follow_advice(box, fails(box, f"cloudy stack adopt {name}", "cloudy.service hides"), folder)
         box.sh(f"cloudy stack adopt {name}")
     else:
         box.sh(f"cloudy stack adopt {name}")
-        doctor, said = issues(box), refusal(box, update)
+        doctor, said = issues(box), fails(box, update, "sandbox of cloudy.service")
         assert f"cloudy box open {folder}" in said and f"cloudy box open {folder}" in doctor, said + doctor
-        follow_advice(box, said, "sandbox of cloudy.service", folder)
+        follow_advice(box, said, folder)
     box.sh(update)
     assert inside(box, name, "cat /www/index.html") == "new\n"
     assert "new" in box.sh(f"runuser -u {owner} cat {folder}/docker-compose.yml")
@@ -133,7 +134,7 @@ def test_a_private_file_of_variables_is_opened_with_its_project(box: Box) -> Non
     box.sh("""mkdir /opt/shop; cd /opt/shop; cat >compose.yaml; echo KEY=k >.env; chmod 600 .env
         docker-compose up -d""", compose("shop"))
     until("it is listed", lambda: box.api("/v1/stacks/shop"))
-    follow_advice(box, refusal(box, "cloudy stack adopt shop"), "belongs to root", "/opt/shop")
+    follow_advice(box, fails(box, "cloudy stack adopt shop", "belongs to root"), "/opt/shop")
     box.sh("cloudy stack adopt shop; cloudy stack apply shop")
     assert inside(box, "shop", "sh -c 'echo $KEY'") == "k\n"
     box.sh("cloudy stack rm shop --no-backup")
@@ -148,22 +149,23 @@ def test_a_hidden_folder_is_not_replaced_and_not_missed(box: Box) -> None:
     box.sh("cloudy box open /home/ana/other")  # Now /home is an empty folder, and no longer a forbidden one.
     until("Docker answers the agent", lambda: box.sh("cloudy ps"))
     create = f"cloudy stack create tv -f tv.yaml --allow bind:{films}"
-    assert "cloudy.service hides" in refusal(box, "cloudy stack create tv -f tv.yaml")
-    assert "cloudy.service hides" in refusal(box, create)
-    follow_advice(box, said, "cloudy.service hides", films)
+    fails(box, "cloudy stack create tv -f tv.yaml", "cloudy.service hides")
+    fails(box, create, "cloudy.service hides")
+    assert "cloudy.service hides" in said, said
+    follow_advice(box, said, films)
     box.sh(create)
     assert inside(box, "tv", "cat /films/a") == "film\n"
     for closed in (f"{films}/b", "/home/b"):
-        assert "Read-only" in refusal(box, f"{AS_AGENT} touch {closed}")
+        fails(box, f"{AS_AGENT} touch {closed}", "Read-only")
     assert box.sh(f"{AS_AGENT} ls -A /home/ana").split() == ["films", "other"]
 
     box.sh(f"cloudy box close {films}")
     until("it is stopped", lambda: box.sh("cloudy stack down tv"), 60)
-    follow_advice(box, refusal(box, "cloudy stack up tv"), "cloudy.service hides", films)
+    follow_advice(box, fails(box, "cloudy stack up tv", "cloudy.service hides"), films)
     box.sh(f"cloudy stack up tv; cloudy stack down tv; rm -r {films}")
-    until("the agent has seen it go", lambda: "/films" in refusal(box, f"{AS_AGENT} ls {films}"), 90)
+    until("the agent has seen it go", lambda: fails(box, f"{AS_AGENT} ls {films}", "/films"), 90)
     until("Docker answers the agent", lambda: box.sh("cloudy ps"))
-    assert films in refusal(box, "cloudy stack up tv")
+    fails(box, "cloudy stack up tv", films)
     box.sh(f"test ! -e {films}; cloudy stack rm tv --no-backup")
 
 
@@ -182,14 +184,14 @@ def test_syncthing_shares_a_configured_path(box: Box, place: str) -> None:
     folders = "/v1/modules/syncthing/folders"
     until("Syncthing runs", lambda: box.api(folders))
     assert status(box, folders, {"folder": "new", "path": f"{place}/new"}) == "409"
-    follow_advice(box, issues(box), "sandbox of cloudy.service", place)
+    follow_advice(box, says(box, "cloudy doctor", "sandbox of cloudy.service"), place)
     until("Syncthing runs", lambda: box.api(folders))
     box.api(folders, {"folder": "all", "path": place})
     until("Syncthing has written there", lambda: box.sh(f"ls -d {word}/.stfolder"), 60)
     as_syncthing = "nsenter -t $(pgrep -o syncthing) -m setpriv --reuid cloudy --regid cloudy --clear-groups"
     box.sh(f"{as_syncthing} cp {word}/2020/a {word}/2020/b; cloudy sync forget all; cloudy box close {word}")
     until("Syncthing runs", lambda: box.api(folders))
-    refusal(box, f"{as_syncthing} cat {word}/2020/a")
+    fails(box, f"{as_syncthing} cat {word}/2020/a", "2020/a.*(Permission denied|No such file)")
     assert box.sh(f"stat -c %a:%U {word} {word}/2020").split() == ["750:ana"] * 2
 
 
@@ -200,7 +202,7 @@ def test_the_owner_is_named_where_a_hand_written_drop_in_has_opened(box: Box) ->
     restart(box)
     for place, cause in (("/srv/own", "belongs to ana"), ("/home/ana/own", "sandbox")):
         configure(box, "sync", {"services": {"syncthing": {"enabled": True, "paths": [place]}}})
-        follow_advice(box, issues(box), cause, place)
+        follow_advice(box, says(box, "cloudy doctor", cause), place)
         box.sh(f"{AS_AGENT} touch {place}/a")
     assert "override.conf also" in box.sh("cloudy box paths")
     box.sh(f"cloudy box close /home/ana/own; rm {DROP_INS}/override.conf; systemctl daemon-reload")
@@ -214,12 +216,12 @@ def test_ffmpeg_gets_the_camera_also_one_that_comes_late(box: Box) -> None:
     configure(box, "video", {"services": {"peerstreamer": {"enabled": True, "devices": ["/dev/video0"]}}})
     publish = "cloudy video publish door device:/dev/video0"
     assert "cloudy box open /dev/video0" in issues(box)
-    follow_advice(box, refusal(box, publish), "cloudy.service hides", "/dev/video0")
+    follow_advice(box, fails(box, publish, "cloudy.service hides"), "/dev/video0")
     until("it is published", lambda: box.sh(publish), 60)
     until("ffmpeg reaches the driver",
           lambda: "No such device or address" in box.sh("cat /var/lib/cloudy/services/peerstreamer/*/cut*.log"
                                                         " || cloudy module logs peerstreamer"), 60)
-    assert "No such file" in refusal(box, f"{AS_AGENT} cat /dev/video1")
+    fails(box, f"{AS_AGENT} cat /dev/video1", "No such file")
     box.sh("cloudy video stop door; rm /dev/video0")
     restart(box)
     assert "/dev/video0 is not there" in issues(box)
@@ -228,13 +230,13 @@ def test_ffmpeg_gets_the_camera_also_one_that_comes_late(box: Box) -> None:
 
 
 def test_only_root_opens_and_no_link_leads_elsewhere(box: Box) -> None:
-    assert "as root" in refusal(box, "runuser -u cloudy -- cloudy box open /srv/mine")
+    fails(box, "runuser -u cloudy -- cloudy box open /srv/mine", "as root")
     box.sh("install -d -o cloudy /srv/mine; runuser -u cloudy -- ln -s /opt /srv/mine/link")
     box.sh("mkdir /srv/ro; mount -t tmpfs -o ro none /srv/ro; ln -s /etc /srv/etc")
     for path, reason in {"/etc/cron.d": "system", "/srv/etc": "system", "/srv/mine/link": "is a link",
                          "/home/ana": "whole home", "/dev/loop0": "no camera", "/srv/ro": "read-only",
                          "/mnt/absent/backups": "no folder", "/srv/a\nb": "unprintable"}.items():
-        assert reason in refusal(box, f"cloudy box open {shlex.quote(path)}")
+        fails(box, f"cloudy box open {shlex.quote(path)}", reason)
     assert opened(box) == []
 
     box.sh("cloudy box open /srv/mine/data; systemctl stop cloudy-paths-watch")
@@ -242,12 +244,12 @@ def test_only_root_opens_and_no_link_leads_elsewhere(box: Box) -> None:
     before = box.sh("cat /run/cloudy-agent.pid; kill -9 $(cat /run/cloudy-agent.pid)")
     now = "cloudy ps >/dev/null; cat /run/cloudy-agent.pid"
     until("systemd has restarted it", lambda: box.sh(now) != before)
-    assert "Read-only" in refusal(box, f"{AS_AGENT} touch /opt/a")
+    fails(box, f"{AS_AGENT} touch /opt/a", "Read-only")
 
 
 def test_a_wrong_configuration_is_not_restarted_into(box: Box) -> None:
     box.sh("echo 'node: [' >/etc/cloudy/conf.d/90-wrong.yaml")
-    assert "cloudy config check" in refusal(box, "cloudy box open /srv/later")
+    fails(box, "cloudy box open /srv/later", "cloudy config check")
     box.sh("cloudy members")
 
 

@@ -1,8 +1,8 @@
 """A fixed address with each of Debian's network managers, for test_box_care."""
 from lab.box import Box
 
+from ..expect import has_no_issue, says, soon, succeeds, tells
 from .care import care, is_refused
-from .expect import has_no_issue, says, soon, succeeds, tells
 from .lan import APT, NETWORK, Lan
 
 LEASED, WANTED = f"{NETWORK}.150", f"{NETWORK}.160"

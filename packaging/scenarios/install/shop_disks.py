@@ -7,8 +7,8 @@ from lab.box import Box
 from lab.commands import run
 from lab.disk import Drive, clone
 
+from ..expect import fails, has_no_issue, never, soon, succeeds, tells
 from .care import is_refused
-from .expect import fails, has_no_issue, never, soon, succeeds, tells
 from .lan import AS_AGENT
 from .usb import identity, mount_unit, new_disk, plug_in, pull_out
 

@@ -9,11 +9,11 @@ from lab.box import PROJECT, Box
 from lab.commands import run
 from lab.disk import Drive
 
+from ..expect import (fails, has_no_issue, main_pid, never, replaces_agent, says, sees, serves, soon,
+                      succeeds, tells)
 from ..repository import repacked
 from . import fixed_address
 from .care import care, is_refused
-from .expect import (fails, has_no_issue, main_pid, never, replaces_agent, says, sees, serves, soon,
-                     succeeds, tells)
 from .fixed_address import LEASED, WANTED
 from .lan import APT, AS_NOBODY, NETWORK, PASSWORD, Lan, add_busybox_image, run_install_script, setup_code
 from .shop_disks import ShopDisks

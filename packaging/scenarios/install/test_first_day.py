@@ -13,8 +13,8 @@ from lab.commands import OWN_MOUNTS, run
 from lab.router import GATEWAY, forward, live_behind, make_router
 from lab.webhook import receive_alerts
 
+from ..expect import has, lacks, says, soon, succeeds
 from ..home import BEHIND_ROUTER
-from .expect import has, lacks, says, soon, succeeds
 from .lan import NETWORK, Lan, add_httpd_image, run_install_script, setup_code
 
 

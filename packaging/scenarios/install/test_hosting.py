@@ -5,7 +5,7 @@ import time
 
 from lab.box import Box
 
-from .expect import lacks, says, sees, soon, succeeds
+from ..expect import lacks, says, sees, soon, succeeds
 from .lan import PASSWORD, Lan, add_httpd_image, run_install_script, setup_code
 
 STACK, INDEX = "maria-static-site", "/usr/local/apache2/htdocs/index.html"

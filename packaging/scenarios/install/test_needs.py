@@ -3,7 +3,7 @@ import shutil
 
 from lab.box import PROJECT
 
-from .expect import lacks, never, says, soon, succeeds
+from ..expect import lacks, never, says, soon, succeeds
 from .lan import APT, Lan, run_install_script
 
 SERVERS = "bind9 caddy docker.io"

@@ -13,9 +13,9 @@ import pytest
 from lab import link, until
 from lab.box import Box
 
+from ..expect import fails, lacks, main_pid, never, replaces_agent, says, sees, serves, soon, succeeds
 from ..repository import repacked
 from ..story import NODE_KEYS
-from .expect import fails, lacks, main_pid, never, replaces_agent, says, sees, serves, soon, succeeds
 from .lan import APT, AS_AGENT, AS_NOBODY, DOCKER, ENGINE, NETWORK, PACKAGE, Lan, add_busybox_image
 
 PAGE = """services:

@@ -11,7 +11,7 @@ import shlex
 from lab import Failure, until
 from lab.box import PROJECT, Box
 
-from .expect import has, main_pid, never, says, sees, soon, succeeds
+from ..expect import has, main_pid, never, says, sees, soon, succeeds
 from .lan import DOCKER, Lan, add_busybox_image
 
 BLOCK = re.compile(r"(?:^<!-- (?:(\S+) )?on (\w+) -->\n)?^```\w*\n(.*?)^```$", re.M | re.S)

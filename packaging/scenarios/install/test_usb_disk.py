@@ -2,8 +2,8 @@
 from lab.box import Box
 from lab.disk import LOOP, Drive
 
+from ..expect import fails, lacks, never, says, sees, soon
 from ..story import NODE_KEYS
-from .expect import fails, lacks, never, says, sees, soon
 from .lan import APT, AS_AGENT, PACKAGE, Lan
 from .usb import identity, new_disk, plug_in, pull_out
 

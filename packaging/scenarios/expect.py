@@ -18,24 +18,26 @@ def soon(check: Callable[..., object], host: Host, *arguments: str) -> None:
     until(" ".join([host.name, check.__name__, *arguments]), passes)
 
 
-def _require(host: Host, script: str, what: str, is_right: Callable[[int, str], object]) -> None:
+def _require(host: Host, script: str, what: str, is_right: Callable[[int, str], object]) -> str:
     both = host.sh(f"code=0; sh -ec {shlex.quote(script)} 2>&1 || code=$?; printf '\\n%s' $code")
     output, _, code = both.rpartition("\n")
     if not is_right(int(code), output):
         raise Failure(f"{host.name}: {script} should {what}, but exits with {code}: {output[-1500:]}")
+    return output
 
 
 def succeeds(host: Host, script: str) -> None:
     host.sh(script)
 
 
-def says(host: Host, script: str, pattern: str) -> None:
+def says(host: Host, script: str, pattern: str) -> str:
     """With any exit code."""
-    _require(host, script, f"print {pattern}", lambda _, said: re.search(pattern, said, re.M))
+    return _require(host, script, f"print {pattern}", lambda _, said: re.search(pattern, said, re.M))
 
 
-def fails(host: Host, script: str, reason: str) -> None:
-    _require(host, script, f"fail with {reason}", lambda code, said: code and re.search(reason, said, re.M))
+def fails(host: Host, script: str, reason: str) -> str:
+    return _require(host, script, f"fail with {reason}",
+                    lambda code, said: code and re.search(reason, said, re.M))
 
 
 def lacks(host: Host, script: str, pattern: str) -> None:
@@ -66,9 +68,9 @@ def has_no_issue(host: Host, prefix: str) -> None:
         raise Failure(f"{host.name} has {found}")
 
 
-def sees(host: Host, node: str) -> None:
+def sees(host: Host, node: str, status: str = "alive") -> None:
     members = {it["name"]: it["status"] for it in host.api("/v1/members")["members"]}
-    if members.get(node) != "alive":
+    if members.get(node) != status:
         raise Failure(f"{host.name} sees {members}")
 
 
