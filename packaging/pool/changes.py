@@ -17,7 +17,8 @@ SERVICE_JAVA = re.compile(r"services/(?!spi/)[^/]+/src/.*\.java")
 
 
 def is_in(name: str, folder: str) -> bool:
-    return not SERVICE_JAVA.fullmatch(name) if folder == CORE else name.startswith(folder + "/")
+    """A single file may stand for a folder."""
+    return not SERVICE_JAVA.fullmatch(name) if folder == CORE else f"{name}/".startswith(f"{folder}/")
 
 
 def git(root: Path, *arguments: str) -> str:

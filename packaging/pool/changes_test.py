@@ -9,6 +9,7 @@ from pathlib import Path
 
 from changes import CORE, Changes
 from tags import modules_of
+from tasks import ROOT, tasks
 
 WELL = "base/src/main/java/community/cloudy/base/Well.java"
 PUMP = "base/src/main/java/community/cloudy/base/Pump.java"
@@ -67,6 +68,18 @@ class ChangesTest(unittest.TestCase):
         self.assertEqual(self.differing(), ["shed/src"])
         self.commit()
         self.assertEqual(self.differing(), ["shed/src"])
+
+    def test_a_single_file_differs_by_itself_alone(self) -> None:
+        notes = "shed/src/notes.txt"
+        self.write(f"{notes}.old", "")
+        self.assertFalse(self.changes().differs(notes))
+        self.write(notes, "other")
+        self.assertTrue(self.changes().differs(notes))
+
+    def test_all_that_tests_are_said_to_use_exists(self) -> None:
+        used = {it for task in tasks("", "", True) for it in task.uses}
+        self.assertIn("packaging/scenarios/home.py", used)
+        self.assertEqual([it for it in used if not (ROOT / it).exists()], [])
 
     def test_a_file_that_moves_changes_both_folders(self) -> None:
         self.git("mv", "shed/src/notes.txt", "garden/src")

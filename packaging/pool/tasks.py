@@ -26,6 +26,20 @@ if ARCHIVE.exists() and " " not in str(ARCHIVE):
     AGENTS += f" -XX:SharedArchiveFile={ARCHIVE}"
 COMPILE_SOON = " -XX:CompileThresholdScaling=1 -XX:ReservedCodeCacheSize=48m"
 LAB = ("packaging/lab",)
+# What scenarios share, but not each other's tests.
+SCENARIO = (*LAB, *(str(it.relative_to(ROOT)) for it in ROOT.glob("packaging/scenarios/*.py")
+                    if not it.name.startswith("test_")))
+BROWSER = tuple(f"agent/dashboard/e2e/{it}.mjs" for it in ("browser", "community", "words"))
+INSTALL = (*SCENARIO, "install", "packaging/scenarios/install", "packaging/publish/apt-index",
+           "packaging/publish/apt-repository")
+# The parts of the install test, and what else each reads.
+INSTALL_PARTS = {
+    "first-day": (*BROWSER, "agent/dashboard/e2e/first-day.mjs", "packaging/scenarios/networks/real_apps.py"),
+    "package": (),
+    "box-care": (*BROWSER, "agent/dashboard/e2e/box.mjs"),
+    "tutorial": ("docs/tutorial.md",),
+    "usb-disk": (),
+}
 # Root in a container may not be allowed to make namespaces.
 MAY_UNSHARE = may_unshare()
 ALONE_IN_NETWORK = [str(ROOT / "packaging/test-alone")] if MAY_UNSHARE else []
@@ -41,13 +55,13 @@ def village() -> Task:
     """Some days in it; the same each time, since a change is to be judged by them."""
     command = ["python3", "packaging/village", "--days", "3", "--seed", "1", "--patience", "600"]
     return Task("packaging/village", ROOT, command, "packaging/scenarios/village",
-                uses=(*LAB, "packaging/village"), tags=FAST_CLOCK)
+                uses=(*SCENARIO, "packaging/village"), tags=FAST_CLOCK)
 
 
 def install(name: str) -> Task:
     command = ["pytest-3", "-q", f"packaging/scenarios/install/test_{name.replace('-', '_')}.py"]
-    return Task(f"packaging/install-{name}", ROOT, command, "packaging/deb",
-                uses=(*LAB, "packaging/scenarios/install"))
+    uses = (*INSTALL, *INSTALL_PARTS[name])
+    return Task(f"packaging/install-{name}", ROOT, command, "packaging/deb", uses=uses)
 
 
 def life() -> Task:
@@ -69,7 +83,7 @@ def networks() -> list[Task]:
     command = ["env", HEAP, "packaging/networks/matrix.py", "--networks"]
     return [
         Task(f"packaging/networks-{name}", ROOT, command + options, "packaging/scenarios/networks",
-             uses=(*LAB, "packaging/networks"), tags=FAST_CLOCK if name == "both" else frozenset())
+             uses=(*SCENARIO, "packaging/networks"), tags=FAST_CLOCK if name == "both" else frozenset())
         for name, options in runs.items()
     ]
 
@@ -133,7 +147,7 @@ class Module:
 
 
 def tasks(restic: str, compose: str, change: bool) -> list[Task]:
-    found = [install(it) for it in ("first-day", "package", "box-care", "tutorial", "usb-disk")]
+    found = [install(it) for it in INSTALL_PARTS]
     found += [village(), *networks(), example(change), life()]
     found += [script("pool/lint", "packaging"), script("pool/lint-api", "packaging")]
     found.append(script("pool/lint-java", "packaging", *(["--change"] if change else [])))
