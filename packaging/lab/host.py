@@ -136,7 +136,8 @@ class Lab:
     """All hosts of one run."""
 
     def __init__(self, folder: Path, tree: Path | None = None) -> None:
-        self.folder, self.tree = folder, tree
+        self.folder = folder.resolve()  # A box would follow an absolute link inside its own root.
+        self.tree = tree
         self.copies: dict[Path, Tree] = {}
         self.hosts: list[Host] = []
         self.drives: list[Drive] = []
