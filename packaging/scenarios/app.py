@@ -40,7 +40,12 @@ class App:
         self.writers: list[Writer] = []
         self.files: set[str] = set()
         self.answers: list[Json] = []  # What the node answered to its owner.
-        self.accounted_for: set[str] = set()  # Entries that it lacks, with its owner's knowledge.
+        self.named_backups: set[str] = set()
+        # Its entries as of the last check: those that it had, those only in a named backup, and those
+        # whose loss has been reported.
+        self.present: frozenset[str] = frozenset()
+        self.set_aside: set[str] = set()
+        self.lost: set[str] = set()
 
     def __str__(self) -> str:
         return f"{self.name} ({','.join(self.values)})"

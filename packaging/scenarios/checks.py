@@ -52,9 +52,11 @@ def takes_writes(app: App, ways: tuple[str, ...] = ("name", "port")) -> None:
 
 
 def named_backups(app: App) -> set[str]:
+    """Returns those that the owner was ever told of, and that are still there."""
     told = json.dumps([app.answers, app.home.attic.api("/v1/issues")])
-    kept = (it["id"] for it in app.home.attic.api("/v1/backups")["backups"] if it["stack"] == app.name)
-    return {backup for backup in kept if re.search(rf"{backup}\b", told)}
+    kept = {it["id"] for it in app.home.attic.api("/v1/backups")["backups"] if it["stack"] == app.name}
+    app.named_backups |= {backup for backup in kept if re.search(rf"{backup}\b", told)}
+    return app.named_backups & kept
 
 
 def entries_in_backup(app: App, backup: str) -> set[str]:
@@ -69,22 +71,32 @@ def entries_in_backup(app: App, backup: str) -> set[str]:
 
 def missing_entries(app: App) -> set[str]:
     expected = set(app.acknowledged())  # Before the listing, because the writers go on.
-    return expected - eventually(app.read).entries - app.accounted_for
+    return expected - eventually(app.read).entries
 
 
 def data_are_as_of(app: App, as_of: str) -> None:
     """For a replica or a restore: it has all that was acknowledged until the time that its status gave."""
-    missing, times = missing_entries(app), app.acknowledged()
+    missing, times = missing_entries(app) - app.set_aside - app.lost, app.acknowledged()
     limit = datetime.fromisoformat(as_of).timestamp()
     if ages := [limit - times[it] for it in missing if times[it] < limit]:
         raise Failure(f"data as of {as_of} lack {len(ages)} entries of up to {max(ages):.0f} s before that")
 
 
 def no_write_is_missing(app: App) -> None:
-    """An entry may be missing only if the owner was told of a backup, and that backup has it."""
-    missing = missing_entries(app)
-    app.accounted_for |= missing
-    print(f"         {app.name}: {len(app.acknowledged())} acknowledged, {len(missing)} newly missing")
+    """An entry may be missing only since the step that wrote it, and while a named backup has it."""
+    expected, before = set(app.acknowledged()), app.present
+    app.present = eventually(app.read).entries
+    app.lost -= app.present
+    app.set_aside = expected - app.present - app.lost
+    print(f"         {app.name}: {len(expected)} acknowledged, {len(app.set_aside)} missing")
+    # A rollback's backup has the older entries too, but its owner is only told of the newer ones.
+    if older := app.set_aside & before:
+        app.lost |= older
+        raise Failure(f"{len(older)} entries that it had before this step are gone, such as {min(older)}")
+    are_in_named_backups(app, set(app.set_aside))
+
+
+def are_in_named_backups(app: App, missing: set[str]) -> None:
     searched: set[str] = set()
 
     def all_are_found() -> bool:
@@ -98,6 +110,7 @@ def no_write_is_missing(app: App) -> None:
         return not missing
 
     if missing and not within(PATIENCE / 2, all_are_found):  # Issues may be a minute old.
+        app.lost |= missing
         raise Failure(f"{len(missing)} of {len(app.acknowledged())} acknowledged entries are gone, such as"
                       f" {min(missing)}. Backups that the owner was told of: {sorted(searched)}")
 

@@ -256,7 +256,7 @@ class Story:
                 self.note(app, f"it {'came' if is_back else 'did not come'} back, and its status was: {said}")
             if is_back and "as_of" in verdict:
                 self.attempt(app, lambda it: checks.data_are_as_of(it, verdict["as_of"]))
-                app.accounted_for |= checks.missing_entries(app)
+                app.lost |= checks.missing_entries(app)
         self.require_same_node(keys)
 
     def require_same_node(self, keys: str) -> None:

@@ -11,4 +11,4 @@ def test_updates_lose_nothing(begin: Begin, place: str) -> None:
     story.tell("install", "update", "fail-update", "cancel-update", "kill-update")
     assert not story.faults, "\n".join(story.faults)
     # Only the published port reaches a release that is not yet accepted; by name there is a maintenance page.
-    assert not [entry for entry in story.apps[0].accounted_for if entry.startswith("name-")]
+    assert not [entry for entry in story.apps[0].set_aside if entry.startswith("name-")]
