@@ -204,7 +204,7 @@ final class StackCheck {
       return new Finding(
           "stack " + name,
           Diagnosis.STACK_UNREACHABLE,
-          Map.of("reason", Printable.of(stack.siteProblem()), "stack", name));
+          Map.of("reason", Printable.plain(stack.siteProblem()), "stack", name));
     }
     boolean isDown =
         stack.services().orElse(List.of()).stream()
@@ -212,7 +212,9 @@ final class StackCheck {
             .noneMatch(container -> container.state().isUp());
     return isDown && !stack.problem().isEmpty()
         ? new Finding(
-            "stack " + name, Diagnosis.STACK_DOWN, Map.of("reason", Printable.of(stack.problem())))
+            "stack " + name,
+            Diagnosis.STACK_DOWN,
+            Map.of("reason", Printable.plain(stack.problem())))
         : new Finding(
             "stack " + name,
             Diagnosis.STACK_ILL,

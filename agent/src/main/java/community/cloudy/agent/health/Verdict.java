@@ -217,7 +217,7 @@ public record Verdict(
   private Finding found(Diagnosis diagnosis, Object... namesAndValues) {
     Map<String, String> seen = new TreeMap<>(Map.of("stack", stack, "stacks", stack));
     for (int i = 0; i < namesAndValues.length; i += 2) {
-      seen.put(namesAndValues[i].toString(), Printable.of(namesAndValues[i + 1].toString()));
+      seen.put(namesAndValues[i].toString(), Printable.plain(namesAndValues[i + 1].toString()));
     }
     return new Finding("backup " + stack, diagnosis, seen);
   }

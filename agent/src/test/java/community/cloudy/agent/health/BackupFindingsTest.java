@@ -83,6 +83,11 @@ final class BackupFindingsTest {
   }
 
   @Test
+  void aReasonOfSeveralLinesIsShownOnOne() {
+    assertThat(said(verdict("photos", app -> app.problem = "no\nroom")).get(0)).contains("no room");
+  }
+
+  @Test
   void noAppComesBackWithoutEachPieceOfEvidence() {
     assertThat(verdict("photos", app -> {}).comesBack()).isTrue();
     lacks(
