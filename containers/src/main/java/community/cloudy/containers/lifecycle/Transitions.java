@@ -117,6 +117,7 @@ public final class Transitions {
       case UPDATE, RESTORE, RESTORE_TEST ->
           record
               .withUp(operation.has(Flag.BRINGS_UP))
+              .withProblem("")
               .with(operation.at(Step.APPLY).with(Flag.APPLYING, true));
       case MOVE -> record.with(operation.at(Step.SWITCH)).owing(Action.DOWN, true);
       case REMOVE -> record.with(operation.at(Step.DELETE)).owing(Action.DOWN, true);

@@ -78,6 +78,13 @@ final class RollbackTest {
   }
 
   @Test
+  void anOperationIsNotBlamedOnTheFailureOfAnEarlierOne() {
+    for (Operation operation : List.of(SAVED, RESTORE)) {
+      assertThat(failed(RUNS.withProblem("earlier"), operation).problem()).isEmpty();
+    }
+  }
+
+  @Test
   void aGoodUpdateBecomesTheAppliedVersion() {
     requested = true;
     StackRecord waiting = RUNS.withHold(Hold.Kind.AWAITS_DATA, Optional.of("new box"));
