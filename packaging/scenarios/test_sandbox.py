@@ -13,6 +13,7 @@ from lab.box import Box
 from .expect import fails, says
 from .street import IMAGE, Street, configure, issues, restart
 
+HIDDEN, SANDBOXED = r"cloudy\.service hides", r"sandbox of cloudy\.service"
 DROP_INS = "/etc/systemd/system/cloudy.service.d"
 AS_AGENT = ("nsenter -t $(cat /run/cloudy-agent.pid) -m"
             " setpriv --reuid cloudy --regid cloudy --groups docker,video")
@@ -70,7 +71,7 @@ def test_backups_on_a_disk_that_comes_and_goes(box: Box) -> None:
     box.sh("cat >/etc/cloudy/conf.d/90-b.yaml", json.dumps({"containers": {"backups": {"folder": folder}}}))
     restart(box)
     box.sh("cloudy stack create notes -f notes.yaml")
-    doctor, said = issues(box), fails(box, "cloudy backup create notes", "sandbox of cloudy.service")
+    doctor, said = issues(box), fails(box, "cloudy backup create notes", SANDBOXED)
     assert f"cloudy box open {folder}" in said and f"cloudy box open {folder}" in doctor, said + doctor
     follow_advice(box, said, folder)
     box.sh(f"cloudy backup create notes; test -d {folder}/repository")
@@ -110,11 +111,11 @@ def test_a_project_is_adopted_and_updated(box: Box, folder: str, owner: str) -> 
     until("it is listed", lambda: box.api(f"/v1/stacks/{name}"))
     if owner == "ana":
         assert status(box, f"/v1/stacks/{name}/adopt", {}) == "409"
-        follow_advice(box, fails(box, f"cloudy stack adopt {name}", "cloudy.service hides"), folder)
+        follow_advice(box, fails(box, f"cloudy stack adopt {name}", HIDDEN), folder)
         box.sh(f"cloudy stack adopt {name}")
     else:
         box.sh(f"cloudy stack adopt {name}")
-        doctor, said = issues(box), fails(box, update, "sandbox of cloudy.service")
+        doctor, said = issues(box), fails(box, update, SANDBOXED)
         assert f"cloudy box open {folder}" in said and f"cloudy box open {folder}" in doctor, said + doctor
         follow_advice(box, said, folder)
     box.sh(update)
@@ -149,9 +150,9 @@ def test_a_hidden_folder_is_not_replaced_and_not_missed(box: Box) -> None:
     box.sh("cloudy box open /home/ana/other")  # Now /home is an empty folder, and no longer a forbidden one.
     until("Docker answers the agent", lambda: box.sh("cloudy ps"))
     create = f"cloudy stack create tv -f tv.yaml --allow bind:{films}"
-    fails(box, "cloudy stack create tv -f tv.yaml", "cloudy.service hides")
-    fails(box, create, "cloudy.service hides")
-    assert "cloudy.service hides" in said, said
+    fails(box, "cloudy stack create tv -f tv.yaml", HIDDEN)
+    fails(box, create, HIDDEN)
+    assert re.search(HIDDEN, said), said
     follow_advice(box, said, films)
     box.sh(create)
     assert inside(box, "tv", "cat /films/a") == "film\n"
@@ -161,7 +162,7 @@ def test_a_hidden_folder_is_not_replaced_and_not_missed(box: Box) -> None:
 
     box.sh(f"cloudy box close {films}")
     until("it is stopped", lambda: box.sh("cloudy stack down tv"), 60)
-    follow_advice(box, fails(box, "cloudy stack up tv", "cloudy.service hides"), films)
+    follow_advice(box, fails(box, "cloudy stack up tv", HIDDEN), films)
     box.sh(f"cloudy stack up tv; cloudy stack down tv; rm -r {films}")
     until("the agent has seen it go", lambda: fails(box, f"{AS_AGENT} ls {films}", "/films"), 90)
     until("Docker answers the agent", lambda: box.sh("cloudy ps"))
@@ -184,7 +185,7 @@ def test_syncthing_shares_a_configured_path(box: Box, place: str) -> None:
     folders = "/v1/modules/syncthing/folders"
     until("Syncthing runs", lambda: box.api(folders))
     assert status(box, folders, {"folder": "new", "path": f"{place}/new"}) == "409"
-    follow_advice(box, says(box, "cloudy doctor", "sandbox of cloudy.service"), place)
+    follow_advice(box, says(box, "cloudy doctor", SANDBOXED), place)
     until("Syncthing runs", lambda: box.api(folders))
     box.api(folders, {"folder": "all", "path": place})
     until("Syncthing has written there", lambda: box.sh(f"ls -d {word}/.stfolder"), 60)
@@ -216,7 +217,7 @@ def test_ffmpeg_gets_the_camera_also_one_that_comes_late(box: Box) -> None:
     configure(box, "video", {"services": {"peerstreamer": {"enabled": True, "devices": ["/dev/video0"]}}})
     publish = "cloudy video publish door device:/dev/video0"
     assert "cloudy box open /dev/video0" in issues(box)
-    follow_advice(box, fails(box, publish, "cloudy.service hides"), "/dev/video0")
+    follow_advice(box, fails(box, publish, HIDDEN), "/dev/video0")
     until("it is published", lambda: box.sh(publish), 60)
     until("ffmpeg reaches the driver",
           lambda: "No such device or address" in box.sh("cat /var/lib/cloudy/services/peerstreamer/*/cut*.log"
