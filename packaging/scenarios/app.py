@@ -111,8 +111,7 @@ class App:
             attic.sh(f"cd {folder}; docker-compose up -d")
             until(f"{self.name} is listed", lambda: attic.api(self.stack))
             self.call(f"{self.stack}/adopt", method="POST")
-            if not self.home.runs_release:  # It would drop the override file.
-                finish(attic, self.call(f"{self.stack}/apply", {}))
+            finish(attic, self.call(f"{self.stack}/apply", {}))
             return
         request: Json = {"name": self.name, "files": self.compose(self.release)}
         if "host-folder" in self.values:

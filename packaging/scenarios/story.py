@@ -66,17 +66,6 @@ def kill_update(app: App) -> None:
     app.home.attic.sh("systemctl kill --signal KILL --kill-who main cloudy")
 
 
-def merge_override_file(app: App) -> None:
-    """The release adopted only the first file; the owner does what the doctor says."""
-    if "adopted" in app.values:
-        attic = app.home.attic
-        remedy = f"cloudy stack apply {app.name} -f compose.yaml -f compose.override.yaml"
-        until("the doctor names the override file", lambda: attic.sh(f"cloudy doctor | grep -F '{remedy}'"))
-        attic.sh(f"cloudy box open /srv/{app.name}")
-        until("Docker answers the agent", lambda: attic.api("/v1/containers"))
-        attic.sh(remedy)
-
-
 def back_up(app: App) -> None:
     finish(app.home.attic, app.call("/v1/backups", {"stack": app.name}))
 
@@ -175,7 +164,6 @@ class Story:
         if self.home.runs_release:
             self.home.attic.install(self.home.software.package)
             self.home.runs_release = False
-            self.each(merge_override_file, at_once=1)
 
     def reboot(self) -> None:
         self.home.attic.shut_down()

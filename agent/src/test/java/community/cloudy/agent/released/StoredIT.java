@@ -12,6 +12,7 @@ import community.cloudy.containers.tenants.Tenant;
 import community.cloudy.gossip.discovery.catalogue.Dads;
 import community.cloudy.gossip.discovery.store.CatalogueFile;
 import community.cloudy.gossip.serf.host.Exec;
+import community.cloudy.services.spi.json.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -20,6 +21,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -104,6 +106,13 @@ final class StoredIT {
   void twoNeighboursGoOnWithAllThatTheyHad(Path release) throws Exception {
     unpack(release, "left.tar.gz");
     unpack(release, NEIGHBOUR);
+    Path homePorts = folder.resolve("lib/attic/services/web/own/home-ports.json");
+    Optional<String> bookmark =
+        Files.exists(homePorts)
+            ? Optional.of(
+                "http://127.0.0.1:"
+                    + Json.read(Files.readAllBytes(homePorts)).at("/ports/the-garden").asInt())
+            : Optional.empty();
 
     try (Box box = new Box(folder);
         Box.Agent attic = box.agent()) {
@@ -111,6 +120,8 @@ final class StoredIT {
       isWhole(box, attic);
       try (Box.Agent roof = box.agent("roof")) {
         frontDoorIsAsItWas(box);
+        bookmark.ifPresent(
+            url -> assertThat(box.cloudy("web", "sites", "-o", "json")).contains(url));
         if (Files.exists(release.resolve("totp-key"))) {
           failoverSecondFactorsAndTheRepositoryAreKept(box, release);
           if (!release.endsWith("d2b2f45")) {
