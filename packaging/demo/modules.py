@@ -140,9 +140,11 @@ class Video(Part):
 
     def start(self) -> str:
         film = self.state.folder / "films/test-picture.mp4"
-        if not film.exists():
+        # An earlier version left a silent one.
+        if not film.exists() or "=audio" not in output("ffprobe", "-v", "error", "-show_streams", film):
             film.parent.mkdir(exist_ok=True)
             output("ffmpeg", "-y", "-v", "error", "-f", "lavfi", "-i", "testsrc=s=480x270:r=10:d=20",
+                   "-f", "lavfi", "-i", "sine=220:beep_factor=2:d=20",
                    "-pix_fmt", "yuv420p", "-preset", "ultrafast", "-g", "10",
                    "-f", "mp4", film.with_suffix(".new"))
             film.with_suffix(".new").rename(film)
@@ -155,7 +157,7 @@ class Video(Part):
                   lambda: self.node1.cloudy("video", "join", "node2", self.CHANNEL))
         until("no video arrives at node1", lambda: self.channel_state(self.node1) == "flowing")
         page = f"{self.node1.url}/#/modules/peerstreamer?channel={self.CHANNEL}"
-        return f"node2 sends a test picture; watch it at {page}"
+        return f"node2 sends a test picture with sound; watch it at {page}"
 
     def channel_state(self, node: Node) -> str:
         channels = node.call("modules/peerstreamer/channels")["channels"]
@@ -172,7 +174,9 @@ class Video(Part):
                             "-frames:v", "30", "-f", "framemd5", "-")
         finally:
             self.node1.cloudy("token", "revoke", name)
-        pictures = {line.split()[-1] for line in frames.splitlines() if not line.startswith("#")}
+        pictures = {line.split()[-1] for line in frames.splitlines() if line.startswith("0,")}
         if len(pictures) < 30:
             raise Failed(f"only {len(pictures)} different pictures play at node1")
-        return f"ffmpeg played {len(pictures)} pictures of node2's channel at node1"
+        if "\n1," not in frames:
+            raise Failed("no sound plays at node1")
+        return f"ffmpeg played {len(pictures)} pictures and the sound of node2's channel at node1"

@@ -189,7 +189,8 @@ record Ffmpeg(Path program) {
   List<String> picture(String segment) {
     List<String> command = begin(false);
     command.addAll(List.of("-protocol_whitelist", "file", "-f", "mpegts", "-i", "file:" + segment));
-    command.addAll(List.of("-map", "0:v?", "-map", "0:a?", "-frames:v", "1", "-frames:a", "1"));
+    // No limit on the sound: ffmpeg 7 ends at the first limit that it reaches, before any picture.
+    command.addAll(List.of("-map", "0:v?", "-map", "0:a?", "-frames:v", "1"));
     command.addAll(List.of("-f", "framemd5", "-"));
     return command;
   }

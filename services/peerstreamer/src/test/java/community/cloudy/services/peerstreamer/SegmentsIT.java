@@ -1,5 +1,6 @@
 package community.cloudy.services.peerstreamer;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -13,6 +14,7 @@ import community.cloudy.services.spi.RunMode;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.TestCatalogue;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -177,10 +179,20 @@ final class SegmentsIT {
     return new String(process.getInputStream().readAllBytes(), UTF_8);
   }
 
+  /** Writes the first track's matrix, because no option does that in both ffmpeg 5 and 7. */
+  private static Path turned(Path film) throws IOException {
+    byte[] bytes = Files.readAllBytes(film);
+    String text = new String(bytes, ISO_8859_1);
+    int matrix = text.indexOf("tkhd", text.lastIndexOf("moov")) + 44;
+    int one = 1 << 16;
+    ByteBuffer.wrap(bytes).position(matrix).asIntBuffer().put(new int[] {0, one, 0, -one, 0});
+    return Files.write(film.resolveSibling("turned.mp4"), bytes);
+  }
+
   @Test
   void aTurnedPictureIsTurnedUprightAndAFilmThatWasReplacedIsReadAnew() throws Exception {
     Path flat = film();
-    Path turned = film("turned.mp4", "-i " + flat + " -c copy -metadata:s:v rotate=90");
+    Path turned = turned(flat);
     publish("garden", flat);
     attic.awaitState("garden", "flowing");
     assertThat(streams()).contains("width=320");
