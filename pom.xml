@@ -497,6 +497,16 @@
 
   <profiles>
     <profile>
+      <!-- Each compiler adds warnings; only those of the project's own JDK fail the build. -->
+      <id>newer-jdk</id>
+      <activation>
+        <jdk>[18,)</jdk>
+      </activation>
+      <properties>
+        <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
+      </properties>
+    </profile>
+    <profile>
       <!-- What packaging/test-pool needs to run the tests of a module without Maven. -->
       <id>pool</id>
       <modules>

@@ -7,6 +7,7 @@ import contextlib
 import os
 import secrets
 import shlex
+import shutil
 import signal
 import subprocess
 import sys
@@ -58,12 +59,14 @@ def start_nodes(state: State, engine: Engine) -> list[Part]:
 
 def greet(node: Node, others: list[Node]) -> None:
     link = node.call("login-links", "POST", {"login": "admin"})["url"]
+    java = Path(shutil.which("java") or "/usr/bin/java").parent  # Another terminal may not have this one.
+    path = f"{TREE}/bin" if java == Path("/usr/bin") else f"{TREE}/bin:{java}"
     print(f"""
 Dashboard: {link}
 That link signs you in once. The other nodes are at {' and '.join(it.url + '/' for it in others)}.
 
 For the commands below, in another terminal:
-  export PATH={shlex.quote(str(TREE / 'bin'))}:$PATH CLOUDY_API={shlex.quote(f'unix:{node.socket}')}
+  export PATH={shlex.quote(path)}:$PATH CLOUDY_API={shlex.quote(f'unix:{node.socket}')}
   cloudy doctor            # checks node1
   cloudy user link admin   # prints another link
 """, flush=True)
@@ -114,7 +117,7 @@ def run(state: State, engine: Engine, check: bool) -> int:
     parts = start_nodes(state, engine)
     nodes = parts[0].nodes
     greet(nodes[0], nodes[1:])
-    if missing := sorted({package for part in parts for package in part.missing()}):
+    if missing := sorted({package for part in parts for package in part.missing().values()}):
         subprocess.run([HERE.parent / "setup/install-needs", *missing], check=False)
     errors = each(parts, start)
     if not check:

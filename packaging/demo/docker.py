@@ -40,6 +40,10 @@ class Engine:
 
     def start(self) -> None:
         """Returns once a container has run, and raises Unavailable where none can."""
+        try:
+            output(HERE.parent / "setup/check-docker")
+        except Failed as error:
+            raise Unavailable(error) from error
         if missing := [it for it in ("dockerd", "docker", "busybox", "ip") if not shutil.which(it)]:
             raise Unavailable(f"{', '.join(missing)} is not installed")
         log = self.state.folder / "docker.log"

@@ -19,12 +19,12 @@ class Part(ABC):
         self.nodes = nodes
         self.node1, self.node2, self.node3 = nodes
 
-    def missing(self) -> list[str]:
-        return [package for program, package in self.needs.items() if not shutil.which(program)]
+    def missing(self) -> dict[str, str]:
+        return {program: package for program, package in self.needs.items() if not shutil.which(program)}
 
     def require_programs(self) -> None:
         if missing := self.missing():
-            raise Unavailable(f"it needs the package {', '.join(missing)}")
+            raise Unavailable(f"it needs {', '.join(missing)} (in Debian: {', '.join(missing.values())})")
 
     @abstractmethod
     def start(self) -> str:
