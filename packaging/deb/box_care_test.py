@@ -62,6 +62,17 @@ class BoxCareTest(unittest.TestCase):
             with mock.patch.multiple(service.packages, apt=apt, SOURCE=Path(__file__)):
                 self.assertRaisesRegex(service.Refused, f"^{code}", service.packages.upgrade_cloudy)
 
+    def test_nothing_is_installed_beside_an_unsupported_docker(self) -> None:
+        packages, forbidden = service.packages, mock.Mock(side_effect=AssertionError("it goes on"))
+        for program, says, code in (("snap", "Docker", "snap"), ("wrapper", "podman", "podman")):
+            folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+            (folder / program).write_text(f"#!/bin/sh\necho {says} version 5\n")
+            (folder / program).chmod(0o755)
+            (folder / "docker").symlink_to(program)
+            with (mock.patch.dict("os.environ", PATH=str(folder)),
+                  mock.patch.multiple(packages, declared=forbidden)):
+                self.assertRaisesRegex(service.Refused, f"^{code}$", packages.install, "base", "docker")
+
     def test_the_box_is_switched_off_after_the_answer(self) -> None:
         calls = mock.Mock()
         with mock.patch.multiple(service, run=calls.run, answer=calls.answer, time=mock.Mock(),

@@ -1,6 +1,7 @@
 """Installs declared packages and updates. Package names come only from files that root owns."""
 import os
 import re
+import shutil
 from dataclasses import dataclass
 from pathlib import Path
 
@@ -77,7 +78,19 @@ def check_interrupted() -> None:
         save("failure", {"error": "interrupted", "detail": refusal.detail})
 
 
+def refuse_unsupported_docker() -> None:
+    """Debian's Docker would want the same socket. The install script has the same rule."""
+    if docker := shutil.which("docker", path=os.environ["PATH"] + ":/snap/bin"):
+        program = Path(docker).resolve().name
+        if program == "snap":
+            raise Refused("snap")
+        if program == "podman" or run(docker, "--version", check=False).startswith("podman"):
+            raise Refused("podman")
+
+
 def install(*modules: str) -> None:
+    if "docker" in modules:
+        refuse_unsupported_docker()
     wanted = [package for module in modules for package in declared(module)]
     finish_interrupted()
     missing = [package for package in wanted if not package.is_present()]

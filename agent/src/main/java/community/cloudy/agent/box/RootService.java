@@ -166,8 +166,10 @@ public record RootService(Path root) {
       case "not-fixed" -> Message.of("box-not-fixed");
       case "other-disk" -> Message.of("box-other-disk", detail);
       case "other-network" -> Message.of("box-other-network", detail);
+      case "podman" -> Message.of("engine-is-podman");
       case "repository-key" -> Message.of("box-repository-key");
       case "set-up" -> Message.of("box-set-up");
+      case "snap" -> Message.of("engine-is-snap");
       case "storage-driver" -> Message.of("box-storage-driver", detail);
       case "undeclared" -> Message.of("box-undeclared", detail);
       case "would-remove" -> Message.of("box-would-remove", detail);

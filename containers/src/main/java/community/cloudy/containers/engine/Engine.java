@@ -91,7 +91,11 @@ public final class Engine implements AutoCloseable {
     }
   }
 
-  /** Returns how the engine is set up. */
+  /**
+   * Returns how the engine is set up.
+   *
+   * @throws EngineException UNAVAILABLE also for a snap, which cannot mount the node's folders
+   */
   public EngineInfo info() {
     Message action = Message.of("action-read-engine-setup");
     EngineVersion version = connection.version(action);
@@ -99,6 +103,10 @@ public final class Engine implements AutoCloseable {
         action,
         client -> {
           Raw raw = Raw.of(client.infoCmd().exec());
+          if (raw.text("DockerRootDir").startsWith("/var/snap/")) {
+            throw new EngineException(
+                EngineException.Code.UNAVAILABLE, Message.of("engine-is-snap"));
+          }
           return new EngineInfo(
               version,
               raw.text("DockerRootDir"),

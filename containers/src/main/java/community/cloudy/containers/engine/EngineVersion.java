@@ -9,9 +9,7 @@ package community.cloudy.containers.engine;
  * @param kernel the node's
  */
 public record EngineVersion(String engine, String api, String system, String kernel) {
-  /**
-   * Tells whether it unpacks layers in zstd: Docker from 23 on, and Podman with its low numbers.
-   */
+  /** Tells whether it unpacks layers in zstd: Docker from 23 on. */
   public boolean unpacksZstd() {
     return !engine.matches("(1[7-9]|2[0-2])\\..*");
   }

@@ -42,9 +42,14 @@ final class Negotiation {
   /**
    * Reads the engine's answer to {@code /version}.
    *
-   * @throws EngineException UNAVAILABLE if it is too old
+   * @throws EngineException UNAVAILABLE if it is too old, or is Podman
    */
   static EngineVersion version(Raw answer) {
+    // It offers Docker's API, but the policy would take its defaults for what the user asked for.
+    if (answer.objects("Components").stream()
+        .anyMatch(it -> it.text("Name").startsWith("Podman"))) {
+      throw new EngineException(Code.UNAVAILABLE, Message.of("engine-is-podman"));
+    }
     Api offered = Api.parse(answer.text("ApiVersion"), OLDEST);
     Api least = Api.parse(answer.text("MinAPIVersion"), OLDEST);
     String engine = Words.clean(answer.text("Version"), 60);

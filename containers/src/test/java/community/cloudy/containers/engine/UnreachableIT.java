@@ -111,6 +111,30 @@ class UnreachableIT {
     asks("1.70", "1.60", "/v1.60/containers/json");
   }
 
+  @Test
+  void namesPodmanAsUnsupported() throws Exception {
+    String podman = "{\"ApiVersion\": \"1.41\", \"Components\": [{\"Name\": \"Podman Engine\"}]}";
+    try (FakeEngine fake = new FakeEngine(socket(), podman);
+        Engine engine = engine(Duration.ofSeconds(60))) {
+      assertThatThrownBy(() -> engine.containers().list(Map.of()))
+          .hasMessageContaining("Podman is not supported");
+      assertThat(engine.status())
+          .isInstanceOfSatisfying(
+              EngineStatus.Unknown.class, it -> assertThat(it.reason()).contains("Podman"));
+      assertThat(fake.paths).containsOnly("/version");
+    }
+  }
+
+  @Test
+  void namesASnapAsUnsupportedButStillListsItsContainers() throws Exception {
+    try (FakeEngine fake = new FakeEngine(socket(), version("1.48", "1.24"));
+        Engine engine = engine(Duration.ofSeconds(60))) {
+      fake.answer(".*/info", "{\"DockerRootDir\": \"/var/snap/docker/common/var-lib-docker\"}");
+      assertThatThrownBy(engine::info).hasMessageContaining("Docker from a snap is not supported");
+      assertThat(engine.containers().list(Map.of())).isEmpty();
+    }
+  }
+
   private void asks(String api, String least, String path) throws Exception {
     try (FakeEngine fake = new FakeEngine(socket(), version(api, least));
         Engine engine = engine(Duration.ofSeconds(10))) {
