@@ -105,7 +105,8 @@ class BoxCareTest(unittest.TestCase):
         limits = ("MemoryLimit", "CpuCfsQuota", "PidsLimit", "SwapLimit")
         able: dict[str, Any] = {"Driver": "overlay2", **dict.fromkeys(limits, True)}
         faults: dict[str, dict[str, Any]] = {
-            "overlayfs": {"Driver": "overlayfs"}, "userns": {"SecurityOptions": ["name=userns"]},
+            "^image-store$": {"Driver": "overlayfs"}, "storage-driver btrfs": {"Driver": "btrfs"},
+            "userns": {"SecurityOptions": ["name=userns"]},
             **{name: {name: False} for name in limits}}
         for cause, fault in faults.items():
             with mock.patch.multiple(tenants, docker=lambda _: able | fault, read=lambda _: "head\n/swap\n",

@@ -40,6 +40,8 @@ def check() -> None:
     if missing := [name for name in needed if not info.get(name)]:
         raise Refused("no-limits", ", ".join(missing))
     remapped = [it for it in info.get("SecurityOptions") or [] if it in ("name=userns", "name=rootless")]
+    if info["Driver"] == "overlayfs" and not remapped:  # The default of a new Docker 29.
+        raise Refused("image-store")
     if info["Driver"] != "overlay2" or remapped:
         raise Refused("storage-driver", ", ".join([info["Driver"], *remapped]))
     tenant_firewall.apply()

@@ -155,6 +155,7 @@ public record RootService(Path root) {
       case "caller" -> Message.of("box-not-the-agent");
       case "disk-busy" -> Message.of("box-disk-busy", detail);
       case "disk-in-use" -> Message.of("box-disk-in-use", detail);
+      case "image-store" -> Message.of("box-image-store");
       case "interrupted" -> Message.of("box-interrupted", detail);
       case "newest" -> Message.of("box-newest");
       case "no-dhcp" -> Message.of("box-no-dhcp");
