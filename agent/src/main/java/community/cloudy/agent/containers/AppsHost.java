@@ -385,6 +385,7 @@ public final class AppsHost implements AutoCloseable {
 
   private void checkRoom(String action, long more) {
     floor.check(Message.uncoded(action), Path.of(engine.info().root()), more);
+    floor.check(Message.uncoded(action), engine.imageFolder(), more);
   }
 
   /** Makes no more backups; one that is being made is given up. */

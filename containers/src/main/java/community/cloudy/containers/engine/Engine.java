@@ -7,6 +7,7 @@ import com.github.dockerjava.transport.DockerHttpClient;
 import community.cloudy.base.Message;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
@@ -117,6 +118,13 @@ public final class Engine implements AutoCloseable {
               raw.object("Swarm").flag("ControlAvailable"),
               raw.texts("Warnings"));
         });
+  }
+
+  /** Returns the folder of its images, which may be on another disk than its volumes. */
+  public Path imageFolder() {
+    return connection.ask(
+        Message.of("action-read-engine-setup"),
+        client -> ImageFolder.of(Raw.of(client.infoCmd().exec()), ImageFolder.CONTAINERD_CONFIG));
   }
 
   /** Returns the runtime of containers that name none. */

@@ -6,7 +6,7 @@ import java.util.List;
  * How an engine is set up.
  *
  * @param version what it is
- * @param root the folder where it keeps everything
+ * @param root the folder where it keeps its data; for images, see {@link Engine#imageFolder}
  * @param storage its storage driver
  * @param cgroups 1 or 2: the version of control groups
  * @param limitsMemory whether it can limit memory; on some boards a boot flag is missing

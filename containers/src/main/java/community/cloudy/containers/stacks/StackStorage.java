@@ -167,10 +167,10 @@ public final class StackStorage {
    */
   public Map<Path, Set<String>> disks() {
     List<Mounted> mounted = Mounted.all();
-    Path docker = Path.of(engine.info().root());
+    List<Path> docker = List.of(Path.of(engine.info().root()), engine.imageFolder());
     Map<Path, Set<String>> disks = new TreeMap<>();
     for (String name : store.names()) {
-      Set<Path> folders = new TreeSet<>(Set.of(docker));
+      Set<Path> folders = new TreeSet<>(docker);
       if (store.tenancy().owner(name).isEmpty()) {
         StackStore.ifReadable(() -> HostData.writable(lastRun(name))).ifPresent(folders::addAll);
       }

@@ -78,7 +78,7 @@ public record TenantImages(Engine engine, Path file, int tenant, long limit) {
 
   /** A registry tells only compressed sizes, so the disk is watched too. */
   private Image watch(String name, long left, Progress progress, Function<Progress, Image> pull) {
-    File disk = new File(engine.info().root());
+    File disk = engine.imageFolder().toFile();
     long free = disk.getUsableSpace();
     AtomicReference<TenantException> refusal = new AtomicReference<>();
     CodedProgress watched =

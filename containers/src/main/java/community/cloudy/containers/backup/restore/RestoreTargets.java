@@ -234,19 +234,20 @@ final class RestoreTargets {
   /** Refuses unless each disk has space for the images, and for all data of {@code unpacked}. */
   void checkSpace(Manifest manifest, DiskFloor floor, List<Target> unpacked) {
     Path root = Path.of(engine.info().root());
+    Path images = engine.imageFolder();
     Map<Object, Long> needed = new HashMap<>();
     BiConsumer<Path, Long> add =
         (path, size) -> {
           long sum = size + needed.getOrDefault(disk(path), 0L);
           needed.put(disk(path), sum);
-          long room = room(floor, path, root);
+          long room = path.equals(images) ? floor.room(path) : room(floor, path, root);
           if (sum > room || sum < 0) {
             throw noSpace(manifest, path.toString(), sum, room);
           }
         };
     manifest.savedImages().stream()
         .filter(image -> !engine.images().isHere(image.name()))
-        .forEach(image -> add.accept(root, image.part().size()));
+        .forEach(image -> add.accept(images, image.part().size()));
     unpacked.forEach(
         it ->
             add.accept(
