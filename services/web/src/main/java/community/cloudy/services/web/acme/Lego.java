@@ -15,6 +15,7 @@ import community.cloudy.settings.Hosts;
 import community.cloudy.settings.TextFile;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.cert.X509Certificate;
@@ -24,6 +25,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Orders a certificate with lego, which hands its challenges to a port on loopback. Blocks. */
 record Lego(Path folder, PublicCertificateSettings settings, ZoneServers servers) {
@@ -31,6 +34,27 @@ record Lego(Path folder, PublicCertificateSettings settings, ZoneServers servers
   private static final Duration LONGEST = Duration.ofMinutes(15);
   private static final int MAX_TEXT = 1 << 16;
   private static final int MAX_REASON = 800;
+  private static final Pattern VERSION = Pattern.compile("version v?(\\d{1,3})\\.");
+
+  /** Returns why that program cannot order. Debian's builds may tell no version number. */
+  static Optional<Message> obstacle(Path program) {
+    if (!Files.isExecutable(program)) {
+      return Optional.of(Message.of("lego-missing"));
+    }
+    try {
+      List<String> command = List.of(program.toString(), "--version");
+      Matcher version =
+          VERSION.matcher(
+              Command.run(command, Map.of(), Path.of("/"), Duration.ofMinutes(1), MAX_TEXT)
+                  .output());
+      // Version 5 has other options, and another layout of its accounts.
+      return version.find() && Integer.parseInt(version.group(1)) > 4
+          ? Optional.of(Message.of("lego-too-new", version.group(1)))
+          : Optional.empty();
+    } catch (IOException e) {
+      return Optional.empty(); // The order reports why it does not run.
+    }
+  }
 
   /** A renewal is an order like the first, by the same account. */
   Issued order() throws IOException {

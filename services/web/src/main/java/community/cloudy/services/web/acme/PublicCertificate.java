@@ -10,7 +10,6 @@ import community.cloudy.services.spi.json.Sentence;
 import community.cloudy.services.spi.json.StateFile;
 import community.cloudy.services.web.settings.PublicCertificateSettings;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -134,10 +133,7 @@ public final class PublicCertificate implements AutoCloseable {
     if (!before.allows(now)) {
       return Optional.of(waiting(before));
     }
-    Optional<Message> obstacle =
-        Files.isExecutable(Lego.PROGRAM)
-            ? servers.probe()
-            : Optional.of(Message.of("lego-missing"));
+    Optional<Message> obstacle = Lego.obstacle(Lego.PROGRAM).or(servers::probe);
     if (obstacle.isPresent()) {
       return obstacle;
     }
