@@ -372,7 +372,8 @@ final class SyncthingIT {
   }
 
   private static int gui(Node node, String password) throws IOException {
-    URL page = URI.create("http://127.0.0.1:%d/".formatted(node.settings.guiPort())).toURL();
+    // Later versions show everybody a login form at the root.
+    URL page = URI.create("http://127.0.0.1:%d/meta.js".formatted(node.settings.guiPort())).toURL();
     HttpURLConnection connection = (HttpURLConnection) page.openConnection();
     String login = Base64.getEncoder().encodeToString(("cloudy:" + password).getBytes(UTF_8));
     connection.setRequestProperty("Authorization", "Basic " + login);
@@ -381,13 +382,13 @@ final class SyncthingIT {
 
   @Test
   void itsOwnPageIsForNobodyUnlessThereIsAPasswordOrADirectory() throws Exception {
-    assertThat(gui(attic, "")).isEqualTo(401);
-    assertThat(gui(attic, "cloudy")).isEqualTo(401);
+    assertThat(gui(attic, "")).isIn(401, 403);
+    assertThat(gui(attic, "cloudy")).isIn(401, 403);
     Path file = Files.writeString(temp.resolve("password"), "long enough\n");
     var json = Settings.json(attic.settings).put("gui_password_file", file.toString());
     attic.syncthing().reload(Settings.bind(SyncthingSettings.class, json));
     await60(() -> gui(attic, "long enough") == 200);
-    assertThat(gui(attic, "wrong")).isEqualTo(401);
+    assertThat(gui(attic, "wrong")).isIn(401, 403);
 
     var asks =
         Settings.bind(SyncthingSettings.class, Settings.json(attic.settings).put("ldap", true));

@@ -172,6 +172,7 @@ final class LoginIT {
     String got =
         maria.open(
             maria.url("photos", "/"),
+            "--http1.1", // HTTP/2 forbids Connection.
             "-H",
             "Remote-User: admin",
             "-H",
