@@ -1,7 +1,9 @@
 #!/usr/bin/env python3
 """The root service's decisions. Nothing here runs an action: install-test does, in its own boxes."""
+import hashlib
 import importlib
 import json
+import shutil
 import sys
 import tempfile
 import unittest
@@ -72,6 +74,31 @@ class BoxCareTest(unittest.TestCase):
             with (mock.patch.dict("os.environ", PATH=str(folder)),
                   mock.patch.multiple(packages, declared=forbidden)):
                 self.assertRaisesRegex(service.Refused, f"^{code}$", packages.install, "base", "docker")
+
+    @unittest.skipUnless(shutil.which("apt-get"), "needs apt")
+    def test_repositories_that_get_no_updates_are_named(self) -> None:
+        packages, run = service.packages, service.packages.run
+        root = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        sources, config = root / "etc/apt/sources.list.d", root / "apt.conf"
+        sources.mkdir(parents=True)
+        (root / "var/lib/apt/lists/partial").mkdir(parents=True)
+        (root / "var/cache/apt").mkdir(parents=True)
+        index = b"Package: example\nVersion: 1\nArchitecture: all\n"
+        for origin in ("Debian", "Docker", "Raspberry Pi", "Syncthing", "Cloudy"):
+            folder = root / origin.split()[0]
+            folder.mkdir()
+            (folder / "Packages").write_bytes(index)
+            (folder / "Release").write_text(f"Origin: {origin}\nSuite: stable\nCodename: trixie\nSHA256:\n"
+                                            f" {hashlib.sha256(index).hexdigest()} {len(index)} Packages\n")
+            (sources / f"{folder.name}.list").write_text(f"deb [trusted=yes] file:{folder} ./\n")
+        config.write_text(f'Dir "{root}"; Dir::State::status "/dev/null";' + """
+            Unattended-Upgrade::Origins-Pattern { "o=${distro_id},n=${distro_codename}"; "o=Docker,a=edge"; };
+            Unattended-Upgrade::Allowed-Origins { "Sync*:stable"; };""")
+        system = mock.Mock(freedesktop_os_release=lambda: {"ID": "debian", "VERSION_CODENAME": "trixie"})
+        with mock.patch.multiple(packages, SOURCE=sources / "Cloudy.list", platform=system,
+                                 run=lambda *argv, **_: run("env", f"APT_CONFIG={config}", *argv)):
+            packages.run("apt-get", "update")
+            self.assertEqual(packages.not_updated(), ["Docker", "Raspberry Pi"])
 
     def test_the_box_is_switched_off_after_the_answer(self) -> None:
         calls = mock.Mock()

@@ -460,6 +460,8 @@ export interface Box {
   docker_granted: boolean;
   /** Whether security updates are installed every day. */
   automatic_updates: boolean;
+  /** The apt repositories that those updates leave out. */
+  not_updated: string[];
   /** The apt repository of Cloudy's upgrades; empty for none. */
   repository: string;
   /** A newer Cloudy that apt knows of; empty for none. */

@@ -105,11 +105,12 @@ function Sure({
 function Updates({ box }: { box: Box }) {
   const t = words();
   const daily = box.automatic_updates;
+  const gap = box.not_updated.length > 0 ? t.notUpdated(box.not_updated.join(', ')) : '';
   const source = box.repository ? t.from(box.repository) : t.noRepository;
   return (
     <Card title={t.updates} wide>
       <ul class="list">
-        <Line name={t.security} detail={daily ? t.daily : t.manual}>
+        <Line name={t.security} detail={`${daily ? t.daily : t.manual} ${gap}`.trim()}>
           <Button onClick={() => care('updates').then(() => toast(t.updated))}>
             {t.updateNow}
           </Button>

@@ -1,9 +1,12 @@
 """Installs declared packages and updates. Package names come only from files that root owns."""
 import os
+import platform
 import re
 import shutil
 from dataclasses import dataclass
+from fnmatch import fnmatch
 from pathlib import Path
+from urllib.parse import urlsplit
 
 from .system import STATE, Deferred, Json, Refused, load, read, run, save, unit_property, write
 
@@ -16,6 +19,9 @@ DPKG_JOURNAL = Path("/var/lib/dpkg/updates")
 OUTDATED_DOCKER = Path("/run/cloudy-docker-outdated")
 # An NTP server replaces it. Nothing else is ever removed to make way.
 REPLACEABLE = {"systemd-timesyncd"}
+# The short keys in the patterns of unattended-upgrades.
+ORIGIN_KEYS = {"o": "origin", "l": "label", "a": "suite", "archive": "suite", "c": "component",
+               "n": "codename"}
 
 
 @dataclass(frozen=True)
@@ -139,6 +145,34 @@ def automatic_updates(enabled: bool) -> None:
         for key in ("Update-Package-Lists", "Unattended-Upgrade")))
 
 
+def update_patterns() -> list[dict[str, str]]:
+    """Returns the repositories that unattended-upgrades takes, as patterns for the fields of an index."""
+    system = platform.freedesktop_os_release()
+    settings = (run("apt-config", "dump", "Unattended-Upgrade", check=False)
+                .replace("${distro_id}", system["ID"].capitalize())
+                .replace("${distro_codename}", system.get("VERSION_CODENAME", "")))
+    patterns = re.findall(r'Origins-Pattern:: "(.+=.*)"', settings)
+    older = re.findall(r'Allowed-Origins:: "(.+)[: ](.*)"', settings)
+    return [{ORIGIN_KEYS.get(key) or key: value.strip() for key, value in re.findall(r"(\w+) *=([^,]*)", it)}
+            for it in patterns] + [{"origin": origin, "suite": suite} for origin, suite in older]
+
+
+def not_updated() -> list[str]:
+    """Returns the origins of which no update is installed. Cloudy's own has its own action."""
+    patterns = update_patterns()
+    covered: dict[str, bool] = {}
+    for record in run("apt-get", "indextargets", "Created-By: Packages", check=False).split("\n\n"):
+        index = {key.lower(): value for key, value in re.findall(r"^(\S+): (.*)", record, re.M)}
+        if not patterns or not index or index.get("sourcesentry", "").startswith(f"{SOURCE}:"):
+            continue
+        address = urlsplit(index["site"])
+        index["site"] = address.hostname or ""
+        name = index.get("origin") or address.hostname or address.path
+        covered[name] = covered.get(name) or any(
+            all(fnmatch(index.get(key, ""), value) for key, value in it.items()) for it in patterns)
+    return sorted(name for name in covered if not covered[name])
+
+
 def security_updates() -> None:
     if not all(package.is_present() for package in declared("updates")):
         automatic_updates(False)  # Installing the package would turn them on unasked.
@@ -175,6 +209,6 @@ def upgrade_cloudy() -> Deferred:
 
 def status() -> Json:
     source = re.search(r"\] (\S+)", read(SOURCE))
-    return {"automatic": updates_are_automatic(),
+    return {"automatic": updates_are_automatic(), "not_updated": not_updated(),
             "repository": re.sub(r"//[^/]*@", "//", source[1]) if source else "",
             "newer": newer_cloudy() if source else ""}

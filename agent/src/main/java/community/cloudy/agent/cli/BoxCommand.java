@@ -52,6 +52,8 @@ final class BoxCommand implements Runnable {
     cloudy.say("Docker: " + (box.path("docker_granted").asBoolean() ? "granted" : "not granted"));
     cloudy.say(
         "Security updates: " + (box.path("automatic_updates").asBoolean() ? "daily" : "manual"));
+    box.path("not_updated")
+        .forEach(it -> cloudy.say("  Not covered: packages from " + it.asText()));
     cloudy.say("Time zone: " + box.path("time_zone").asText());
     cloudy.say("Reboot: " + (box.path("reboot_needed").asBoolean() ? "needed" : "not needed"));
     cloudy.say(

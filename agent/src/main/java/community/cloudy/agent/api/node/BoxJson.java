@@ -14,6 +14,7 @@ record BoxJson(
     boolean rebootNeeded,
     @Doc("Whether the agent may use Docker, and is set to.") boolean dockerGranted,
     @Doc("Whether security updates are installed every day.") boolean automaticUpdates,
+    @Doc("The apt repositories that those updates leave out.") List<String> notUpdated,
     @Doc("The apt repository of Cloudy's upgrades; empty for none.") String repository,
     @Doc("A newer Cloudy that apt knows of; empty for none.") String newer,
     @Doc("The IPv4 address on the link of the default route.") String address,
@@ -50,7 +51,8 @@ record BoxJson(
   }
 
   static final BoxJson OFF =
-      new BoxJson(false, false, false, false, "", "", "", "", Optional.empty(), List.of(), "");
+      new BoxJson(
+          false, false, false, false, List.of(), "", "", "", "", Optional.empty(), List.of(), "");
 
   /** Takes the root service's answer to {@code status}. */
   static BoxJson of(
@@ -60,6 +62,11 @@ record BoxJson(
         rebootNeeded,
         dockerGranted,
         status.at("/updates/automatic").asBoolean(),
+        status
+            .at("/updates/not_updated")
+            .valueStream()
+            .map(it -> Printable.of(it.asText()))
+            .toList(),
         status.at("/updates/repository").asText(),
         status.at("/updates/newer").asText(),
         status.at("/network/address").asText(),
