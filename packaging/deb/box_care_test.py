@@ -99,6 +99,12 @@ class BoxCareTest(unittest.TestCase):
                                  run=lambda *argv, **_: run("env", f"APT_CONFIG={config}", *argv)):
             packages.run("apt-get", "update")
             self.assertEqual(packages.not_updated(), ["Docker", "Raspberry Pi"])
+            # Without a Release file: the installer's disc, and a server with a login.
+            (sources / "more.list").write_text("deb [trusted=yes] cdrom:[Disc]/ ./\n"
+                                               "deb [trusted=yes] http://ana:secret@apt.example:81/ ./\n")
+            for name in ("Disc", "apt.example:81"):
+                (root / f"var/lib/apt/lists/{name}_._Packages").write_bytes(index)
+            self.assertEqual(packages.not_updated(), ["Docker", "Raspberry Pi", "apt.example"])
 
     def test_the_box_is_switched_off_after_the_answer(self) -> None:
         calls = mock.Mock()

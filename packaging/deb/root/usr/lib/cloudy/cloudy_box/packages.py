@@ -165,6 +165,8 @@ def not_updated() -> list[str]:
         index = {key.lower(): value for key, value in re.findall(r"^(\S+): (.*)", record, re.M)}
         if not patterns or not index or index.get("sourcesentry", "").startswith(f"{SOURCE}:"):
             continue
+        if index["site"].startswith("cdrom:"):  # It has no updates, and its name is no URL.
+            continue
         address = urlsplit(index["site"])
         index["site"] = address.hostname or ""
         name = index.get("origin") or address.hostname or address.path
