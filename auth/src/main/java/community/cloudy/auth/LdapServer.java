@@ -63,7 +63,6 @@ final class LdapServer implements AutoCloseable {
     options.setConnectTimeoutMillis((int) connectTimeout.toMillis());
     options.setResponseTimeoutMillis(config.limits().responseTimeout().toMillis());
     options.setFollowReferrals(false);
-    options.setSSLSocketVerifier(new Handshake());
     options.setMaxMessageSize(MAX_MESSAGE);
     // Goes on with the last known address while DNS does not answer.
     options.setNameResolver(new CachingNameResolver((int) MAX_IDLE.toMillis()));

@@ -2,12 +2,14 @@ package community.cloudy.auth;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import community.cloudy.auth.LdapStep.Kind;
 import community.cloudy.base.RefusedException.Code;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -98,6 +100,34 @@ final class TlsIT {
 
     assertThat(ask(config(trusting, good.tlsUrl()))).isInstanceOf(Verdict.Accepted.class);
     assertThat(ask(config(trusting, good.url()))).isInstanceOf(Verdict.Accepted.class);
+  }
+
+  @Test
+  void makesOneHandshakeBecauseServersRefuseASecond() throws Exception {
+    LdapUrl url = new LdapUrl(true, "127.0.0.1", Slapd.freePort());
+    Path output = folder.resolve("s_server.log");
+    String command =
+        "openssl s_server -tls1_2 -msg -naccept 1 -cert good.pem -key good.key -accept 127.0.0.1:"
+            + url.port();
+    Process openssl =
+        new ProcessBuilder(command.split(" "))
+            .directory(folder.resolve("ours").toFile())
+            .redirectOutput(output.toFile())
+            .start();
+    InstantSource clock = InstantSource.system();
+    try (LdapServer server =
+        new LdapServer(url, config(People.trusting(ours.ca(), false), url), clock)) {
+      await()
+          .atMost(Duration.ofMinutes(1))
+          .until(() -> Files.readString(output).contains("ACCEPT"));
+
+      server.connect(new Steps("openssl", clock)).close();
+
+      await().atMost(Duration.ofMinutes(1)).until(() -> !openssl.isAlive());
+      assertThat(output).content().containsOnlyOnce("ClientHello");
+    } finally {
+      openssl.destroyForcibly().waitFor();
+    }
   }
 
   @Test
