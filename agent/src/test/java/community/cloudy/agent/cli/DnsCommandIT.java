@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -85,6 +86,26 @@ final class DnsCommandIT {
 
     run("dns", "forget", "mill.test");
     assertThat(run("dns", "zones")).doesNotContain("mill.test");
+  }
+
+  @Test
+  void aFileWithoutAValidRecordLeavesTheZoneAsItIs() throws IOException {
+    Path file = Files.writeString(folder.resolve("barn.test.zone"), "www 60 A 10.1.2.6\n");
+    run("dns", "import", file.toString(), "--yes");
+
+    for (String text :
+        List.of(
+            "",
+            "; Transfer failed.\n",
+            "www 60 A nowhere\n",
+            "$ORIGIN shed.test.\nwww 60 A 10.1.2.7\n")) {
+      Files.writeString(file, text);
+      assertThat(shell.run("dns", "import", file.toString(), "--yes")).as(text).isNotZero();
+      assertThat(shell.err()).contains("no valid record of the zone barn.test");
+    }
+
+    assertThat(run("dns", "lookup", "www.barn.test")).contains("10.1.2.6");
+    run("dns", "forget", "barn.test");
   }
 
   @Test

@@ -15,6 +15,7 @@ import community.cloudy.services.spi.ServiceException.Code;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -75,6 +76,12 @@ final class Drafts {
     Name zone = name.isEmpty() ? zone(file, texts) : zone(name);
     Content content = MasterFile.read(file, texts, zone);
     Zone.Primary wanted = ImportedZone.of(content, zone, view, self);
+    // It is given an SOA and a name server, so the output of a failed transfer would pass as a
+    // zone.
+    if (content.records().stream().noneMatch(new HashSet<>(wanted.records())::contains)) {
+      throw new ServiceException(
+          Code.INVALID, Message.of("zone-file-no-records", file, zone.toString(true)));
+    }
     TreeSet<String> now = new TreeSet<>();
     served.primaries().stream()
         .filter(other -> other.name().equals(zone) && other.view().without(view).isEmpty())
