@@ -70,6 +70,12 @@ final class HomeIT {
       return this;
     }
 
+    Device loggedOut() throws Exception {
+      String url = login + "/.cloudy/logout";
+      assertThat(open(url, "-d", "form=" + field("form", open(url)))).contains("signed out");
+      return this;
+    }
+
     private static String field(String name, String page) {
       return Visit.found(Pattern.compile("name=\"" + name + "\" value=\"([^\"]*)"), page);
     }
@@ -175,6 +181,15 @@ final class HomeIT {
 
     maria.open(photos + setting("token=; Path=/; Max-Age=0"));
     assertThat(cookies(maria.open(photos))).doesNotContain("token=");
+  }
+
+  @Test
+  void anAppsSessionGoesOnlyToThePersonWhoGotIt() throws Exception {
+    Device tablet = new Device(2).as("maria");
+    tablet.open(wiki + setting("token=of-maria; Path=/; HttpOnly"));
+
+    assertThat(cookies(tablet.loggedOut().as("joan").open(wiki))).doesNotContain("of-maria");
+    assertThat(cookies(tablet.loggedOut().as("maria").open(wiki))).contains("token=of-maria");
   }
 
   @Test

@@ -109,6 +109,26 @@ final class LoginIT {
   }
 
   @Test
+  void theNextPersonInABrowserDoesNotGetTheAppsSession() throws Exception {
+    Visit tablet = new Visit(bed, folder, "tablet");
+    String set = tablet.url("wiki", "/set?token%3Dof-maria%3BPath%3D/");
+    tablet.logIn(tablet.open(set), "maria", "a good one");
+
+    assertThat(wikiAfterLogout(tablet, "maria", "a good one")).contains("token=of-maria");
+    assertThat(wikiAfterLogout(tablet, "joan", "another one"))
+        .contains("Path: /")
+        .doesNotContain("of-maria");
+  }
+
+  private static String wikiAfterLogout(Visit browser, String login, String password)
+      throws Exception {
+    String out = browser.url("", "/.cloudy/logout");
+    String form = Visit.found(Pattern.compile("name=\"form\" value=\"([^\"]+)"), browser.open(out));
+    browser.once(out, "-d", "form=" + form);
+    return browser.logIn(browser.open(browser.url("wiki", "/")), login, password);
+  }
+
+  @Test
   void letsInWhomTheRuleNamesAndNobodyElse() throws Exception {
     reusable = false;
     Visit joan = new Visit(bed, folder, "joan");

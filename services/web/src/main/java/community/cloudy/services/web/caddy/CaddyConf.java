@@ -167,7 +167,11 @@ public final class CaddyConf {
       routes.add(Json.route(List.of(), Json.text("503", NO_ANSWER)));
     } else {
       routes.addAll(
-          site(site, path("/*"), Optional.of(guard.atHome(id)), Home.isolated(proxy(site), port)));
+          site(
+              site,
+              path("/*"),
+              Optional.of(guard.atHome(id)),
+              Home.isolated(proxy(site), port, isGuarded(site))));
     }
     return routes;
   }

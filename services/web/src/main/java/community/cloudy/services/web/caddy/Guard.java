@@ -59,6 +59,9 @@ public record Guard(
   /** The header of the answer with the app's own login. */
   public static final String FOR_APP = "X-Cloudy-For-App";
 
+  /** The header of the answer that says whose cookies a site on the home network gets. */
+  public static final String COOKIE_OWNER = "X-Cloudy-Cookie-Owner";
+
   private static final String DEVICE_PATH = "^/\\.cloudy/device/([A-Za-z0-9-]+)/?";
   private static final String KNOWN = "known";
 
@@ -175,6 +178,7 @@ public record Guard(
     // It must do something, or the answer goes to the browser.
     ObjectNode known = known();
     WHO.forEach(who -> known.put(who, "{http.reverse_proxy.header." + who + "}"));
+    known.put(COOKIE_OWNER, "{http.reverse_proxy.header." + COOKIE_OWNER + "}");
     well.putArray("routes").addObject().putArray("handle").add(known).addAll(List.of(more));
     return well;
   }

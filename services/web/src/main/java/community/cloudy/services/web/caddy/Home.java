@@ -146,20 +146,23 @@ public record Home(
 
   /**
    * Changes a site's proxy so that it gets no session but its own. The value of each cookie that
-   * scripts cannot read is marked with the port, and other ports drop it. Its name stays, because
-   * apps delete cookies without saying HttpOnly.
+   * scripts cannot read is marked with the port and, at a private site, the account. It is dropped
+   * for any other. Its name stays, because apps delete cookies without saying HttpOnly.
    */
-  static ObjectNode isolated(ObjectNode proxy, int port) {
+  static ObjectNode isolated(ObjectNode proxy, int port, boolean isPrivate) {
+    String owner = isPrivate ? "-{http.vars." + Guard.COOKIE_OWNER + "}" : "";
+    String mark = "=cloudy." + port + owner + ".";
     ArrayNode sent = (ArrayNode) proxy.at("/headers/request/replace/Cookie");
-    replace(sent, "((?:^|;)[^=;]*=)cloudy\\." + port + "\\.", "$1");
-    replace(sent, "(?:^|;)(?:\\s*cloudy[-_]|[^=;]*=cloudy\\.[0-9]+\\.)[^;]*", "");
+    // Caddy 2.6 fills in no placeholder in a regular expression.
+    sent.addObject().put("search", mark).put("replace", "=");
+    replace(sent, "(?:^|;)(?:\\s*cloudy[-_]|[^=;]*=cloudy\\.[0-9]+[-.])[^;]*", "");
     replace(sent, "^;\\s*", "");
     ObjectNode response = response(proxy);
     ObjectNode replaced = response.putObject("replace");
     ArrayNode set = replaced.putArray("Set-Cookie");
     // PHP's sessions lack HttpOnly by default.
     replace(set, "(?i)^([^=;]*(?:sess[^=;]*|sid)=.*)$", "$1; HttpOnly");
-    replace(set, "(?i)^([^=;]*)=(.*;\\s*httponly\\s*(?:;.*)?)$", "$1=cloudy." + port + ".$2");
+    replace(set, "(?i)^([^=;]*)=(.*;\\s*httponly\\s*(?:;.*)?)$", "$1" + mark + "$2");
     replace(replaced.putArray("Referrer-Policy"), "no-referrer\\s*$", "same-origin");
     response.putObject("set").putArray("Cross-Origin-Resource-Policy").add("same-origin");
     response.putObject("add").putArray("Content-Security-Policy").add("frame-ancestors 'self'");

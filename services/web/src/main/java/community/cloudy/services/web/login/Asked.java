@@ -55,11 +55,22 @@ public record Asked(Exchange exchange, Map<String, String> fields) {
 
   /** Returns all cookies of a name: a browser has one for each path. */
   Stream<String> cookies(String name) {
-    return exchange.fields("Cookie").stream()
-        .flatMap(line -> List.of(line.split(";", -1)).stream())
-        .map(String::strip)
+    return cookiePairs()
         .filter(cookie -> cookie.startsWith(name + "="))
         .map(cookie -> cookie.substring(name.length() + 1));
+  }
+
+  Stream<String> cookieNames() {
+    return cookiePairs()
+        .map(it -> it.split("=", 2)[0])
+        .filter(it -> it.matches("[!-~]{1,200}"))
+        .distinct();
+  }
+
+  private Stream<String> cookiePairs() {
+    return exchange.fields("Cookie").stream()
+        .flatMap(line -> List.of(line.split(";", -1)).stream())
+        .map(String::strip);
   }
 
   /** Tells whether a form was sent. */

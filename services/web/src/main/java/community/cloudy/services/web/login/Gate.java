@@ -25,6 +25,14 @@ final class Gate {
   /** What the door takes out of a request before a site gets it begins with {@code __Host-}. */
   private static final String WAY = "__Host-cloudy-way";
 
+  /** Says who got a site's other cookies, and lasts as long as browsers keep any: 400 days. */
+  private static final String OWNER = "__Host-cloudy-owner";
+
+  private static final String LONGEST = "; Max-Age=34560000";
+
+  /** All must fit into the headers of one answer. */
+  private static final int MAX_DELETED = 50;
+
   private static final String SOON = "; Max-Age=600";
   static final Pattern RANDOM = Pattern.compile("[A-Za-z0-9_-]{43}");
   private static final Pattern LOCAL = Pattern.compile("/[!-~&&[^\\\\]]{0,4000}");
@@ -123,10 +131,16 @@ final class Gate {
   private static Answer passing(int status, Visitor who, Place site) {
     Known known = new Known(who, site.base());
     return new Answer(status, "", "", List.of())
+        .with(Guard.COOKIE_OWNER, cookieOwner(who))
         .with(Guard.USER, who.login())
         .with(Guard.NAME, who.name())
         .with(Guard.EMAIL, known.email())
         .with(Guard.GROUPS, String.join(",", known.groups()));
+  }
+
+  /** A login is never reused, but may have characters that a cookie cannot. */
+  private static String cookieOwner(Visitor who) {
+    return Opaque.hash(who.login()).substring(0, 16);
   }
 
   /** Leads who waits for a page to the login; what a script of a page asks for is refused. */
@@ -195,8 +209,31 @@ final class Gate {
         .filter(ticket -> ticket.host().equals(site.host()) && Opaque.same(ticket.way(), way))
         .map(
             ticket ->
-                Answer.to(to).setting(Note.COOKIE, seal.close(ticket.session(), site.host()), ""))
+                withoutOthersCookies(
+                    asked,
+                    ticket.session(),
+                    Answer.to(to)
+                        .setting(Note.COOKIE, seal.close(ticket.session(), site.host()), "")))
         .orElseGet(() -> Pages.of(asked).leads(400, to, "late"));
+  }
+
+  /**
+   * Deletes the cookies that another account has left at a site's name, such as its app session.
+   */
+  private Answer withoutOthersCookies(Asked asked, String session, Answer arrival) {
+    String owner = people.visitor(session).map(Gate::cookieOwner).orElse("nobody");
+    Answer answer = arrival;
+    if (!asked.cookie(OWNER).orElse(owner).equals(owner)) {
+      for (String name :
+          asked
+              .cookieNames()
+              .filter(it -> !it.startsWith(People.COOKIE))
+              .limit(MAX_DELETED)
+              .toList()) {
+        answer = answer.taking(name);
+      }
+    }
+    return answer.setting(OWNER, owner, LONGEST);
   }
 
   private Answer home(Asked asked, Places places) {
