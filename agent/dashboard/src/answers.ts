@@ -17,6 +17,8 @@ export interface Account {
   excluded: boolean;
   /** Whether it has the right to be hosted. */
   tenant: boolean;
+  /** Whether it is a guest who is not of the household. */
+  friend: boolean;
   /** Whether the account has ever opened an app. */
   opened_app: boolean;
 }

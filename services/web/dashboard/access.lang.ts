@@ -3,11 +3,12 @@ import { texts } from 'cloudy/i18n';
 export const access = texts(
   {
     friend: 'A friend’s name',
-    friendHint: 'One word. They get a link, good once, and choose their password there.',
+    friendHint:
+      'One word. They get a link, good once, and choose their password there. They do not get the family’s apps.',
     invite: 'Invite to this app',
     title: 'Who may open it',
     everybody: 'Everybody, also without an account',
-    people: 'Everybody with an account here, except tenants',
+    people: 'Everybody with an account here, except tenants and friends',
     some: 'Only some people',
     logins: 'Usernames',
     loginsHint: 'With spaces between them.',
@@ -31,11 +32,12 @@ export const access = texts(
   },
   {
     friend: 'Nom d’un amic o amiga',
-    friendHint: 'Una sola paraula. Rebrà un enllaç d’un sol ús, on triarà la contrasenya.',
+    friendHint:
+      'Una sola paraula. Rebrà un enllaç d’un sol ús, on triarà la contrasenya. No tindrà les aplicacions de la família.',
     invite: 'Convida a aquesta aplicació',
     title: 'Qui ho pot obrir',
     everybody: 'Tothom, també sense compte',
-    people: 'Tothom que té un compte aquí, excepte els hostes',
+    people: 'Tothom que té un compte aquí, excepte els hostes i els amics',
     some: 'Només algunes persones',
     logins: 'Noms d’usuari',
     loginsHint: 'Amb espais entre ells.',
@@ -60,11 +62,12 @@ export const access = texts(
   },
   {
     friend: 'Nombre de un amigo o amiga',
-    friendHint: 'Una sola palabra. Recibirá un enlace de un solo uso, donde elegirá su contraseña.',
+    friendHint:
+      'Una sola palabra. Recibirá un enlace de un solo uso, donde elegirá su contraseña. No tendrá las aplicaciones de la familia.',
     invite: 'Invitar a esta aplicación',
     title: 'Quién puede abrirlo',
     everybody: 'Todos, también sin cuenta',
-    people: 'Todos los que tienen una cuenta aquí, salvo los inquilinos',
+    people: 'Todos los que tienen una cuenta aquí, salvo los inquilinos y los amigos',
     some: 'Solo algunas personas',
     logins: 'Nombres de usuario',
     loginsHint: 'Con espacios entre ellos.',

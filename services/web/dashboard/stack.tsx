@@ -145,6 +145,7 @@ function Access({ site, show }: { site: Site; show: (invited: UserInvited) => vo
       role: 'guest',
       password: crypto.getRandomValues(new Uint32Array(4)).join('-'),
     });
+    await call('PUT', path`/v1/users/${login}/friend`, { friend: true });
     const invited = await invite({ login });
     await save(person.login, login);
     show(invited);

@@ -223,6 +223,8 @@ const TASKS = {
         login: 'joan',
         password: PASSWORD,
       });
+      const { accounts } = await stage.attic.get('/v1/accounts');
+      assert.ok(accounts.find((one) => one.name === 'joan').friend, 'he is of the household');
       await until('the friend may open it', async () => {
         const { sites } = await stage.attic.get('/v1/modules/web/sites');
         return sites.find((one) => one.stack === 'album').allow.logins.includes('joan');

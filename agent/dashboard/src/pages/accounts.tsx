@@ -53,6 +53,7 @@ export function Users() {
                   title: t.role,
                   cell: (user) =>
                     t.roles[user.role] +
+                    (user.friend ? ` · ${t.friend}` : '') +
                     (user.tenant && user.role !== 'tenant' ? ` · ${t.tenant}` : ''),
                 },
                 {
@@ -114,10 +115,13 @@ function RoleForm({ user, close }: { user: Account; close: () => Promise<void> }
   const t = people();
   const [role, setRole] = useState<string>(user.role);
   const [tenant, setTenant] = useState(user.tenant);
+  const [friend, setFriend] = useState(user.friend);
   const save = async () => {
     await call('PUT', path`/v1/users/${user.name}/role`, { role });
     if (role !== 'tenant' && tenant !== user.tenant)
       await call('PUT', path`/v1/users/${user.name}/tenant`, { tenant });
+    if (role === 'guest' && (friend !== user.friend || role !== user.role))
+      await call('PUT', path`/v1/users/${user.name}/friend`, { friend });
     await close();
   };
   return (
@@ -131,6 +135,16 @@ function RoleForm({ user, close }: { user: Account; close: () => Promise<void> }
           <option value={one}>{t.roles[one]}</option>
         ))}
       </select>
+      {role === 'guest' && (
+        <label class="tick">
+          <input
+            type="checkbox"
+            checked={friend}
+            onChange={(event) => setFriend(event.currentTarget.checked)}
+          />
+          {t.friend}
+        </label>
+      )}
       <label class="tick">
         <input
           type="checkbox"

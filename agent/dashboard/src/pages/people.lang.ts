@@ -39,6 +39,7 @@ export const people = texts(
     usersLead:
       'Accounts of this node, and the members of the community directory that it knows. Locking one shuts that person out of this node and withdraws their invitations.',
     tenant: 'May have hosted apps',
+    friend: 'Friend, without the family’s apps',
     wholeBox: 'Dashboard',
     excluded: 'excluded by the settings',
     changeRole: 'Change role',
@@ -119,6 +120,7 @@ export const people = texts(
     usersLead:
       'Comptes d’aquest node i membres del directori de la comunitat que coneix. Si en bloqueu un, aquella persona perd l’accés al node i se’n retiren les invitacions.',
     tenant: 'Pot tenir aplicacions allotjades',
+    friend: 'Amic, sense les aplicacions de la família',
     wholeBox: 'Tauler',
     excluded: 'exclòs per la configuració',
     changeRole: 'Canvia el rol',
@@ -199,6 +201,7 @@ export const people = texts(
     usersLead:
       'Cuentas de este nodo y miembros del directorio de la comunidad que conoce. Si bloquea una, esa persona pierde el acceso al nodo y se retiran sus invitaciones.',
     tenant: 'Puede tener aplicaciones alojadas',
+    friend: 'Amigo, sin las aplicaciones de la familia',
     wholeBox: 'Panel',
     excluded: 'excluido por la configuración',
     changeRole: 'Cambiar el rol',

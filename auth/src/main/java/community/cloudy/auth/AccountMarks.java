@@ -15,6 +15,8 @@ final class AccountMarks {
   enum Mark {
     /** Has the right to be hosted, whatever its role. */
     TENANT,
+    /** As a guest, is not of the household. */
+    FRIEND,
     /** See {@link Account.State#EXCLUDED}. */
     EXCLUDED,
     /** A setting has lowered its role, so what it holds is limited at each use and not for good. */

@@ -306,6 +306,24 @@ public final class AccountService implements AutoCloseable {
     return account;
   }
 
+  /** Tells whether an account is a guest who is not of the household. */
+  public boolean isFriend(Account account) {
+    return account.role() == Role.GUEST && registry.marks().has(account.login(), Mark.FRIEND);
+  }
+
+  /** Takes a local guest out of the household, or back into it. */
+  public Account setFriend(String typed, boolean friend) {
+    Account account = local(typed);
+    if (friend && account.role() != Role.GUEST) {
+      throw new AuthException(Code.CONFLICT, Message.of("friend-not-guest", account.login()));
+    }
+    registry.marks().set(account.login(), Mark.FRIEND, friend);
+    registry.save();
+    // The reverse proxy remembers whom it has let in until a session ends.
+    credentials.logOut(account.login());
+    return account;
+  }
+
   /** Gives a local user another role and logs them out. Their tokens are lowered, never raised. */
   public Account setRole(String typed, Role role) {
     Account account = local(typed);

@@ -26,7 +26,7 @@ import picocli.CommandLine.Spec;
     name = "user",
     description = "Manages accounts: local users, and people from the LDAP directory.",
     synopsisSubcommandLabel =
-        "list|add|invite|link|passwd|profile|recovery-code|role|tenant|lock|unlock|remove|relink|reset-factors|require-factors")
+        "list|add|invite|link|passwd|profile|recovery-code|role|tenant|friend|lock|unlock|remove|relink|reset-factors|require-factors")
 final class UserCommand implements Runnable {
   private static final String PATH = "/v1/users";
   private static final String ACCOUNTS = "/v1/accounts";
@@ -247,6 +247,21 @@ final class UserCommand implements Runnable {
             + (off
                 ? " gets no new place. One that they have stays until cloudy hosting remove."
                 : " may have hosted apps."));
+  }
+
+  @Command(
+      name = "friend",
+      description = "Limits a local guest to the private apps that name them.")
+  void friend(
+      @Parameters(paramLabel = "NAME", description = "The user's login.") String name,
+      @Option(names = "--off", description = "Makes them one of the household.") boolean off) {
+    JsonNode user = cloudy.client().put(path(name) + "/friend", Json.object().put("friend", !off));
+    cloudy.print(
+        user,
+        login(user)
+            + (off
+                ? " is not marked as a friend."
+                : " opens only the private apps that name them."));
   }
 
   @Command(

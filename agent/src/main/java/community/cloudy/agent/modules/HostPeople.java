@@ -172,7 +172,8 @@ public record HostPeople(community.cloudy.agent.people.People people, Optional<L
 
   /**
    * The account says who is of the household, because a session or device may be older than its
-   * role. A guest who is hosted has both words; higher roles include them.
+   * role. A guest who is hosted has both words; higher roles include them. A friend has that word
+   * in place of guest.
    */
   private Set<String> groupsAtSites(Account account, Role shown, Set<String> units) {
     if (account.role() == Role.TENANT) {
@@ -181,8 +182,9 @@ public record HostPeople(community.cloudy.agent.people.People people, Optional<L
     if (shown.includes(Role.VIEWER)) {
       return groups(shown, units);
     }
-    return groups(
-        Role.GUEST, people.accounts().isTenant(account) ? groups(Role.TENANT, units) : units);
+    Set<String> groups = new HashSet<>(units);
+    groups.add(people.accounts().isFriend(account) ? "friend" : Role.GUEST.word());
+    return people.accounts().isTenant(account) ? groups(Role.TENANT, groups) : groups;
   }
 
   private AccountId id(Account account) {

@@ -75,6 +75,17 @@ final class LocalAccountsTest {
   }
 
   @Test
+  void aFriendStaysOneAfterARestartAndMustBeAGuest() throws IOException {
+    node.accounts.add("quim", Role.GUEST, PASSWORD);
+    node.accounts.setFriend("quim", true);
+    node.close();
+    node = new AccountsRig(folder, "");
+
+    assertThat(node.visitor("quim").groups()).containsExactly("friend");
+    assertThatThrownBy(() -> node.accounts.setFriend("anna", true)).hasMessageContaining("guest");
+  }
+
+  @Test
   void aNewcomerCannotChooseANameThatIsOrWasTaken() {
     node.accounts.remove("maria");
     Secret code = node.invitation();

@@ -70,6 +70,7 @@ final class LifeEventsTest {
   private final List<Human> neighbours = new ArrayList<>();
   private final Set<Human> removed = new HashSet<>();
   private final Set<Human> hosted = new HashSet<>();
+  private final Set<Human> friends = new HashSet<>();
   private final Map<Human, Role> roles = new HashMap<>();
   private final Set<Human> locked = new HashSet<>();
   private final Map<String, Set<Integer>> model = new TreeMap<>();
@@ -232,7 +233,10 @@ final class LifeEventsTest {
 
   private void changeRights(Human human) {
     AccountService accounts = attic.accounts.accounts();
-    if (roles.get(human) == Role.TENANT || random.nextInt(3) > 0) {
+    if (roles.get(human) == Role.GUEST && random.nextBoolean()) {
+      story.add("friend or household: " + human.name());
+      accounts.setFriend(human.name(), !friends.remove(human) && friends.add(human));
+    } else if (roles.get(human) == Role.TENANT || random.nextInt(3) > 0) {
       noteRole(human, pick(ROLES));
       accounts.setRole(human.name(), roles.get(human));
     } else {
@@ -411,9 +415,15 @@ final class LifeEventsTest {
     return !locked.contains(human) && !removed.contains(human);
   }
 
+  private boolean isOfHousehold(Human human) {
+    return roles.get(human) == Role.GUEST
+        ? !friends.contains(human)
+        : roles.get(human) != Role.TENANT;
+  }
+
   private boolean may(Human human, String stack) {
     Set<Integer> rule = model.get(stack);
-    boolean isAtHome = roles.get(human) != Role.TENANT || (human.number() == PAU && isPaus(stack));
+    boolean isAtHome = isOfHousehold(human) || (human.number() == PAU && isPaus(stack));
     return rule.equals(EVERYBODY)
         || (isActive(human)
             && (rule.equals(ANY_ACCOUNT) ? isAtHome : rule.contains(human.number())));
@@ -435,7 +445,7 @@ final class LifeEventsTest {
     Role role = roles.get(human);
     Map.of(
             "guest",
-            role != Role.TENANT,
+            isOfHousehold(human),
             "tenant",
             role != Role.GUEST || hosted.contains(human),
             "viewer",

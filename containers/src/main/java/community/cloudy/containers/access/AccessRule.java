@@ -26,7 +26,7 @@ public record AccessRule(
   public enum Kind {
     /** No login is needed. */
     EVERYBODY,
-    /** Every account of the node, except tenants'. */
+    /** Every account of the node, except tenants' and friends'. */
     ANY_ACCOUNT,
     /** The listed accounts and groups, which may be none. */
     LISTED

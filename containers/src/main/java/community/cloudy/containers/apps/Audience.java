@@ -4,7 +4,7 @@ package community.cloudy.containers.apps;
 public enum Audience {
   /** The account that installs it; without one, the node's admins. */
   ME,
-  /** Every account except tenants'. */
+  /** Every account except tenants' and friends'. */
   HOUSEHOLD,
   /** Nobody needs a login. */
   EVERYBODY

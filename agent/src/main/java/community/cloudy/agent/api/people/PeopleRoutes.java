@@ -138,6 +138,12 @@ public final class PeopleRoutes {
             "/v1/users/{name}/tenant",
             new Deed("user.tenant", "tenant"),
             users::tenant),
+        Route.put(
+            "setFriend",
+            ADMIN,
+            "/v1/users/{name}/friend",
+            new Deed("user.friend", "friend"),
+            users::friend),
         Route.post(
             "relinkUser", ADMIN, "/v1/users/{name}/relink", Deed.of("user.relink"), users::relink),
         Route.post(

@@ -46,6 +46,8 @@ final class UsersEndpoint {
 
   record UserTenant(Boolean tenant) {}
 
+  record UserFriend(Boolean friend) {}
+
   record AccountList(List<AccountJson> accounts) {}
 
   record AccountJson(
@@ -58,8 +60,9 @@ final class UsersEndpoint {
       boolean removed,
       @Doc("Whether changed LDAP settings do not admit it.") boolean excluded,
       @Doc("Whether it has the right to be hosted.") boolean tenant,
+      @Doc("Whether it is a guest who is not of the household.") boolean friend,
       @Doc(OPENED_APP) boolean openedApp) {
-    static AccountJson of(Account account, boolean tenant, boolean openedApp) {
+    static AccountJson of(Account account, boolean tenant, boolean friend, boolean openedApp) {
       return new AccountJson(
           account.login(),
           account.sharedId(),
@@ -70,6 +73,7 @@ final class UsersEndpoint {
           account.state() == Account.State.REMOVED,
           account.state() == Account.State.EXCLUDED,
           tenant,
+          friend,
           openedApp);
     }
   }
@@ -140,10 +144,17 @@ final class UsersEndpoint {
     return blocking.run(() -> Reply.json(json(people.accounts().setTenant(name, tenant))));
   }
 
+  CompletableFuture<Reply> friend(Call call) {
+    String name = call.at("name");
+    boolean friend = call.body().as(UserFriend.class).friend();
+    return blocking.run(() -> Reply.json(json(people.accounts().setFriend(name, friend))));
+  }
+
   private AccountJson json(Account account) {
     return AccountJson.of(
         account,
         people.accounts().isTenant(account),
+        people.accounts().isFriend(account),
         people.accounts().visitors().has(account.login()));
   }
 

@@ -25,7 +25,8 @@ final class AccessResource {
   @Doc(name = "SiteRule")
   record SiteRule(
       @Doc(value = "Whether it needs no login.", fallback = "false") boolean everybody,
-      @Doc("Who may open it; no logins and no groups means every account except tenants.")
+      @Doc(
+              "Who may open it; no logins and no groups means every account except tenants and friends.")
           Optional<List<String>> logins,
       @Doc("LDAP groups, or roles on this node.") Optional<List<String>> groups) {}
 

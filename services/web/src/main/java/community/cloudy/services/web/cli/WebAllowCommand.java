@@ -47,7 +47,8 @@ final class WebAllowCommand implements Runnable {
 
   @Option(
       names = "--people",
-      description = "Allows every account except tenants; on a tenant's site, also that tenant.")
+      description =
+          "Allows every account except tenants and friends; on a tenant's site, also that tenant.")
   private boolean people;
 
   @Option(names = "--everybody", description = "Allows everybody, without a login.")
@@ -140,7 +141,7 @@ final class WebAllowCommand implements Runnable {
     rule.path("logins").forEach(login -> names.add(login.asText()));
     rule.path("groups").forEach(group -> names.add("members of " + group.asText()));
     return names.isEmpty()
-        ? "Everybody who can log in, except tenants who do not own it, may open " + url
+        ? "Everybody who can log in, except friends and tenants who do not own it, may open " + url
         : "These may open " + url + ": " + String.join("; ", names);
   }
 }

@@ -11,16 +11,20 @@ import community.cloudy.services.spi.settings.Setting;
 import java.util.List;
 import java.util.Optional;
 
-/** Who may open a site; where nobody is named, the household: every account but tenants'. */
+/**
+ * Who may open a site; where nobody is named, the household: every account but tenants' and
+ * friends'.
+ */
 public record Allowed(
     @Setting(
-            value = "Allowed users; every account except tenants if logins and groups are empty",
+            value =
+                "Allowed users; every account except tenants and friends if logins and groups are empty",
             ca =
                 "Usuaris que el poden obrir; si no hi ha ni usuaris ni grups, tots els comptes"
-                    + " excepte els hostes",
+                    + " excepte els hostes i els amics",
             es =
                 "Usuarios que pueden abrirlo; sin usuarios ni grupos, todas las cuentas salvo"
-                    + " los inquilinos",
+                    + " los inquilinos y los amigos",
             max = 500)
         List<PersonName> logins,
     @Setting(
@@ -51,14 +55,14 @@ public record Allowed(
 
   /**
    * Tells whether somebody may open a site. The proxy, OpenID, the lists of sites and what a
-   * standby is sent all go by this. Tenants without another role count among the household only on
-   * their own sites.
+   * standby is sent all go by this. Friends, and tenants without another role, count among the
+   * household only on their own sites.
    *
    * @param tenant the login of the tenant whose site it is
    */
   public boolean admits(Visitor who, Optional<String> tenant) {
     boolean isAtHome =
-        !who.groups().contains("tenant")
+        !(who.groups().contains("tenant") || who.groups().contains("friend"))
             || who.groups().contains("guest")
             || tenant.equals(Optional.of(who.login()));
     return (logins.isEmpty() && groups.isEmpty() && isAtHome)
