@@ -11,7 +11,10 @@ export const access = texts(
     people: 'Everybody with an account here, except tenants and friends',
     some: 'Only some people',
     logins: 'Usernames',
-    loginsHint: 'With spaces between them.',
+    loginsHint: 'One per line, such as a member of the directory who has not signed in here yet.',
+    accounts: 'People',
+    noAccount: 'no such account here',
+    notListed: 'Somebody who is not listed',
     groups: 'Groups',
     groupsHint:
       'One per line: guest, tenant, viewer, operator, admin, or the name of a group in the directory.',
@@ -40,7 +43,11 @@ export const access = texts(
     people: 'Tothom que té un compte aquí, excepte els hostes i els amics',
     some: 'Només algunes persones',
     logins: 'Noms d’usuari',
-    loginsHint: 'Amb espais entre ells.',
+    loginsHint:
+      'Un per línia, com ara un membre del directori que encara no ha iniciat la sessió aquí.',
+    accounts: 'Persones',
+    noAccount: 'aquí no hi ha aquest compte',
+    notListed: 'Algú que no és a la llista',
     groups: 'Grups',
     groupsHint:
       'Un per línia: guest, tenant, viewer, operator, admin o el nom d’un grup del directori.',
@@ -70,7 +77,10 @@ export const access = texts(
     people: 'Todos los que tienen una cuenta aquí, salvo los inquilinos y los amigos',
     some: 'Solo algunas personas',
     logins: 'Nombres de usuario',
-    loginsHint: 'Con espacios entre ellos.',
+    loginsHint: 'Uno por línea, como un miembro del directorio que aún no ha iniciado sesión aquí.',
+    accounts: 'Personas',
+    noAccount: 'aquí no existe esa cuenta',
+    notListed: 'Alguien que no está en la lista',
     groups: 'Grupos',
     groupsHint:
       'Uno por línea: guest, tenant, viewer, operator, admin o el nombre de un grupo del directorio.',

@@ -11,6 +11,7 @@ import { useMay, usePerson } from 'cloudy/session';
 import type { Stack, UserInvited } from 'cloudy/types';
 import { ask, Button, Card, Field, toast } from 'cloudy/ui';
 import { access } from './access.lang';
+import { Logins } from './logins';
 
 const CHANGES = ofModule('web');
 
@@ -117,14 +118,15 @@ function Access({ site, show }: { site: Site; show: (invited: UserInvited) => vo
   const friend = useRef<HTMLInputElement>(null);
   const save = async (...more: string[]) => {
     const given = new FormData(form.current!);
-    const words = (name: string, between: RegExp) =>
-      String(given.get(name) ?? '')
-        .split(between)
+    const lines = (name: string) =>
+      given
+        .getAll(name)
+        .flatMap((text) => String(text).split('\n'))
         .map((word) => word.trim())
         .filter(Boolean);
     const rule = {
-      logins: [...new Set([...words('logins', /[\s,]+/), ...more])],
-      groups: words('groups', /\n/),
+      logins: [...new Set([...lines('logins'), ...more])],
+      groups: lines('groups'),
     };
     if (who === 'some' && whoOf(rule) === 'people') {
       throw t.nobody;
@@ -166,13 +168,7 @@ function Access({ site, show }: { site: Site; show: (invited: UserInvited) => vo
       </Field>
       {who === 'some' && (
         <>
-          <Field label={t.logins} hint={t.loginsHint}>
-            <input
-              name="logins"
-              disabled={!admin}
-              defaultValue={site.closed ? '' : site.allow?.logins.join(' ')}
-            />
-          </Field>
+          <Logins listed={site.closed ? [] : (site.allow?.logins ?? [])} />
           <details class="field" open={(site.allow?.groups.length ?? 0) > 0}>
             <summary>{t.groups}</summary>
             <Field label={t.groups} hint={t.groupsHint}>

@@ -229,6 +229,8 @@ const TASKS = {
         const { sites } = await stage.attic.get('/v1/modules/web/sites');
         return sites.find((one) => one.stack === 'album').allow.logins.includes('joan');
       });
+      await access.getByRole('checkbox', { name: 'joan', exact: true, checked: true }).waitFor();
+      await access.getByRole('checkbox', { name: 'pere', exact: true, checked: false }).waitFor();
     },
   ],
   'help with a forgotten password': [

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,6 +36,7 @@ public final class AccountService implements AutoCloseable {
   private final AppVisitors visitors;
   private final PasswordRecovery recovery;
   private final ScheduledExecutorService timer = TaskQueue.serial("ldap-recheck");
+  private volatile Predicate<String> reserved = login -> false;
 
   private AccountService(Path path, Optional<Directory> directory, AccountCredentials credentials) {
     this.credentials = credentials;
@@ -243,9 +245,14 @@ public final class AccountService implements AutoCloseable {
     }
   }
 
+  /** Sets which unused logins only an admin may give out. */
+  public void reserve(Predicate<String> logins) {
+    reserved = logins;
+  }
+
   /**
    * Accepts an invitation, as {@link Invites#accept} does. A newcomer cannot choose a name that is
-   * or was an account's, that is in the directory, or that a user of the machine has.
+   * or was an account's, that is reserved or in the directory, or that a user of the machine has.
    *
    * @return the account's login
    */
@@ -256,6 +263,7 @@ public final class AccountService implements AutoCloseable {
     if (isNew
         && LocalUsers.isName(login)
         && (registry.isTaken(login)
+            || reserved.test(login)
             || UnixUsers.exists(login)
             || ldap.flatMap(accounts -> accounts.entry(new LoginName(login))).isPresent())) {
       throw new AuthException(Code.EXISTS, Message.of("account-name-taken", login));

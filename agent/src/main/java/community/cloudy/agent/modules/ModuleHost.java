@@ -60,6 +60,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -197,6 +198,9 @@ public final class ModuleHost implements AutoCloseable {
                 host.one(id).apply(Optional.of(wanted));
               }
             });
+    people
+        .accounts()
+        .reserve(new RuleNames(host::allSettings, containers, people.accounts().names())::contains);
     changes.onChange(host::follow);
     var unused = host.agreements.onChange(host.activity::changed);
     if (host.isNeeded()) {
@@ -263,6 +267,13 @@ public final class ModuleHost implements AutoCloseable {
   /** Returns how a module is set, if the configuration names it. */
   public Optional<ModuleConfig> settings(String id) {
     return one(id).config();
+  }
+
+  /** Includes those that a module has yet to take. */
+  private Stream<ModuleConfig> allSettings() {
+    return modules.keySet().stream()
+        .flatMap(
+            id -> settings(id).or(() -> Optional.ofNullable(config.settings().get(id))).stream());
   }
 
   /** Changes some of a module's settings, as an admin would. */

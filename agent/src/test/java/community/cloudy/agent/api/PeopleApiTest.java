@@ -188,6 +188,19 @@ final class PeopleApiTest {
   }
 
   @Test
+  void anInvitedPersonCannotChooseANameThatARuleHolds() throws IOException {
+    String rule = "{\"allow\":{\"diary\":{\"logins\":[\"vidal\"]}}}";
+    assertThat(admin.send("PUT", "/v1/modules/web/config", rule, JSON).status()).isEqualTo(200);
+    String code = admin.post("/v1/user-invitations", "{}").json().path("code").asText();
+
+    assertThat(welcome(code, "Vidal", "battery staple").body()).contains("Choose another name");
+    assertThat(welcome(code, "Roca", "battery staple").status()).isEqualTo(200);
+
+    add("vidal");
+    assertThat(admin.get("/v1/users").json().findValuesAsText("name")).contains("vidal");
+  }
+
+  @Test
   void theNameOfAnInvitationIsKeptAsTyped() throws IOException {
     String code = admin.post("/v1/user-invitations", "{}").json().path("code").asText();
     String body = "{\"code\":\"%s\",\"login\":\"N\\u00faria Puig\",\"password\":\"correct horse\"}";
