@@ -15,7 +15,7 @@ sys.dont_write_bytecode = True
 sys.path.insert(0, str(Path(__file__).parent / "root/usr/lib/cloudy"))
 service, disks, address, managers = (importlib.import_module(f"cloudy_box.{name}")
                                      for name in ("service", "disks", "address", "network_managers"))
-GOOD = {"tenant": "1", "mebibytes": "64", "container": "a" * 64,
+GOOD = {"tenant": "1", "mebibytes": "64", "container": "a" * 64, "networks": "0123456789ab,ba9876543210",
         "module": "web", "enabled": True, "disk": "sdx", "identity": "0123abcd", "address": "192.0.2.7",
         "neighbour": "cellar", "at": "192.0.2.8:7047", "key": "abcde-" * 6, "zone": "Europe/Madrid"}
 WRONG: list[object] = [None, 1, "", [], {}, "-y", "web bind", "web\n", "/dev/sdx", "../web", "wéb", "a" * 99,

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import community.cloudy.containers.Dockerd;
+import community.cloudy.gossip.serf.host.Namespaces;
+import community.cloudy.gossip.serf.host.Namespaces.Namespace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,6 +51,8 @@ final class PrivateStackIT {
   @TempDir private Path folder;
   private final Map<String, String> devices = new TreeMap<>(Map.of("stranger", ""));
   private RunningAgent node;
+  private final Namespaces namespaces = new Namespaces();
+  private Process rootService;
 
   @BeforeAll
   static void startEngine() throws Exception {
@@ -67,6 +71,10 @@ final class PrivateStackIT {
     if (node != null) {
       node.close();
     }
+    if (rootService != null) {
+      rootService.destroyForcibly().waitFor();
+    }
+    namespaces.close();
     RunningAgent.endServices(folder);
     for (String container : engine.docker("ps", "-aq").lines().toList()) {
       engine.docker("rm", "-f", container);
@@ -89,6 +97,7 @@ final class PrivateStackIT {
 
   private void itsRuleFollowsItAndItsCopies() throws Exception {
     String backup = makePrivateAfterABackup();
+    aLaptopThatRoutesThroughTheBoxIsKeptOut();
     cloneAndAnnounceAgain(backup);
     removeAndRestore(backup);
     showAddresses();
@@ -301,6 +310,41 @@ final class PrivateStackIT {
     assertThat(curl("http://" + OUTSIDE + ":18080/")).contains("Failed to connect");
     assertThat(node.run("doctor").output()).doesNotContain("its own port is open");
     return backup;
+  }
+
+  private void aLaptopThatRoutesThroughTheBoxIsKeptOut() throws Exception {
+    Namespace laptop = namespaces.add();
+    engine.namespace().link("lan", laptop, "eth0");
+    engine.namespace().up("lan", "10.9.7.1/24");
+    laptop.up("eth0", "10.9.7.2/24");
+    laptop.run("ip route add default via 10.9.7.1");
+    String address =
+        engine
+            .docker(
+                "inspect",
+                "-f",
+                "{{range .NetworkSettings.Networks}}{{.IPAddress}}{{end}}",
+                engine.container("photos", "gallery"))
+            .strip();
+    await().atMost(SOON).until(() -> api("/doctor").contains("containers-exposed"));
+
+    rootService =
+        new ProcessBuilder(
+                engine
+                    .namespace()
+                    .enter(
+                        "python3",
+                        "-B",
+                        "src/test/resources/hosting/root_service.py",
+                        folder.toString(),
+                        engine.socket().toString()))
+            .redirectError(folder.resolve("root.log").toFile())
+            .start();
+    await().atMost(SOON).until(() -> !api("/doctor").contains("containers-exposed"));
+
+    String get = "nsenter --net=%s curl -sS --noproxy '*' --connect-timeout 1 http://%s/ || :";
+    assertThat(new Bash(folder).said(get.formatted(laptop.file(), address))).contains("curl: (28)");
+    opensFor("photos", "joan", "maria");
   }
 
   private void cloneAndAnnounceAgain(String backup) throws Exception {

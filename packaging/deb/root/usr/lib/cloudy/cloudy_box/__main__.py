@@ -5,7 +5,7 @@ import sys
 from collections.abc import Callable
 from pathlib import Path
 
-from . import address, disks, docker_daemon, packages, sandbox, service
+from . import address, disks, docker_daemon, packages, private_firewall, sandbox, service
 from .system import Refused, load, run
 
 CONSOLE = Path("/etc/issue.d/cloudy.issue")
@@ -56,7 +56,7 @@ def revert() -> None:
 
 COMMANDS: dict[str, Callable[[], object]] = {
     "enable": enable, "disable": disable, "complete": complete, "revert": revert,
-    "check": check,
+    "check": check, "firewall": private_firewall.restore,
     "serve": lambda: service.serve(socket.socket(fileno=0)),
     "paths": sandbox.listing, "paths-apply": sandbox.apply, "paths-watch": sandbox.watch,
     "paths-suspend": sandbox.suspend, "paths-resume": sandbox.resume}

@@ -10,12 +10,12 @@ import time
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
-from . import address, clock, disks, docker_daemon, packages, restore, tenants
+from . import address, clock, disks, docker_daemon, packages, private_firewall, restore, tenants
 from .system import STATE, Deferred, Json, Refused, load, read, run, save, unit_property
 
 AGENT_PID = Path("/run/cloudy-agent.pid")
 START_SECONDS = 60
-MAX_REQUEST = 1024
+MAX_REQUEST = 8192
 NAME = r"[a-z][a-z0-9-]{0,31}"
 NUMBER = r"[0-9]{1,8}"
 ZONE = r"[A-Z][A-Za-z0-9_+-]{0,31}(/[A-Za-z0-9_+-]{1,32}){0,2}"
@@ -25,7 +25,8 @@ HOST_AND_PORT = r"(?!rclone:)([A-Za-z0-9.-]{1,253}|\[[0-9a-fA-F:]{2,45}\]):[0-9]
 # An argument is a text that matches its pattern, or a bool.
 Actions = dict[str, tuple[Callable[..., Deferred | None], dict[str, str | type[bool]]]]
 # These have a lock of their own: an app's start must not wait for an installation.
-TENANT_ACTIONS: Actions = {
+APP_ACTIONS: Actions = {
+    "private-networks": (private_firewall.protect, {"networks": r"none|[0-9a-f]{12}(,[0-9a-f]{12})*"}),
     "tenant-check": (tenants.check, {}),
     "tenant-mount": (tenants.mount, {"tenant": NUMBER, "mebibytes": NUMBER}),
     "tenant-grow": (tenants.grow, {"tenant": NUMBER, "mebibytes": NUMBER}),
@@ -52,10 +53,10 @@ ACTIONS: Actions = {
     "restore": (restore.from_neighbour, {"neighbour": r"[A-Za-z0-9][A-Za-z0-9_.-]{0,62}",
                                          "at": HOST_AND_PORT,
                                          "key": r"[A-Za-z0-9 -]{24,80}"}),
-    **TENANT_ACTIONS,
+    **APP_ACTIONS,
 }
-# The agent repeats these every minute, so only their failures go to the journal.
-ROUTINE = ("tenant-check", "tenant-mount")
+# The agent repeats these, so only their failures go to the journal.
+ROUTINE = ("private-networks", "tenant-check", "tenant-mount")
 
 
 def audit(outcome: str, **facts: object) -> None:
@@ -144,7 +145,7 @@ def serve(connection: socket.socket) -> None:
             return
         if action not in ROUTINE:
             audit("asked", **facts)
-        if action in TENANT_ACTIONS:
+        if action in APP_ACTIONS:
             with locked("tenants.lock"):
                 ACTIONS[action][0](*arguments)
             answer(connection, {})

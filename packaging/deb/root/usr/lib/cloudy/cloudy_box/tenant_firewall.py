@@ -30,11 +30,11 @@ def lookups() -> list[str]:
             for server in servers for protocol in ("udp", "tcp")]
 
 
-def install(program: str, rules: dict[str, list[str]]) -> None:
+def install(program: str, rules: dict[str, list[str]], chains: dict[str, str] = CHAINS) -> None:
     """One transaction, so that there is no moment without rules."""
-    lines = ["*mangle", *(f":{chain} - [0:0]" for chain in CHAINS.values())]
+    lines = ["*mangle", *(f":{chain} - [0:0]" for chain in chains.values())]
     present = run(program, "--wait", "-t", "mangle", "-S").splitlines()
-    for hook, chain in CHAINS.items():
+    for hook, chain in chains.items():
         lines += [f"-A {chain} {rule}" for rule in rules[hook]]
         if f"-A {hook} -j {chain}" in present:
             lines.append(f"-D {hook} -j {chain}")

@@ -1,5 +1,6 @@
 package community.cloudy.agent.containers;
 
+import community.cloudy.agent.box.PrivateFirewall;
 import community.cloudy.agent.box.RootIsolation;
 import community.cloudy.agent.community.Community;
 import community.cloudy.agent.config.ContainersConfig;
@@ -63,6 +64,7 @@ public final class ContainerHost implements AutoCloseable {
   private final Activation activation;
   private final Maintenance maintenance;
   private final HouseholdPorts household;
+  private final PrivateFirewall firewall;
   private final AtomicReference<InetAddress> address;
   private final TaskQueue timer = TaskQueue.serial("disks");
 
@@ -89,6 +91,7 @@ public final class ContainerHost implements AutoCloseable {
     this.activation = activation;
     maintenance = Maintenance.start(stacks, activation);
     household = new HouseholdPorts(engine);
+    firewall = PrivateFirewall.start(engine, stacks, RootIsolation.here().service());
     keeper =
         new StackKeeper(
             engine,
@@ -186,6 +189,7 @@ public final class ContainerHost implements AutoCloseable {
             () -> {
               // Behind NAT the box gets another address without a change in the community.
               host.follow(community.listenAddress());
+              host.firewall.poll();
               host.keeper.poll();
               host.household.follow(community.listenAddress());
             },
@@ -245,6 +249,11 @@ public final class ContainerHost implements AutoCloseable {
         .collect(Collectors.toSet());
   }
 
+  /** Returns what closes the networks of private stacks. */
+  public PrivateFirewall firewall() {
+    return firewall;
+  }
+
   /** Returns apps and backups. */
   public AppsHost apps() {
     return apps;
@@ -285,6 +294,7 @@ public final class ContainerHost implements AutoCloseable {
     images.close();
     activation.close();
     household.close();
+    firewall.close();
     engine.close();
   }
 

@@ -84,6 +84,9 @@ public final class Issues {
                 Check.run("hosting", now, () -> Finding.ofAll(new Hosting(node, host).issues())))
         .ifPresent(it -> checks.add(it.needing(Check.ENGINE)));
 
+    node.containers()
+        .map(host -> Check.run("firewall", now, () -> Finding.ofAll(host.firewall().issues(now))))
+        .ifPresent(checks::add);
     OwnFindings own = new OwnFindings(node, modules, stacks);
     modules.forEach(it -> checks.add(own.ofModule(it, now)));
     checks.add(Check.run("service", now, own::services, own::unlisted).needing(Check.NETWORK));

@@ -35,6 +35,7 @@ public final class Subjects {
       case "device" -> Message.of("subject-device");
       case "path" -> Message.of("subject-path");
       case "disk" -> Message.of("subject-disk");
+      case "firewall" -> Message.of("subject-firewall");
       case "gossip" -> Message.of("subject-gossip");
       case "ldap" -> Message.of("subject-ldap");
       case "memory" -> Message.of("subject-memory");

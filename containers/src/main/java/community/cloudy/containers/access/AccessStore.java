@@ -36,6 +36,7 @@ public final class AccessStore {
   private final Map<String, StackAccess> stacks = new TreeMap<>();
   private final Set<String> unsaved = new TreeSet<>();
   private volatile Runnable enforce = () -> {};
+  private volatile Runnable changed = () -> {};
 
   /**
    * What a stack is, whether it runs or not.
@@ -119,6 +120,7 @@ public final class AccessStore {
         (stack, access) -> {
           if (!access.equals(stacks.put(stack, access))) {
             unsaved.add(stack);
+            changed.run();
           }
         });
     unsaved.removeIf(this::write);
@@ -148,6 +150,11 @@ public final class AccessStore {
   /** Sets what puts the rules into force; a restore waits for it before any data come back. */
   public void enforceBy(Runnable proxy) {
     enforce = proxy;
+  }
+
+  /** Sets what is told when a rule changes; it must not block. */
+  public void onChange(Runnable listener) {
+    changed = listener;
   }
 
   /** Puts changed rules into force. */

@@ -1,0 +1,206 @@
+package community.cloudy.agent.box;
+
+import community.cloudy.base.Message;
+import community.cloudy.base.TaskQueue;
+import community.cloudy.containers.engine.ComposeLabels;
+import community.cloudy.containers.engine.Container;
+import community.cloudy.containers.engine.Engine;
+import community.cloudy.containers.engine.EngineEvent;
+import community.cloudy.containers.engine.EngineException;
+import community.cloudy.containers.engine.EngineListener;
+import community.cloudy.containers.engine.EngineStatus;
+import community.cloudy.containers.engine.Network;
+import community.cloudy.containers.stacks.Stacks;
+import community.cloudy.services.spi.Issue;
+import community.cloudy.services.spi.ServiceException;
+import community.cloudy.services.spi.json.Json;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Has the root service close the networks of private stacks to other machines, and reports those
+ * that stay open. A port on loopback is not enough, because Docker forwards to a container's own
+ * address. Thread-safe.
+ */
+public final class PrivateFirewall implements EngineListener, AutoCloseable {
+  private static final Logger log = LoggerFactory.getLogger(PrivateFirewall.class);
+  private static final String ACTION = "private-networks";
+
+  /** Reloading the owner's own firewall may flush the rules. */
+  private static final int POLLS_UNTIL_RENEWAL = 15;
+
+  private final Engine engine;
+  private final Stacks stacks;
+  private final RootService root;
+  private final TaskQueue worker = TaskQueue.serial("firewall").discarding();
+  private final AtomicBoolean due = new AtomicBoolean();
+  private volatile List<Exposed> exposed = List.of();
+
+  // Only the worker uses these.
+  private Optional<List<String>> applied = Optional.empty();
+  private boolean wasOn;
+  private int pollsLeft;
+
+  private record Exposed(String stack, Message evidence, Message fix) {}
+
+  private PrivateFirewall(Engine engine, Stacks stacks, RootService root) {
+    this.engine = engine;
+    this.stacks = stacks;
+    this.root = root;
+  }
+
+  /** Begins to follow the access rules and the engine's networks. */
+  public static PrivateFirewall start(Engine engine, Stacks stacks, RootService root) {
+    PrivateFirewall firewall = new PrivateFirewall(engine, stacks, root);
+    stacks.access().onChange(firewall::updateSoon);
+    var unused = engine.listen(firewall);
+    return firewall;
+  }
+
+  /** Returns a warning for each private stack that is not protected; never blocks. */
+  public List<Issue> issues(Instant now) {
+    return exposed.stream()
+        .map(it -> Issue.warning("firewall " + it.stack(), it.evidence(), now).withFix(it.fix()))
+        .toList();
+  }
+
+  /** Renews the rules now and then, after a failure, and when box care was turned on. */
+  public void poll() {
+    worker.execute(
+        () -> {
+          if (--pollsLeft <= 0 || wasOn != root.isOn()) {
+            applied = Optional.empty();
+            updateSoon();
+          }
+        });
+  }
+
+  @Override
+  public void event(EngineEvent event) {
+    if (event.kind().equals("network")) {
+      updateSoon();
+    }
+  }
+
+  @Override
+  public void status(EngineStatus status) {
+    updateSoon();
+  }
+
+  private void updateSoon() {
+    if (due.compareAndSet(false, true)) {
+      worker.execute(this::update);
+    }
+  }
+
+  private void update() {
+    due.set(false);
+    try {
+      Set<String> names = privateStacks();
+      List<Network> networks = names.isEmpty() ? List.of() : engine.networks().list();
+      List<Network> own = networks.stream().filter(it -> isBridgeOf(names, it)).toList();
+      Optional<Message> failure = protect(own);
+      List<Container> containers = names.isEmpty() ? List.of() : engine.containers().list(Map.of());
+      List<Exposed> found = new ArrayList<>();
+      for (String stack : names) {
+        List<String> open =
+            reachable(stack, containers, networks).stream()
+                .filter(it -> failure.isPresent() || !own.contains(it))
+                .map(Network::name)
+                .sorted()
+                .toList();
+        if (!open.isEmpty()) {
+          found.add(
+              new Exposed(
+                  stack,
+                  Message.of("containers-exposed", stack, String.join(", ", open)),
+                  failure.orElseGet(() -> Message.of("containers-exposed-fix"))));
+        }
+      }
+      exposed = List.copyOf(found);
+    } catch (EngineException e) {
+      pollsLeft = 0;
+      log.debug("The firewall stays as it is reason={}", e.getMessage());
+    } catch (RuntimeException e) {
+      log.error("Could not update the firewall of private stacks", e);
+    }
+  }
+
+  /** Tenants' stacks have a stricter firewall of their own. */
+  private Set<String> privateStacks() {
+    Set<String> names = new TreeSet<>();
+    stacks
+        .access()
+        .all()
+        .forEach(
+            (stack, access) -> {
+              if (!access.removed()
+                  && access.sites().values().stream().anyMatch(it -> it.rule().restricts())
+                  && stacks.tenancy().owner(stack).isEmpty()) {
+                names.add(stack);
+              }
+            });
+    return names;
+  }
+
+  /** A bridge with a name of the owner's choice may be the LAN's. */
+  private static boolean isBridgeOf(Set<String> stacks, Network network) {
+    return stacks.contains(network.labels().getOrDefault(ComposeLabels.PROJECT, ""))
+        && network.driver().equals("bridge")
+        && !network.options().containsKey("com.docker.network.bridge.name");
+  }
+
+  /** Returns the networks in which a stack has addresses that Docker lets others reach. */
+  private static List<Network> reachable(
+      String stack, List<Container> containers, List<Network> networks) {
+    List<String> used =
+        containers.stream()
+            .filter(it -> it.labels().getOrDefault(ComposeLabels.PROJECT, it.name()).equals(stack))
+            .flatMap(it -> it.networks().stream())
+            .toList();
+    return networks.stream()
+        .filter(it -> used.contains(it.name()) && !it.internal() && !it.subnets().isEmpty())
+        .toList();
+  }
+
+  /** Returns why the rules are not in force, if so. */
+  private Optional<Message> protect(List<Network> networks) {
+    List<String> ids = networks.stream().map(it -> it.id().substring(0, 12)).sorted().toList();
+    if (applied.equals(Optional.of(ids))) {
+      return Optional.empty();
+    }
+    wasOn = root.isOn();
+    pollsLeft = POLLS_UNTIL_RENEWAL;
+    try {
+      // The firewall of a box without private stacks is left alone.
+      if (!ids.isEmpty() || !root.state(ACTION).path("networks").isEmpty()) {
+        root.ask(
+            Json.object()
+                .put("action", ACTION)
+                .put("networks", ids.isEmpty() ? "none" : String.join(",", ids)));
+      }
+      applied = Optional.of(ids);
+      return Optional.empty();
+    } catch (ServiceException e) {
+      applied = Optional.empty();
+      if (wasOn) {
+        pollsLeft = 0;
+      }
+      return Optional.of(Message.from(e));
+    }
+  }
+
+  /** Stops following; the rules stay. */
+  @Override
+  public void close() {
+    worker.shutdownNow();
+  }
+}
