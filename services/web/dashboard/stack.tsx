@@ -142,14 +142,15 @@ function Access({ site, show }: { site: Site; show: (invited: UserInvited) => vo
     if (!friend.current!.reportValidity()) return;
     const login = username(friend.current!.value);
     if (!site.allow) await requireName(site);
-    await call('POST', '/v1/users', {
+    // The account gets a number if that login is or was somebody else's.
+    const { name } = await call<{ name: string }>('POST', '/v1/users', {
       name: login,
       role: 'guest',
       password: crypto.getRandomValues(new Uint32Array(4)).join('-'),
     });
-    await call('PUT', path`/v1/users/${login}/friend`, { friend: true });
+    await call('PUT', path`/v1/users/${name}/friend`, { friend: true });
     const invited = await invite({ login });
-    await save(person.login, login);
+    await save(person.login, name);
     show(invited);
   };
   return (

@@ -223,14 +223,15 @@ const TASKS = {
         login: 'joan',
         password: PASSWORD,
       });
+      // The directory has another joan.
       const { accounts } = await stage.attic.get('/v1/accounts');
-      assert.ok(accounts.find((one) => one.name === 'joan').friend, 'he is of the household');
+      assert.ok(accounts.find((one) => one.name === 'joan-2').friend, 'he is of the household');
       await until('the friend may open it', async () => {
         const { sites } = await stage.attic.get('/v1/modules/web/sites');
-        return sites.find((one) => one.stack === 'album').allow.logins.includes('joan');
+        return sites.find((one) => one.stack === 'album').allow.logins.includes('joan-2');
       });
-      await access.getByRole('checkbox', { name: 'joan', exact: true, checked: true }).waitFor();
-      await access.getByRole('checkbox', { name: 'pere', exact: true, checked: false }).waitFor();
+      await access.getByRole('checkbox', { name: 'joan-2', exact: true, checked: true }).waitFor();
+      await access.getByRole('checkbox', { name: 'joan', exact: true, checked: false }).waitFor();
     },
   ],
   'help with a forgotten password': [
