@@ -201,7 +201,7 @@ public final class Carrier implements AutoCloseable {
             "--xattrs-include=*",
             "--acls",
             "--warning=no-file-ignored",
-            "--exclude=" + root(index) + "/" + Exchange.FOLDER,
+            "--exclude=" + Exchange.FOLDER,
             "--directory=" + ROOM,
             root(index));
     return Pipe.from(pipes(), "tar", pipe -> tolerant(tar(argv, pipe)));

@@ -9,8 +9,9 @@ import java.util.stream.Stream;
 
 /**
  * Exchanges what is in a place for what a tar holds, so that it can be taken back until it is
- * confirmed. Both lie side by side in the place meanwhile, and are moved, never copied. Each step
- * leaves a trace there, so that whoever comes after a crash knows how far it was.
+ * confirmed. Both lie side by side in the place meanwhile, and are moved; only what goes to a disk
+ * mounted inside it is copied there first. Each step leaves a trace there, so that whoever comes
+ * after a crash knows how far it was.
  */
 final class Exchange {
   /** Where both lie meanwhile. */
@@ -89,8 +90,8 @@ final class Exchange {
   static void confirm(Carrier carrier) throws IOException {
     List<String> folders = new ArrayList<>();
     for (int i = 0; i < carrier.places().size(); i++) {
-      folders.add(carrier.within(i, FOLDER));
+      folders.add(carrier.within(i, ""));
     }
-    carrier.runOn(folders, "rm", "--recursive", "--force", "--one-file-system");
+    carrier.runOn(folders, Script.EXCHANGE.argv("confirm"));
   }
 }

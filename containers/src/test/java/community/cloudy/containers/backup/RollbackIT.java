@@ -266,7 +266,7 @@ final class RollbackIT {
   @Test
   void aRollbackOfASparseFileThatFillsTheDiskIsFinishedAfterACrash() throws Exception {
     create(app("true"));
-    shell("head -c 5100K /dev/urandom >database; truncate -s 12M database");
+    shell("head -c 5100K /dev/urandom >database; truncate -s 12M database; echo same >settings");
     List<String> before = content();
 
     assertThatThrownBy(() -> update("cat /dev/zero >>database", crashing()))
@@ -514,5 +514,58 @@ final class RollbackIT {
 
     assertThat(data.resolve("index")).hasContent("theirs");
     assertThat(shell("stat -c %i photo")).isEqualTo(photo);
+  }
+
+  @Test
+  void aDiskInsideTheFolderIsRestoredAndRolledBackWithIt() throws Exception {
+    shell("mkdir -p 'in/disk 2'; mount -t tmpfs -o size=1m inner 'in/disk 2'; ln -s 'in/disk 2' d");
+    shell("mkdir d/old; echo 1 | tee version d/letter d/old/note; ln d/letter d/twin");
+    create(app("test ! -e d/bad"));
+    String id = save();
+    List<String> saved = files();
+    shell("rm -r d/old; echo 2 | tee version d/letter d/new");
+    restore(id, Progress.NONE);
+    assertThat(files()).isEqualTo(saved);
+
+    shell("rm d/old/note");
+    node.backups().putBack(id, "in/disk 2/old/note", Progress.NONE);
+    assertThat(files()).as("put back").isEqualTo(saved);
+
+    shell("head -c 4M /dev/urandom >database");
+    saved = files();
+    assertThatThrownBy(() -> update("echo 3 | tee -a database d/letter; false", Progress.NONE))
+        .hasMessageContaining("is back");
+    assertThat(files()).as("rolled back on a full disk").isEqualTo(saved);
+
+    shell("rm database");
+    anArchiveIsExchangedAroundTheDisk();
+  }
+
+  private void anArchiveIsExchangedAroundTheDisk() throws Exception {
+    Backups archives =
+        new Backups(
+            temp.resolve("whole"),
+            node.engine(),
+            node.stacksAnew(temp),
+            new DiskFloor(1),
+            SavingNode.CLOCK);
+    node.stacks().down(stack, Progress.NONE);
+    List<String> saved = files();
+    String good = archives.create(stack, "asked", Progress.NONE).id();
+    shell("mv d/letter d/bad");
+    String bad = archives.create(stack, "asked", Progress.NONE).id();
+    archives.restore(good, Optional.empty(), true, true, List.of(), "ana", Progress.NONE);
+    assertThat(files()).isEqualTo(saved);
+    assertThatThrownBy(
+            () ->
+                archives.restore(
+                    bad, Optional.empty(), true, true, List.of(), "ana", Progress.NONE))
+        .hasMessageContaining("is back");
+    assertThat(files()).as("undone").isEqualTo(saved);
+  }
+
+  /** Leaves out the times of folders: a restore works in the top folder of each disk. */
+  private List<String> files() throws Exception {
+    return content().stream().map(it -> it.replaceFirst("( drwx\\S+ \\d+) .*", "$1")).toList();
   }
 }

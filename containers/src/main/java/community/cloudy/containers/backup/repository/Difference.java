@@ -192,18 +192,14 @@ public final class Difference implements AutoCloseable {
    * @return by key, how many bytes it takes to bring the present ones back
    */
   public Map<String, Long> verify() throws IOException {
-    Map<String, Long> bytes = new HashMap<>();
+    Map<String, TreeDiff.Result> back = new LinkedHashMap<>();
     String reverse =
         scratch.trees(
             (reader, writer) -> {
-              List<TreeDiff.Result> results = new ArrayList<>();
               for (String key : places.keySet()) {
-                TreeDiff.Result back =
-                    diff(reader, writer, backup.snapshot(), present, key, "reverse");
-                bytes.put(key, withoutSparse(reader, writer, key, back, "reverse").bytes());
-                results.add(back);
+                back.put(key, diff(reader, writer, backup.snapshot(), present, key, "reverse"));
               }
-              return write(reader, writer, results);
+              return write(reader, writer, back.values());
             });
     for (String snapshot : List.of(excerpt, reverse)) {
       try (InputStream in =
@@ -211,7 +207,17 @@ public final class Difference implements AutoCloseable {
         in.transferTo(OutputStream.nullOutputStream());
       }
     }
-    return bytes;
+    // Only a new reader knows the trees that were just written.
+    return scratch.trees(
+        (reader, writer) -> {
+          Map<String, Long> bytes = new HashMap<>();
+          for (Map.Entry<String, TreeDiff.Result> it : back.entrySet()) {
+            bytes.put(
+                it.getKey(),
+                withoutSparse(reader, writer, it.getKey(), it.getValue(), "reverse").bytes());
+          }
+          return bytes;
+        });
   }
 
   @Override

@@ -213,7 +213,7 @@ final class Passes implements AutoCloseable {
         new ArrayList<>(
             appRuns ? runner.inContainer("--json") : runner.urgentlyInContainer("--json"));
     argv.addAll(List.of("backup", "--host", stack));
-    argv.addAll(List.of("--exclude", Night.home(stack) + "/*/" + Carrier.UNFINISHED));
+    argv.addAll(List.of("--exclude", Night.home(stack) + "/**/" + Carrier.UNFINISHED));
     argv.addAll(List.of(options));
     argv.add(Night.home(stack));
     progress.report(step, 0, Progress.UNKNOWN);
