@@ -879,7 +879,7 @@ export interface Job {
   /** What it brought, once it is done; the operation that began it has its schema. */
   result?: Record<string, unknown>;
   problem?: Problem;
-  /** What it could not undo if it failed; empty if nothing. */
+  /** What it could not undo, or had to kill; empty if nothing. */
   warning: string;
   warning_said?: Said;
 }

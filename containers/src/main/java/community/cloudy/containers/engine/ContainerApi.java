@@ -217,13 +217,27 @@ public final class ContainerApi {
         });
   }
 
+  /** Tells whether one that runs is known not to react to its stop signal. */
+  public boolean ignoresStop(String container) {
+    Raw found = inspect(container, raw -> raw);
+    return StopSignal.isIgnored(
+        found.object("Config").text("StopSignal"),
+        Long.toString(found.object("State").number("Pid")),
+        top(container, StopSignal.PS_ARGUMENTS).rows());
+  }
+
   /** Returns the processes of one that runs. */
   public ProcessTable top(String container) {
+    return top(container, "-ef");
+  }
+
+  private ProcessTable top(String container, String psArguments) {
     Names.container(container);
     return connection.ask(
         Message.of("action-list-processes", container),
         client -> {
-          TopContainerResponse found = client.topContainerCmd(container).exec();
+          TopContainerResponse found =
+              client.topContainerCmd(container).withPsArgs(psArguments).exec();
           return new ProcessTable(
               List.of(found.getTitles()),
               Arrays.stream(found.getProcesses()).map(List::of).toList());

@@ -154,11 +154,6 @@ public final class Compose {
     run(Message.of("action-restart"), project, "restart");
   }
 
-  /** Stops what runs, what depends on others first, in the time its file gives; removes nothing. */
-  public void stop(Project project) {
-    run(Message.of("action-stop"), project, "stop");
-  }
-
   /** Removes containers and networks; volumes too if they are to go. */
   public void down(Project project, boolean volumes) {
     List<String> arguments = new ArrayList<>(List.of("down", "--remove-orphans"));

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import community.cloudy.base.RefusedException;
 import community.cloudy.containers.Dockerd;
+import community.cloudy.containers.Noting;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.engine.Container;
 import community.cloudy.containers.stacks.ContainerCommand;
@@ -17,6 +18,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -205,5 +207,36 @@ final class GoesOnIT {
 
     assertThat(running("theirs")).isEqualTo(before);
     node.stacks().remove("theirs", false, Progress.NONE);
+  }
+
+  @Test
+  void aBackupWaitsForServicesThatAreShuttingDownAndNamesThoseItKills() throws Exception {
+    String compose =
+        """
+        x-all: &all {image: "%s", network_mode: none, volumes: ["data:/data"]}
+        x-slow: &slow "trap 'sleep 14; touch /data/$$0; exit' TERM; sleep 10000 & wait"
+        services:
+          slow: {<<: *all, command: [sh, -c, *slow, slow]}
+          wrapped: {<<: *all, command: [sh, -c, *slow, wrapped], init: true}
+          limited: {<<: *all, command: [sh, -c, *slow, limited], stop_grace_period: 1s}
+          deaf: {<<: *all, command: [sleep, "10000"]}
+        volumes: {data: {}}
+        """
+            .formatted(Dockerd.BUSYBOX);
+    node.stacks().create("slow", StackFiles.of(compose), "anna", Progress.NONE);
+    List<String> notes = new ArrayList<>();
+    node.backups().create("slow", "asked", new Noting(notes));
+    for (String id : node.dockerd().docker("ps", "-q", "-f", "name=slow").lines().toList()) {
+      node.engine().containers().remove(id, true, false);
+    }
+    String written = node.inVolume("slow_data", "ls");
+    node.stacks().remove("slow", false, Progress.NONE);
+
+    assertThat(written.lines()).containsExactly("slow", "wrapped");
+    assertThat(notes)
+        .singleElement()
+        .asString()
+        .contains("limited of slow was killed after 1 s", "deaf of slow was killed after 10 s")
+        .doesNotContain("slow of", "wrapped of");
   }
 }

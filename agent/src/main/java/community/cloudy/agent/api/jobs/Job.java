@@ -43,7 +43,7 @@ public record Job(
     @Doc("What it brought, once it is done; the operation that began it has its schema.")
         Optional<ObjectNode> result,
     Optional<Problem.ProblemJson> problem,
-    @Doc("What it could not undo if it failed; empty if nothing.") @Sentence Message warning) {
+    @Doc("What it could not undo, or had to kill; empty if nothing.") @Sentence Message warning) {
   /** How far a job is. */
   @Doc(name = "JobState")
   public enum State {

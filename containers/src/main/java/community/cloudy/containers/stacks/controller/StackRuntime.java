@@ -289,10 +289,8 @@ public record StackRuntime(String name, StackStore store, AppliedStacks applied,
     }
     if (journal.swarm()) {
       applied.swarm().remove(name);
-    } else if (applied.isMade(name, journal)) {
-      applied.deployment().stop(applied.running(name, journal), applied.run(name, journal));
     } else {
-      applied.deployment().stop(name);
+      stoppingDeployment(journal).stop(name, applied.run(name, journal), progress);
     }
   }
 
@@ -302,10 +300,20 @@ public record StackRuntime(String name, StackStore store, AppliedStacks applied,
     if (journal.swarm()) {
       applied.swarm().remove(name);
     } else if (applied.isMade(name, journal)) {
-      applied.deployment().down(applied.running(name, journal), applied.run(name, journal));
+      stoppingDeployment(journal)
+          .down(applied.running(name, journal), applied.run(name, journal), progress);
     } else {
       applied.deployment().down(name);
     }
+  }
+
+  /** A tenant must not hold the node up, and a restore test has no data to lose. */
+  private Deployment stoppingDeployment(Journal journal) {
+    Deployment deployment = applied.deployment();
+    if (journal.trial() || store.tenancy().owner(name).isPresent()) {
+      deployment.stopWithin(Duration.ofSeconds(30));
+    }
+    return deployment;
   }
 
   void pause() {

@@ -49,6 +49,7 @@ public final class Deployment {
   private final Duration steady;
   private UnaryOperator<Container> probes = UnaryOperator.identity();
   private UnaryOperator<ServiceState> restarts = UnaryOperator.identity();
+  private Duration stopPatience = Duration.ofMinutes(5);
   private boolean ready;
 
   public Deployment(
@@ -411,30 +412,29 @@ public final class Deployment {
     return whole;
   }
 
-  public void stop(Compose.Project project, Yaml.Fields run) {
-    if (Starter.suits(run)) {
-      new Stopper(engine, project.name(), run).stop();
-    } else {
-      compose.stop(project);
-    }
+  /** Has it kill services sooner that give no time to stop in. */
+  public void stopWithin(Duration patience) {
+    stopPatience = patience;
   }
 
-  public void down(Compose.Project project, Yaml.Fields run) {
+  /** Stops a project's containers; {@code run} is empty if we do not have its file. */
+  public void stop(String project, Yaml.Fields run, Progress progress) {
+    new Stopper(engine, project, run, stopPatience, progress).stop();
+  }
+
+  public void down(Compose.Project project, Yaml.Fields run, Progress progress) {
     if (Starter.suits(run)) {
-      new Stopper(engine, project.name(), run).down();
+      new Stopper(engine, project.name(), run, stopPatience, progress).down();
     } else {
+      stop(project.name(), run, progress);
       compose.down(project, false);
     }
   }
 
-  /** Stops the containers of a project whose file we do not have. */
-  public void stop(String project) {
-    for (Container container : projects.containers(project)) {
-      engine.containers().stop(container.id());
-    }
-  }
-
-  /** Starts the containers of such a project, but not those of the services that had ended. */
+  /**
+   * Starts the containers of a project without a file, but not those of the services that had
+   * ended.
+   */
   public void start(String project, Set<String> ended) {
     projects.containers(project).stream()
         .filter(container -> !ended.contains(container.service()))
@@ -443,7 +443,7 @@ public final class Deployment {
 
   /** Stops and removes the containers of such a project. */
   public void down(String project) {
-    stop(project);
+    stop(project, new Yaml.Fields(0, Map.of()), Progress.NONE);
     for (Container container : projects.containers(project)) {
       engine.containers().remove(container.id(), true, false);
     }

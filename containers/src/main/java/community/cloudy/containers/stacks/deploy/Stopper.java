@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.toSet;
 
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException.Code;
+import community.cloudy.containers.Progress;
 import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.containers.engine.Container;
 import community.cloudy.containers.engine.Engine;
@@ -13,27 +14,36 @@ import community.cloudy.containers.policy.Declared;
 import community.cloudy.containers.policy.Quantity;
 import community.cloudy.containers.policy.Yaml;
 import community.cloudy.containers.stacks.StackException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stops the containers of a project that {@link Starter} suits, each before those that it needs and
- * in the time that its file gives. Compose 1 takes longer to begin than most take to end.
+ * Stops the containers of a project, each before those that it needs and in the time that its file
+ * gives. Compose 1 takes longer to begin than most take to end.
  *
  * @param run what the containers were made of
+ * @param patience for a service that is shutting down, and whose file gives no time
+ * @param progress is warned of each kill
  */
-record Stopper(Engine engine, String project, Yaml.Fields run) {
+record Stopper(
+    Engine engine, String project, Yaml.Fields run, Duration patience, Progress progress) {
   private static final Logger log = LoggerFactory.getLogger(Stopper.class);
   private static final int AT_ONCE = 16;
+  private static final int KILLED = 137;
+  private static final Duration DOCKERS_GRACE = Duration.ofSeconds(10);
 
   /** Stops its services, and removes nothing. */
   void stop() {
@@ -57,18 +67,23 @@ record Stopper(Engine engine, String project, Yaml.Fields run) {
 
   private void stop(List<Container> containers) {
     List<Container> left = new ArrayList<>(containers);
+    List<Message> kills = new ArrayList<>();
     ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE);
     try {
       while (!left.isEmpty()) {
         List<Container> now = unneeded(left);
-        List<Future<?>> begun = new ArrayList<>();
+        List<Future<Optional<Message>>> begun = new ArrayList<>();
         for (Container container : now) {
-          begun.add(threads.submit(() -> unlessGone(() -> stop(container))));
+          begun.add(threads.submit(() -> stop(container)));
         }
-        for (Future<?> one : begun) {
-          one.get();
+        for (Future<Optional<Message>> one : begun) {
+          one.get().ifPresent(kills::add);
         }
         left.removeAll(now);
+      }
+      if (!kills.isEmpty()) {
+        // A job keeps only its last warning.
+        progress.warn(Message.join(" ", kills));
       }
     } catch (ExecutionException e) {
       throw e.getCause() instanceof RuntimeException reason ? reason : failed(Message.from(e), e);
@@ -80,23 +95,89 @@ record Stopper(Engine engine, String project, Yaml.Fields run) {
     }
   }
 
+  /** Returns a warning if it had to be killed. */
+  private Optional<Message> stop(Container container) throws InterruptedException {
+    try {
+      long begun = System.nanoTime();
+      Optional<Duration> given = grace(container);
+      given.ifPresent(it -> engine.containers().stop(container.id(), it));
+      Duration grace = given.isPresent() ? given.get() : stopPatiently(container.id());
+      if (grace.isZero()
+          || System.nanoTime() - begun < grace.toNanos()
+          || engine.containers().inspect(container.id()).exitCode() != KILLED) {
+        return Optional.empty();
+      }
+      log.warn(
+          "service killed stack={} service={} seconds={}",
+          project,
+          container.service(),
+          grace.toSeconds());
+      return Optional.of(
+          Message.of("service-killed", container.service(), project, grace.toSeconds()));
+    } catch (EngineException e) {
+      if (e.code() != EngineException.Code.NOT_FOUND) {
+        throw e;
+      }
+      return Optional.empty();
+    }
+  }
+
   /** Compose 1 does not tell the engine how long a container may take. */
-  private void stop(Container container) {
-    run.object("services")
+  private Optional<Duration> grace(Container container) {
+    return run.object("services")
         .object(container.service())
         .text("stop_grace_period")
         .map(Quantity::period)
-        .ifPresentOrElse(
-            grace -> engine.containers().stop(container.id(), grace),
-            () -> engine.containers().stop(container.id()));
+        .or(() -> engine.containers().configuration(container.id()).stopTimeout())
+        .filter(it -> !it.isNegative());
+  }
+
+  /** Returns how long it was given: waiting is of no use if it ignores the signal. */
+  private Duration stopPatiently(String id) throws InterruptedException {
+    ExecutorService thread = Executors.newSingleThreadExecutor();
+    Future<?> stopping = thread.submit(() -> engine.containers().stop(id, patience));
+    thread.shutdown();
+    try {
+      boolean inVain =
+          !thread.awaitTermination(DOCKERS_GRACE.toSeconds(), TimeUnit.SECONDS)
+              && killIfIgnoring(id);
+      stopping.get();
+      return inVain ? DOCKERS_GRACE : patience;
+    } catch (ExecutionException e) {
+      throw e.getCause() instanceof RuntimeException reason ? reason : failed(Message.from(e), e);
+    } finally {
+      thread.shutdownNow();
+    }
+  }
+
+  private boolean killIfIgnoring(String id) {
+    try {
+      boolean ignores = engine.containers().ignoresStop(id);
+      if (ignores) {
+        engine.containers().kill(id, "SIGKILL");
+      }
+      return ignores;
+    } catch (EngineException e) {
+      // It has just ended, or the host has no ps.
+      log.info("stop signal not checked stack={} reason={}", project, e.getMessage());
+      return false;
+    }
+  }
+
+  private Stream<String> needs(String service) {
+    List<Yaml> links =
+        run.object("services").object(service).get("links").orElse(null) instanceof Yaml.Items all
+            ? all.items()
+            : List.of();
+    return Stream.concat(
+        Starter.needs(run, service).keySet().stream(),
+        links.stream().flatMap(it -> Yaml.text(it).stream()).map(it -> it.split(":", 2)[0]));
   }
 
   /** Returns those that none of them needs; all, if they need each other in a circle. */
   private List<Container> unneeded(List<Container> containers) {
     Set<String> needed =
-        containers.stream()
-            .flatMap(container -> Starter.needs(run, container.service()).keySet().stream())
-            .collect(toSet());
+        containers.stream().flatMap(container -> needs(container.service())).collect(toSet());
     List<Container> free =
         containers.stream().filter(container -> !needed.contains(container.service())).toList();
     return free.isEmpty() ? List.copyOf(containers) : free;
