@@ -163,7 +163,8 @@ final class BackupOccasions {
             .flatMap(it -> it.backup().before())
             .isPresent()) {
       // An app with its own backup command has run on, and has taken writes since.
-      List<Place> all = Stream.concat(stacks.data(stack).own().stream(), shared.stream()).toList();
+      List<Place> own = backups.coverage().withoutLeftOut(stack, stacks.data(stack).own());
+      List<Place> all = Stream.concat(own.stream(), shared.stream()).toList();
       return backups.manifest(undo.saveStopped(stack, Manifest.BEFORE_RESTORE, all, progress));
     }
     return backups.manifest(saved.id());
@@ -224,6 +225,6 @@ final class BackupOccasions {
 
   /** Returns the places of a stack that are saved; of an app's volumes, those that it names. */
   private List<Place> places(String stack, Optional<App> app) {
-    return Backups.saved(stacks.data(stack).own(), app);
+    return backups.coverage().withoutLeftOut(stack, Backups.saved(stacks.data(stack).own(), app));
   }
 }

@@ -11,7 +11,6 @@ import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.policy.Grant;
 import community.cloudy.containers.stacks.Stacks;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -99,8 +98,7 @@ final class BackupRestorer {
       // The files are as somebody wanted them now, unless the lost ones were left as they are.
       Baseline.file(stacks, stack)
           .changeIfIntact(
-              it ->
-                  Collections.disjoint(it.lost(), restoring.result().kept()) ? Baseline.NONE : it);
+              it -> it.lost().stream().anyMatch(restoring::hasKept) ? it : Baseline.NONE);
     } else {
       restoring.create(replace, by, left -> Optional.of(occasions.saveLeft(stack, left, progress)));
     }

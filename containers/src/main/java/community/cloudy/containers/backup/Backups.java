@@ -255,9 +255,13 @@ public final class Backups {
 
   /** Returns where a stack has data, with what backups hold of it. */
   public List<Kept> places(String stack) {
-    List<Place> saved = survey().wanted(stack, stacks.files(stack));
+    List<Place> saved =
+        survey().wanted(stack, stacks.files(stack)).stream()
+            .map(it -> coverage().located(stack, it))
+            .toList();
     StackData data = stacks.data(stack);
     List<Place> all = new ArrayList<>(data.own());
+    all.replaceAll(it -> coverage().located(stack, it));
     all.addAll(data.others());
     return Sizes.of(engine, all).entrySet().stream()
         .map(

@@ -166,6 +166,8 @@ public record Content(
     List<Place> left = new ArrayList<>(data.own());
     left.addAll(data.others());
     left.removeIf(place -> Coverage.holds(places, place));
+    Path home = stacks.queries().home(stack);
+    left.replaceAll(it -> data.own().contains(it) ? Coverage.located(engine, home, it) : it);
     return Sizes.of(engine, left).entrySet().stream()
         .map(it -> new Manifest.LeftOut(it.getKey().toString(), it.getValue()))
         .toList();

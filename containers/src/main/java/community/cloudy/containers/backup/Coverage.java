@@ -6,6 +6,7 @@ import community.cloudy.base.SafeFile;
 import community.cloudy.base.state.StateFile;
 import community.cloudy.containers.HostFiles;
 import community.cloudy.containers.apps.App;
+import community.cloudy.containers.data.HostData;
 import community.cloudy.containers.data.HostWrites;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.data.Sizes;
@@ -24,6 +25,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -126,6 +128,58 @@ public final class Coverage {
     return stacks.data(stack).others().stream().filter(this::hasData).toList();
   }
 
+  /**
+   * Returns the host folder that a volume of the stack is bound to, and any other place as it is.
+   * Backups and replicas hold such a volume as the stack's own, but the rules for shared places
+   * apply to it, by the folder's path.
+   */
+  static Place located(Engine engine, Path home, Place own) {
+    return Optional.of(own)
+        .filter(it -> it.kind() == Place.Kind.VOLUME && !isShared(it))
+        .flatMap(it -> engine.volumes().find(it.source()))
+        .flatMap(it -> HostData.shared(it, home))
+        .map(it -> keyed(Place.folder("", it.toString())))
+        .orElse(own);
+  }
+
+  /** Does the same for a place that a backup of {@code stack} would hold. */
+  public Place located(String stack, Place place) {
+    return located(engine, stacks.queries().home(stack), place);
+  }
+
+  /** Returns the host folders behind the volumes that the stack counts as data. */
+  private List<Place> bound(String stack) {
+    return Backups.saved(stacks.data(stack).own(), App.among(stacks.files(stack).content()))
+        .stream()
+        .map(it -> located(stack, it))
+        .filter(Coverage::isShared)
+        .toList();
+  }
+
+  private List<Place> excludable(String stack) {
+    return Stream.concat(shared(stack).stream(), bound(stack).stream()).toList();
+  }
+
+  /** Returns a stack's own places without the host folders that are declined. */
+  public List<Place> withoutDeclined(String stack, List<Place> own) {
+    return without(stack, own, of(stack).declined());
+  }
+
+  /** Returns them also without those that did not fit into the newest backup. */
+  public List<Place> withoutLeftOut(String stack, List<Place> own) {
+    return without(stack, withoutDeclined(stack, own), of(stack).missing().keySet());
+  }
+
+  private List<Place> without(String stack, List<Place> own, Set<String> paths) {
+    return own.stream()
+        .filter(
+            it -> {
+              Place folder = paths.isEmpty() ? it : located(stack, it);
+              return !isShared(folder) || !paths.contains(folder.source());
+            })
+        .toList();
+  }
+
   private boolean hasData(Place place) {
     if (place.kind() == Place.Kind.VOLUME) {
       return engine.volumes().find(place.source()).isPresent();
@@ -198,7 +252,10 @@ public final class Coverage {
         unsaved.add(keyed(place));
       }
     }
-    added.addAll(newlyListed(stack, data.own()));
+    bound(stack).stream()
+        .filter(it -> state.declined().contains(it.source()))
+        .forEach(unsaved::add);
+    added.addAll(withoutDeclined(stack, newlyListed(stack, data.own())));
     return new Update(added, unsaved);
   }
 
@@ -232,7 +289,7 @@ public final class Coverage {
   /** Notes what a new backup lacks. */
   public void saved(String stack, Manifest manifest) {
     Map<String, Long> missing = new TreeMap<>();
-    for (Place place : manifest.leftOut().isEmpty() ? List.<Place>of() : shared(stack)) {
+    for (Place place : manifest.leftOut().isEmpty() ? List.<Place>of() : excludable(stack)) {
       manifest.leftOut().stream()
           .filter(it -> it.place().equals(place.toString()))
           .forEach(it -> missing.put(place.source(), it.size()));
@@ -272,7 +329,7 @@ public final class Coverage {
    * @throws BackupException if the stack has no such place, or it cannot be saved
    */
   public void choose(String stack, List<String> names, boolean saved) {
-    List<Place> shared = shared(stack);
+    List<Place> shared = excludable(stack);
     List<Place> chosen =
         names.isEmpty() ? shared : names.stream().map(name -> find(stack, shared, name)).toList();
     State before = of(stack);

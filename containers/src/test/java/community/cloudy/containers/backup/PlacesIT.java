@@ -258,4 +258,52 @@ final class PlacesIT {
     node.backups().putBack(id, "index.db", Progress.NONE);
     assertThat(pics.resolve("index-restored.db")).as("with space").hasSize(1 << 20);
   }
+
+  @Test
+  void aVolumeBoundToAHostFolderIsKeptLeftOutAndExcludedLikeThatFolder() throws Exception {
+    Path shows = Files.createDirectories(temp.resolve("shows"));
+    create(
+        "tv",
+        shows,
+        "'db:/db', 'shows:/shows'",
+        "db: {}, shows: {driver_opts: {type: none, o: bind, device: " + shows + "}}");
+    aLibraryThatDoesNotFitIsLeftOut(shows);
+    String id = save("tv");
+    Path theirs = Files.writeString(shows.resolve("theirs"), "new");
+    assertThat(restore(id, false, List.of()).kept()).containsExactly(shows.toString());
+    assertThat(theirs).exists();
+
+    node.backups().coverage().choose("tv", List.of(shows.toString()), false);
+    String without = save("tv");
+    assertThat(node.backups().manifest(without).leftOut())
+        .extracting(Manifest.LeftOut::place)
+        .containsExactly(shows.toString());
+    restore(id, true, List.of());
+    assertThat(theirs).doesNotExist();
+    node.backups()
+        .writeFile(node.backups().list().get(0).id(), "/theirs", new ByteArrayOutputStream());
+
+    node.stacks().down("tv", Progress.NONE);
+    Files.delete(shows);
+    restore(without, false, List.of());
+    assertThat(shows).as("created for the app to start").isEmptyDirectory();
+  }
+
+  private static void aLibraryThatDoesNotFitIsLeftOut(Path shows) throws Exception {
+    Path film = Files.write(shows.resolve("film"), new byte[2 << 20]);
+    Path disk = Files.createDirectories(temp.resolve("tiny"));
+    Exec.run("mount", "-t", "tmpfs", "-o", "size=1m", "tiny", disk.toString());
+    try {
+      Backups small =
+          new Backups(
+              disk, node.engine(), node.stacksAnew(temp), new DiskFloor(1), SavingNode.CLOCK);
+      assertThat(small.manifest(small.create("tv", "asked", Progress.NONE).id()).data())
+          .extracting(Manifest.Data::volume)
+          .containsExactly("db");
+      assertThat(small.coverage().of("tv").missing()).containsOnlyKeys(shows.toString());
+    } finally {
+      Exec.run("umount", "--lazy", disk.toString());
+    }
+    Files.delete(film);
+  }
 }

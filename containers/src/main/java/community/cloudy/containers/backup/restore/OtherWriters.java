@@ -2,6 +2,7 @@ package community.cloudy.containers.backup.restore;
 
 import community.cloudy.containers.Links;
 import community.cloudy.containers.data.Carrier;
+import community.cloudy.containers.data.HostData;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.data.StackData;
 import community.cloudy.containers.engine.ComposeLabels;
@@ -81,7 +82,7 @@ record OtherWriters(Engine engine, Stacks stacks, String stack) {
     return engine
         .volumes()
         .find(volume)
-        .flatMap(it -> RestoreTargets.device(it.options()))
+        .flatMap(it -> HostData.device(it.options()))
         .map(Path::toString);
   }
 }

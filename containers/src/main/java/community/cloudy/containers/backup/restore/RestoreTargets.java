@@ -9,6 +9,7 @@ import community.cloudy.containers.backup.Coverage;
 import community.cloudy.containers.backup.DiskFloor;
 import community.cloudy.containers.backup.Manifest;
 import community.cloudy.containers.backup.SavedStack;
+import community.cloudy.containers.data.HostData;
 import community.cloudy.containers.data.HostWrites;
 import community.cloudy.containers.data.Moved;
 import community.cloudy.containers.data.Place;
@@ -122,7 +123,7 @@ final class RestoreTargets {
           new Target(
               data,
               mounted.get(),
-              volume.flatMap(it -> device(it.options())),
+              volume.flatMap(it -> HostData.device(it.options())),
               volume.isPresent() && HostWrites.hasFiles(engine, mounted.get())));
     }
   }
@@ -131,16 +132,17 @@ final class RestoreTargets {
     Optional<Volume> there = engine.volumes().find(place.source());
     Optional<Path> folder =
         there.isPresent()
-            ? device(there.get().options())
+            ? HostData.device(there.get().options())
             : stacks
                 .tenancy()
                 .volumes(stack)
                 .map(it -> it.resolve(place.source()))
-                .or(() -> device(options(place)))
+                .or(() -> HostData.device(options(place)))
                 .or(() -> moved(data, place));
     boolean occupied =
         folder.isPresent()
             && (there.isEmpty()
+                || HostData.shared(there.get(), stacks.queries().home(stack)).isPresent()
                 || stacks.storage().awaitsData(stack)
                 || stacks.storage().isUsedByOthers(stack, folder.get()))
             && hasFiles(folder.get());
@@ -157,13 +159,6 @@ final class RestoreTargets {
     Map<String, String> options = new TreeMap<>();
     declared.fields().keySet().forEach(key -> options.put(key, declared.text(key).orElse("")));
     return options;
-  }
-
-  /** Returns the folder that a volume with these driver options is bound to. */
-  static Optional<Path> device(Map<String, String> options) {
-    return Optional.ofNullable(options.get("device"))
-        .filter(it -> it.startsWith("/") && options.getOrDefault("o", "").contains("bind"))
-        .map(Path::of);
   }
 
   /**
@@ -281,6 +276,10 @@ final class RestoreTargets {
 
   /** Creates missing folders, and the volumes that are more than a plain one of the stack. */
   void create() throws IOException {
+    // Docker creates none for a volume, and the backup may have left it out.
+    for (Path folder : HostData.ofVolumes(run)) {
+      HostWrites.createFolder(engine, folder);
+    }
     for (Target target : all) {
       if (target.folder().isPresent()) {
         HostWrites.createFolder(engine, target.folder().get());

@@ -108,6 +108,14 @@ public final class Restoring {
     return this;
   }
 
+  /** Tells whether it has left the folder or volume of that name as it was. */
+  public boolean hasKept(String source) {
+    return result().kept().contains(source)
+        || (!overwrite
+            && targets.orElseThrow().occupied().stream()
+                .anyMatch(it -> it.source().equals(source)));
+  }
+
   /** Returns what it has not brought back. */
   public Restored result() {
     return new Restored(

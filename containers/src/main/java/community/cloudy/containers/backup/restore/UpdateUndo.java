@@ -15,6 +15,7 @@ import community.cloudy.containers.backup.Shelf;
 import community.cloudy.containers.backup.archive.Opened;
 import community.cloudy.containers.data.Exchanges;
 import community.cloudy.containers.data.Place;
+import community.cloudy.containers.data.StackData;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.stacks.Quiesce;
 import community.cloudy.containers.stacks.StackException;
@@ -74,7 +75,13 @@ public final class UpdateUndo implements UpdateBackups {
   public String saveFailedUpdate(String stack, String before, Progress progress) {
     // The rollback replaces the volumes that the old version lists; the new one may list others.
     List<Place> replaced = new ArrayList<>(listed(stack, stacks.appliedFiles(stack)));
-    List<Place> shared = stacks.data(stack).others().stream().map(Coverage::keyed).toList();
+    StackData data = stacks.data(stack);
+    // One may have been excluded since that backup.
+    List<Place> shared =
+        Stream.concat(
+                data.others().stream().map(Coverage::keyed),
+                data.own().stream().filter(it -> !replaced.contains(it)))
+            .toList();
     if (!shared.isEmpty()) {
       replaced.addAll(DataRestore.saved(shared, backups.manifest(before)));
     }
@@ -87,7 +94,9 @@ public final class UpdateUndo implements UpdateBackups {
   }
 
   private List<Place> listed(String stack, StackFiles files) {
-    return Backups.saved(stacks.data(stack).own(), App.among(files.content()));
+    return backups
+        .coverage()
+        .withoutLeftOut(stack, Backups.saved(stacks.data(stack).own(), App.among(files.content())));
   }
 
   /** Leaves the baseline and the coverage alone: these data are about to be replaced. */

@@ -59,19 +59,23 @@ public record Survey(
   }
 
   /** Otherwise a rollback would start the old version on data that the new one has migrated. */
-  private static void requireAll(String stack, List<Place> wanted, List<Place> fitting) {
+  private void requireAll(String stack, List<Place> wanted, List<Place> fitting) {
     for (Place place : wanted) {
       if (!fitting.contains(place)) {
         throw new BackupException(
             RefusedException.Code.FULL,
-            Message.of("backup-place-too-large", place, stack, place.source()));
+            Message.of(
+                "backup-place-too-large", place, stack, coverage.located(stack, place).source()));
       }
     }
   }
 
   public List<Place> wanted(String stack, StackFiles files) {
     return Stream.concat(
-            Backups.saved(stacks.data(stack).own(), App.among(files.content())).stream(),
+            coverage
+                .withoutDeclined(
+                    stack, Backups.saved(stacks.data(stack).own(), App.among(files.content())))
+                .stream(),
             coverage.wanted(stack).stream())
         .toList();
   }
@@ -95,7 +99,7 @@ public record Survey(
    * the app's database from being saved.
    */
   private boolean fits(String stack, Place place, Counting counting) {
-    return !Coverage.isShared(place)
+    return !Coverage.isShared(coverage.located(stack, place))
         || wasSaved(stack, place)
         || census(stack, counting).getOrDefault(place, NOTHING).bytes() <= floor.room(target());
   }
