@@ -4,9 +4,10 @@ import community.cloudy.base.Message;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Set;
 
 /** Says where a path really leads. */
 public final class Links {
@@ -29,14 +30,48 @@ public final class Links {
       if (HostFiles.isInHiddenHome(path)) {
         throw unseen(path, e);
       }
-      // What dangles is not "missing": the engine would make it where it points.
       Path parent = path.getParent();
-      if (parent == null || Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
+      if (parent == null || path.endsWith("..")) {
         return Path.of("/");
       }
-      return follow(parent).resolve(path.getFileName().toString());
+      // What dangles is not "missing": the engine would make it where it points.
+      if (Files.isSymbolicLink(path)) {
+        return follow(target(path));
+      }
+      Path above = follow(parent);
+      // Nobody knows where ".." leads from a missing folder; the root stands for anywhere.
+      boolean unknown = above.getNameCount() == 0 && !Files.exists(parent);
+      return unknown ? above : above.resolve(path.getFileName().toString()).normalize();
     } catch (IOException e) {
       throw unseen(path, e);
+    }
+  }
+
+  /** Returns where each link really is that {@link #follow} passes. */
+  public static Set<Path> passed(Path path) {
+    Set<Path> links = new HashSet<>();
+    addPassed(path, links);
+    return links;
+  }
+
+  private static void addPassed(Path path, Set<Path> links) {
+    Path parent = path.getParent();
+    if (parent != null) {
+      addPassed(parent, links);
+      // Linux follows no more than 40.
+      if (links.size() <= 40
+          && Files.isSymbolicLink(path)
+          && links.add(followIfSeen(parent).resolve(path.getFileName()))) {
+        addPassed(target(path), links);
+      }
+    }
+  }
+
+  private static Path target(Path link) {
+    try {
+      return link.resolveSibling(Files.readSymbolicLink(link));
+    } catch (IOException e) {
+      throw unseen(link, e);
     }
   }
 

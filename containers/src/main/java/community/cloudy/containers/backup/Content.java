@@ -8,6 +8,7 @@ import community.cloudy.containers.compose.FormerFolders;
 import community.cloudy.containers.compose.ProjectFile;
 import community.cloudy.containers.data.Carrier;
 import community.cloudy.containers.data.Counting;
+import community.cloudy.containers.data.LinkedFolders;
 import community.cloudy.containers.data.Moved;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.data.Sizes;
@@ -68,7 +69,10 @@ public record Content(
     return new Content(stack, reason, composeFile, files, places, swarm, other);
   }
 
-  /** Returns it for a stack that is here, with where its folder is if its files name that. */
+  /**
+   * Returns it for a stack that is here, with its links, and where its folder is if its files name
+   * that.
+   */
   public static Content of(
       Stacks stacks,
       String stack,
@@ -80,6 +84,11 @@ public record Content(
         FormerFolders.noting(stacks.queries().home(stack), files.content())
             .map(text -> files.with(FormerFolders.NAME, text))
             .orElse(files);
+    LinkedFolders links = stacks.data(stack).links();
+    noted =
+        links.targets().isEmpty()
+            ? noted.without(LinkedFolders.FILE)
+            : noted.with(LinkedFolders.FILE, links.text());
     return new Content(stack, reason, stacks.queries().composeFile(stack), noted, places, swarm);
   }
 

@@ -8,6 +8,7 @@ import community.cloudy.containers.HostFiles;
 import community.cloudy.containers.apps.App;
 import community.cloudy.containers.data.HostData;
 import community.cloudy.containers.data.HostWrites;
+import community.cloudy.containers.data.LinkedFolders;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.data.Sizes;
 import community.cloudy.containers.data.StackData;
@@ -120,7 +121,8 @@ public final class Coverage {
 
   /** Tells whether a place is one of {@code saved}, or lies in one. */
   static boolean holds(Collection<Place> saved, Place place) {
-    return saved.stream().anyMatch(it -> Path.of(place.source()).startsWith(it.source()));
+    return !LinkedFolders.isUnfollowed(place)
+        && saved.stream().anyMatch(it -> Path.of(place.source()).startsWith(it.source()));
   }
 
   /** Returns the shared places of a stack that may have data. */
@@ -196,6 +198,7 @@ public final class Coverage {
     Path path = Path.of(place.source());
     return place.kind() == Place.Kind.VOLUME
         || !(Files.isRegularFile(path)
+            || LinkedFolders.isUnfollowed(place)
             || Files.exists(path.resolve("cloudy-copies"))
             || Stream.of(backups, stacks.work(), Path.of("/etc"), Path.of(engine.info().root()))
                 .anyMatch(own -> own.startsWith(path)));
@@ -270,7 +273,7 @@ public final class Coverage {
 
   private boolean isEmpty(Place place) {
     try {
-      return !HostWrites.hasFiles(engine, place);
+      return !LinkedFolders.isUnfollowed(place) && !HostWrites.hasFiles(engine, place);
     } catch (IOException | EngineException e) {
       return false;
     }
@@ -339,6 +342,9 @@ public final class Coverage {
       if (!saved) {
         declined.add(place.source());
         missing.remove(place.source());
+      } else if (LinkedFolders.isUnfollowed(place)) {
+        throw new BackupException(
+            RefusedException.Code.UNFIT, Message.of("backup-link-not-followed", place));
       } else if (!canBeSaved(place)) {
         throw new BackupException(
             RefusedException.Code.UNFIT, Message.of("backup-place-unfit", place));

@@ -27,6 +27,19 @@ public final class HostWrites {
     }
   }
 
+  /** Makes or replaces a symbolic link in a folder. */
+  public static void link(Engine engine, Path folder, Path name, Path target) throws IOException {
+    try (Carrier carrier = Carrier.at(engine, List.of(Place.folder("", folder.toString())))) {
+      carrier.run(
+          "ln",
+          "--symbolic",
+          "--force",
+          "--no-target-directory",
+          target.toString(),
+          carrier.within(0, name.toString()));
+    }
+  }
+
   /** Deletes an entry of a folder, with all that is in it. */
   public static void delete(Engine engine, Path folder, String name) throws IOException {
     try (Carrier carrier = Carrier.at(engine, List.of(Place.folder("", folder.toString())))) {

@@ -63,6 +63,7 @@ public final class Sizes {
           engine.volumes().list().stream().map(Volume::name).collect(Collectors.toSet());
       List<Place> there =
           places.stream()
+              .filter(place -> !LinkedFolders.isUnfollowed(place))
               .filter(
                   place -> place.kind() == Place.Kind.FOLDER || volumes.contains(place.source()))
               .toList();

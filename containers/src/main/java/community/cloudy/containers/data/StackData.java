@@ -7,6 +7,7 @@ import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.engine.EngineException;
 import community.cloudy.containers.engine.Mount;
 import community.cloudy.containers.engine.Volume;
+import community.cloudy.containers.policy.Exceptions;
 import community.cloudy.containers.policy.Yaml;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -15,14 +16,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * Where a stack's data live.
  *
  * @param own places that are the stack's alone: what saves it saves them, and with them it goes
  * @param others places that it may write, and that others may have or need: they are never removed
+ * @param links by which mounts in its folder lead elsewhere
  */
-public record StackData(List<Place> own, List<Place> others) {
+public record StackData(List<Place> own, List<Place> others, LinkedFolders links) {
+  /** Makes one without links. */
+  public StackData(List<Place> own, List<Place> others) {
+    this(own, others, LinkedFolders.NONE);
+  }
+
   /** Copies the lists. */
   public StackData {
     own = List.copyOf(own);
@@ -41,7 +49,12 @@ public record StackData(List<Place> own, List<Place> others) {
    * @param run what is executed; an object without services if nothing was yet
    */
   public static StackData find(
-      Engine engine, String stack, Path home, Optional<Path> folder, Yaml.Fields run) {
+      Engine engine,
+      String stack,
+      Path home,
+      Optional<Path> folder,
+      Yaml.Fields run,
+      Supplier<Exceptions> granted) {
     Map<String, Place> own = new TreeMap<>();
     Map<String, Place> others = new TreeMap<>();
     volumes(engine, stack).forEach(place -> own.put(place.source(), place));
@@ -53,6 +66,7 @@ public record StackData(List<Place> own, List<Place> others) {
                 own.put(name, Place.volume(key, name));
               }
             });
+    List<Mount> made = new ArrayList<>();
     for (Container container : engine.containers().list(Map.of(ComposeLabels.PROJECT, stack))) {
       String service = container.service();
       for (Mount mount : mounts(engine, container)) {
@@ -60,16 +74,21 @@ public record StackData(List<Place> own, List<Place> others) {
         if (nameless && !own.containsKey(mount.source())) {
           String key = UnnamedVolumes.key(service, mount.target());
           own.put(mount.source(), Place.volume(key, mount.source()));
-        } else if (!mount.readOnly() && !own.containsKey(mount.source())) {
-          other(mount, home).ifPresent(place -> others.put(place.source(), place));
+        } else if (!own.containsKey(mount.source())) {
+          made.add(mount);
         }
       }
     }
-    declared(run, stack, home).forEach(place -> others.putIfAbsent(place.source(), place));
+    LinkedFolders links = LinkedFolders.find(home, run, made, granted);
+    made.stream()
+        .filter(mount -> !mount.readOnly())
+        .flatMap(mount -> other(mount, home, links).stream())
+        .forEach(place -> others.put(place.source(), place));
+    declared(run, stack, home, links).forEach(place -> others.putIfAbsent(place.source(), place));
     others.keySet().removeAll(own.keySet());
     List<Place> all = new ArrayList<>(own.values());
     folder.ifPresent(path -> all.add(Place.folder(Place.STACK_FOLDER, path.toString())));
-    return new StackData(all, List.copyOf(others.values()));
+    return new StackData(all, List.copyOf(others.values()), links);
   }
 
   /** Returns the volumes of a Compose project, whether or not it is still there. */
@@ -135,27 +154,24 @@ public record StackData(List<Place> own, List<Place> others) {
     }
   }
 
-  private static Optional<Place> other(Mount mount, Path home) {
+  private static Optional<Place> other(Mount mount, Path home, LinkedFolders links) {
     return switch (mount.kind()) {
       case VOLUME -> Optional.of(Place.volume(mount.source(), mount.source()));
-      case BIND ->
-          Path.of(mount.source()).startsWith(home)
-              ? Optional.empty()
-              : Optional.of(Place.folder(mount.source(), mount.source()));
+      case BIND -> links.place(home, mount.source());
       case TMPFS, OTHER -> Optional.empty();
     };
   }
 
   /** Returns what the stack may write by what it is made of: its containers may not be there. */
-  public static List<Place> declared(Yaml.Fields run, String stack, Path home) {
+  public static List<Place> declared(
+      Yaml.Fields run, String stack, Path home, LinkedFolders links) {
     List<Place> found = new ArrayList<>();
     Yaml.Fields services = run.object("services");
     for (String service : services.fields().keySet()) {
       for (community.cloudy.containers.policy.Mount mount :
           UnnamedVolumes.mounts(services.object(service))) {
-        boolean outside = mount.kind().equals("bind") && !Path.of(mount.source()).startsWith(home);
-        if (outside && !mount.readOnly()) {
-          found.add(Place.folder(mount.source(), mount.source()));
+        if (mount.kind().equals("bind") && !mount.readOnly()) {
+          links.place(home, mount.source()).ifPresent(found::add);
         }
       }
     }

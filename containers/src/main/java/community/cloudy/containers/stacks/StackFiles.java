@@ -4,6 +4,7 @@ import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException.Code;
 import community.cloudy.containers.compose.FormerFolders;
 import community.cloudy.containers.compose.ProjectFile;
+import community.cloudy.containers.data.LinkedFolders;
 import community.cloudy.gossip.discovery.store.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -72,6 +73,13 @@ public record StackFiles(SortedMap<String, byte[]> content) {
     return with(path, text.getBytes(StandardCharsets.UTF_8));
   }
 
+  /** Returns these without one. */
+  public StackFiles without(String path) {
+    TreeMap<String, byte[]> fewer = new TreeMap<>(content);
+    fewer.remove(path);
+    return new StackFiles(fewer);
+  }
+
   /** Returns these with another name for one of them. */
   public StackFiles renamed(String from, String to) {
     TreeMap<String, byte[]> more = new TreeMap<>(content);
@@ -96,12 +104,12 @@ public record StackFiles(SortedMap<String, byte[]> content) {
 
   /**
    * Returns a hash of all names and contents: the same exactly if all are the same. Where the
-   * folder has been does not count, for a replica gains that on its way.
+   * folder has been and where its links lead do not count, for a replica gains that on its way.
    */
   public String hash() {
     MessageDigest all = Sha256.begin();
     for (Map.Entry<String, byte[]> file : content.entrySet()) {
-      if (file.getKey().equals(FormerFolders.NAME)) {
+      if (file.getKey().equals(FormerFolders.NAME) || file.getKey().equals(LinkedFolders.FILE)) {
         continue;
       }
       all.update(

@@ -7,6 +7,7 @@ import community.cloudy.containers.Mounted;
 import community.cloudy.containers.compose.ProjectFile;
 import community.cloudy.containers.data.HostData;
 import community.cloudy.containers.data.HostWrites;
+import community.cloudy.containers.data.LinkedFolders;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.data.StackData;
 import community.cloudy.containers.engine.Engine;
@@ -200,10 +201,13 @@ public final class StackStorage {
   public List<Place> nextPlaces(String name) {
     Journal journal = store.journal(name);
     int version = journal.state().operation().version();
-    return version == 0
-        ? List.of()
-        : StackData.declared(
-            applied.placed(name, version), name, store.folder(name, journal).path());
+    if (version == 0) {
+      return List.of();
+    }
+    Yaml.Fields run = applied.placed(name, version);
+    Path home = store.folder(name, journal).path();
+    return StackData.declared(
+        run, name, home, LinkedFolders.find(home, run, List.of(), () -> store.allowed(name)));
   }
 
   /** Returns the files of the version that is about to be applied, if there is one. */

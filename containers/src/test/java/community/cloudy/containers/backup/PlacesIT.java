@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import community.cloudy.base.SafeFile;
+import community.cloudy.containers.Dockerd;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.data.Moved;
 import community.cloudy.containers.policy.Grant;
@@ -305,5 +306,80 @@ final class PlacesIT {
       Exec.run("umount", "--lazy", disk.toString());
     }
     Files.delete(film);
+  }
+
+  /** Adopts an app whose ./data is a link, and which adds a line to the log there at each start. */
+  private static List<Grant> adoptLinked(String name, Path target, String mounts) throws Exception {
+    Path project = Files.createDirectories(temp.resolve(name));
+    Files.createSymbolicLink(project.resolve("data"), project.relativize(target));
+    Files.writeString(
+        project.resolve("docker-compose.yml"),
+        """
+        services:
+          app:
+            image: %s
+            network_mode: none
+            command: [sh, -ec, "trap 'exit 0' TERM; echo start >>/data/log; sleep 10000 & wait"]
+            volumes: ["./data:/data", %s]
+        """
+            .formatted(Dockerd.BUSYBOX, mounts));
+    node.compose(project, "up", "-d");
+    Grant grant = new Grant(Grant.Kind.BIND, target.toString());
+    node.stacks().grant(name, grant, "anna");
+    node.stacks().adopt(name, "anna");
+    return List.of(grant);
+  }
+
+  @Test
+  void aLinkedFolderIsSavedTestedOnACopyAndRestoredWhereItIsGone() throws Exception {
+    Path target = Files.createDirectories(temp.resolve("other/diary"));
+    Path page = Files.writeString(target.resolve("page"), "dear");
+    List<Grant> allow = adoptLinked("diary", target, "");
+    String id = save("diary");
+    assertThat(node.backups().manifest(id).data())
+        .extracting(Manifest.Data::shared)
+        .contains(target.toString());
+    node.stacks().down("diary", Progress.NONE);
+    Files.delete(target.resolve("log"));
+    node.backups().tryOut(id, Progress.NONE);
+    assertThat(target.resolve("log")).doesNotExist();
+
+    SafeFile.deleteTree(target);
+    restore(id, false, List.of());
+    assertThat(page).as("behind a dangling link").hasContent("dear");
+    Files.delete(page);
+    node.backups().putBack(id, "page", Progress.NONE);
+    assertThat(page).hasContent("dear");
+
+    node.stacks().remove("diary", false, Progress.NONE);
+    SafeFile.deleteTree(temp.resolve("diary"));
+    SafeFile.deleteTree(target);
+    assertThatThrownBy(() -> restore(id, false, List.of())).hasMessageContaining("bind:" + target);
+    assertThat(target).doesNotExist();
+    assertThat(restore(id, false, allow).kept()).isEmpty();
+    assertThat(page).as("on a new box").hasContent("dear");
+    assertThat(node.stacks().queries().home("diary").resolve("data").toRealPath())
+        .isEqualTo(target);
+  }
+
+  @Test
+  void aLinkThatTheAppCanReplaceIsNamedAndNeitherSavedNorTested() throws Exception {
+    Path target = Files.createDirectories(temp.resolve("other/blog"));
+    adoptLinked("blog", target, "'.:/app'");
+    node.stacks().grant("blog", Grant.parse("nested"), "anna");
+    Path link = temp.resolve("blog/data");
+    Files.delete(link);
+    Files.createSymbolicLink(link, target);
+    String id = save("blog");
+    node.stacks().down("blog", Progress.NONE);
+    Files.delete(target.resolve("log"));
+
+    assertThatThrownBy(() -> node.backups().tryOut(id, Progress.NONE))
+        .hasMessageContaining("live data");
+    assertThat(target).isEmptyDirectory();
+    assertThat(node.backups().manifest(id).data())
+        .extracting(Manifest.Data::volume)
+        .containsExactly(".");
+    assertThat(node.backups().coverage().of("blog").missing()).containsOnlyKeys(link.toString());
   }
 }

@@ -15,6 +15,7 @@ import community.cloudy.containers.backup.archive.Opened;
 import community.cloudy.containers.backup.archive.RawName;
 import community.cloudy.containers.backup.archive.Spot;
 import community.cloudy.containers.data.Exchanges;
+import community.cloudy.containers.data.LinkedFolders;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.stacks.Stacks;
@@ -61,7 +62,7 @@ public record FileRestore(
     RestoreTargets targets =
         new RestoreTargets(engine, stacks, stack(), stacks.storage().lastRun(stack()), false, true);
     try {
-      targets.find(List.of(spot.place()));
+      targets.find(List.of(spot.place()), LinkedFolders.NONE);
     } catch (IOException e) {
       throw failed(e);
     }

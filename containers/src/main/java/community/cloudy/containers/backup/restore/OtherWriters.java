@@ -3,6 +3,7 @@ package community.cloudy.containers.backup.restore;
 import community.cloudy.containers.Links;
 import community.cloudy.containers.data.Carrier;
 import community.cloudy.containers.data.HostData;
+import community.cloudy.containers.data.LinkedFolders;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.data.StackData;
 import community.cloudy.containers.engine.ComposeLabels;
@@ -54,7 +55,10 @@ record OtherWriters(Engine engine, Stacks stacks, String stack) {
     return stacks.names().stream()
         .filter(name -> !name.equals(stack))
         .flatMap(
-            name -> StackData.declared(stacks.storage().lastRun(name), name, home(name)).stream())
+            name ->
+                StackData.declared(
+                    stacks.storage().lastRun(name), name, home(name), LinkedFolders.NONE)
+                    .stream())
         .map(Place::source);
   }
 

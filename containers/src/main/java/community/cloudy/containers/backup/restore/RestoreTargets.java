@@ -11,6 +11,7 @@ import community.cloudy.containers.backup.Manifest;
 import community.cloudy.containers.backup.SavedStack;
 import community.cloudy.containers.data.HostData;
 import community.cloudy.containers.data.HostWrites;
+import community.cloudy.containers.data.LinkedFolders;
 import community.cloudy.containers.data.Moved;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.data.Sizes;
@@ -77,15 +78,19 @@ final class RestoreTargets {
     this.overwrite = overwrite;
   }
 
-  /** Finds the target of each of these places of a backup. */
-  void find(List<Manifest.Data> places) throws IOException {
+  RestoredLinks links(LinkedFolders saved) {
+    return new RestoredLinks(stacks.queries().home(stack), run, stacks.granted(stack), saved);
+  }
+
+  /** Finds the target of each of these places of a backup, which brings these links back. */
+  void find(List<Manifest.Data> places, LinkedFolders saved) throws IOException {
     Map<String, Place> own = new TreeMap<>();
     if (stacks.keeps(stack)) {
       stacks.data(stack).own().forEach(place -> own.put(place.key(), place));
     }
     for (Manifest.Data data : places) {
       if (!data.shared().isEmpty()) {
-        findShared(data);
+        findShared(data, links(saved).allowed());
       } else if (data.volume().equals(Place.STACK_FOLDER)) {
         Path home = stacks.queries().home(stack);
         all.add(
@@ -106,9 +111,10 @@ final class RestoreTargets {
     return data.name().isEmpty() || copy ? stack + "_" + data.volume() : data.name();
   }
 
-  private void findShared(Manifest.Data data) throws IOException {
+  private void findShared(Manifest.Data data, LinkedFolders links) throws IOException {
     Optional<Place> mounted =
-        StackData.declared(run, stack, stacks.queries().home(stack)).stream()
+        StackData.declared(run, stack, stacks.queries().home(stack), links).stream()
+            .filter(it -> !LinkedFolders.isUnfollowed(it))
             .map(Coverage::keyed)
             .filter(it -> it.key().equals(data.volume()))
             .findFirst();

@@ -15,6 +15,7 @@ import community.cloudy.containers.backup.Restored;
 import community.cloudy.containers.backup.archive.Archive;
 import community.cloudy.containers.backup.archive.Opened;
 import community.cloudy.containers.data.Exchanges;
+import community.cloudy.containers.data.LinkedFolders;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.containers.engine.Engine;
@@ -248,7 +249,20 @@ public final class Restoring {
         !published.contains(port) && !stacks.access().hasPort(port) && FreePorts.isFree(port);
   }
 
+  /** Only a restore test keeps the list of links, by which it mounts copies instead. */
   private StackFiles files() {
+    return trial ? savedFiles() : savedFiles().without(LinkedFolders.FILE);
+  }
+
+  private LinkedFolders savedLinks() {
+    // A rollback reads none of the stack's files otherwise.
+    return archive.manifest().files().stream()
+            .anyMatch(it -> it.name().equals(Manifest.FILES + LinkedFolders.FILE))
+        ? LinkedFolders.among(savedFiles()::read)
+        : LinkedFolders.NONE;
+  }
+
+  private StackFiles savedFiles() {
     try {
       return otherFiles.isPresent() ? otherFiles.get() : archive.files();
     } catch (IOException e) {
@@ -283,9 +297,8 @@ public final class Restoring {
     targets = Optional.of(found);
     try {
       found.find(
-          archive.manifest().data().stream()
-              .filter(it -> !trial || it.shared().isEmpty())
-              .toList());
+          archive.manifest().data().stream().filter(it -> !trial || it.shared().isEmpty()).toList(),
+          savedLinks());
       return found;
     } catch (IOException e) {
       throw failed(e);
@@ -295,6 +308,7 @@ public final class Restoring {
   /** How much space a restore by difference takes is known only once the stack is stopped. */
   private void plan(Yaml.Fields run) {
     RestoreTargets found = find(run);
+    found.links(savedLinks()).requireGrants();
     if (copy && !trial) {
       found
           .occupied()
@@ -311,9 +325,16 @@ public final class Restoring {
     return new ScratchData(engine, archive, stacks.queries().home(stack));
   }
 
-  private void fillScratch() {
+  /** Comes once the stack's folder is back, with its links. */
+  private void finishFolder() {
+    RestoredLinks links = targets.orElseThrow().links(savedLinks());
     try {
-      scratch().fill(stacks.work(), progress);
+      if (trial) {
+        scratch().fill(stacks.work(), progress);
+        links.requireConfined();
+      } else {
+        links.reconnect(engine);
+      }
     } catch (IOException e) {
       throw failed(e);
     }
@@ -344,9 +365,7 @@ public final class Restoring {
             DataRestore.Purpose.RESTORE,
             first.apply(targets.orElseThrow().overwritten()),
             Optional.empty());
-        if (trial) {
-          fillScratch();
-        }
+        finishFolder();
       }
 
       @Override

@@ -273,7 +273,7 @@ public final class AppliedStacks {
                 p ->
                     folder.holdsMoreThan(files)
                         || new WritableFiles(name, store).areWritten(newest(name, journal)));
-    return StackData.find(engine, name, folder.path(), home, run);
+    return StackData.find(engine, name, folder.path(), home, run, () -> store.allowed(name));
   }
 
   /** Returns what its containers were made of; an object of nothing if there never were any. */

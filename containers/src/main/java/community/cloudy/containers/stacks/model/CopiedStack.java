@@ -1,5 +1,6 @@
 package community.cloudy.containers.stacks.model;
 
+import community.cloudy.containers.data.LinkedFolders;
 import community.cloudy.containers.policy.Yaml;
 import community.cloudy.containers.stacks.ScratchPlaces;
 import community.cloudy.containers.stacks.store.Journal;
@@ -35,7 +36,8 @@ public final class CopiedStack {
       Yaml.Fields model, Journal journal, Path folder, Function<String, Optional<byte[]>> files) {
     Yaml.Fields copied = journal.copy() ? of(model, journal.ports()) : model;
     return journal.trial()
-        ? TriedStack.of(copied, folder, journal.shown(), ScratchPlaces.among(files))
+        ? TriedStack.of(
+            copied, folder, journal.shown(), ScratchPlaces.among(files), LinkedFolders.among(files))
         : copied;
   }
 

@@ -1,5 +1,6 @@
 package community.cloudy.containers.stacks.model;
 
+import community.cloudy.containers.data.LinkedFolders;
 import community.cloudy.containers.policy.Yaml;
 import community.cloudy.containers.stacks.ScratchPlaces;
 import java.nio.file.Path;
@@ -57,12 +58,13 @@ public final class TriedStack {
    *     it; nothing is led on from it, and no name of the stack's own leads to the node
    */
   public static Yaml.Fields of(
-      Yaml.Fields model, Path folder, boolean shown, ScratchPlaces scratch) {
+      Yaml.Fields model, Path folder, boolean shown, ScratchPlaces scratch, LinkedFolders links) {
     Yaml.Fields services = model.object("services");
     Map<String, Yaml.Field> tried = new LinkedHashMap<>();
     for (String name : services.fields().keySet()) {
       Map<String, Yaml.Field> service =
-          service(services.object(name), mount -> mount(mount, folder, others(model), scratch));
+          service(
+              services.object(name), mount -> mount(mount, folder, others(model), scratch, links));
       if (shown) {
         service.remove("extra_hosts");
       }
@@ -142,13 +144,18 @@ public final class TriedStack {
   }
 
   private static Yaml mount(
-      Yaml mount, Path folder, Map<String, String> others, ScratchPlaces scratch) {
+      Yaml mount,
+      Path folder,
+      Map<String, String> others,
+      ScratchPlaces scratch,
+      LinkedFolders links) {
     String text = Yaml.text(mount).orElse("");
     String[] parts = text.split(":", 3);
-    String source =
+    String written =
         mount instanceof Yaml.Fields fields
             ? fields.text("source").orElse("")
             : parts.length > 1 ? parts[0] : "";
+    String source = links.target(folder, Path.of(written)).map(Path::toString).orElse(written);
     if (source.startsWith("/") ? Path.of(source).startsWith(folder) : !others.containsKey(source)) {
       return mount;
     }
@@ -157,7 +164,7 @@ public final class TriedStack {
       Map<String, Yaml.Field> changed = new LinkedHashMap<>(fields.fields());
       if (copy.isEmpty()) {
         changed.put("read_only", YES);
-        return new Yaml.Fields(0, changed);
+        return new Yaml.Fields(0, changed).with("source", Yaml.quoted(source));
       }
       changed.keySet().retainAll(Set.of("target", "read_only"));
       return new Yaml.Fields(0, changed)
