@@ -504,6 +504,8 @@
       </activation>
       <properties>
         <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
+        <!-- Tests block in supplyAsync, for which Java 25 has one thread on two cores. -->
+        <argLine>-Djava.util.concurrent.ForkJoinPool.common.parallelism=64</argLine>
       </properties>
     </profile>
     <profile>

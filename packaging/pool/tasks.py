@@ -1,9 +1,12 @@
 """Finds the tests of a built tree, and the command that runs each."""
 from __future__ import annotations
 
+import re
+import subprocess
 import sys
 from collections.abc import Iterator
 from dataclasses import dataclass
+from functools import cache
 from pathlib import Path
 
 from batches import CLASS, Task
@@ -43,6 +46,13 @@ INSTALL_PARTS = {
 # Root in a container may not be allowed to make namespaces.
 MAY_UNSHARE = may_unshare()
 ALONE_IN_NETWORK = [str(ROOT / "packaging/test-alone")] if MAY_UNSHARE else []
+
+
+@cache
+def newer_java_options() -> list[str]:
+    """Tests block in supplyAsync. On two cores Java 17 gives each a thread, and Java 25 one to all."""
+    is_17 = re.match(r"\S+ 17\b", subprocess.check_output(["java", "--version"], text=True))
+    return [] if is_17 else ["-Djava.util.concurrent.ForkJoinPool.common.parallelism=64"]
 
 
 def script(name: str, sources: str, *options: str) -> Task:
@@ -135,7 +145,7 @@ class Module:
             agents += f" {home}"
             options += [self.compose, home]
         # Java would wake twenty times a second to update counters that nobody reads.
-        options += ["-ea", "-XX:+UseSerialGC", LARGE_PAGES, "-XX:-UsePerfData"]
+        options += ["-ea", "-XX:+UseSerialGC", LARGE_PAGES, "-XX:-UsePerfData", *newer_java_options()]
         # All but a thousand simulated nodes are over before much is worth compiling well.
         options += [] if name.endswith("Simulation") else ["-XX:TieredStopAtLevel=1"]
         options += [] if "IT" in name else ["-Xmx4g"]

@@ -3,6 +3,7 @@ package community.cloudy.services.peerstreamer;
 import community.cloudy.base.Message;
 import community.cloudy.base.SafeFile;
 import community.cloudy.gossip.discovery.Health;
+import community.cloudy.gossip.serf.DaemonThreads;
 import community.cloudy.services.peerstreamer.Run.State;
 import community.cloudy.services.spi.ModuleContext;
 import community.cloudy.services.spi.ProcessSpec;
@@ -117,7 +118,12 @@ final class Live implements Run {
     Tools current = tools.get();
     channel
         .source()
-        .ifPresent(film -> how = CompletableFuture.supplyAsync(() -> current.forStreamer(film)));
+        .ifPresent(
+            film ->
+                how =
+                    CompletableFuture.supplyAsync(
+                        () -> current.forStreamer(film),
+                        work -> DaemonThreads.start("video-probe", work)));
     try {
       prepare();
       meter = Optional.of(new Meter(channel.ports().meter(), channel.ports().hls()));

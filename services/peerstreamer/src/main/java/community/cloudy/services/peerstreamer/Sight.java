@@ -1,5 +1,6 @@
 package community.cloudy.services.peerstreamer;
 
+import community.cloudy.gossip.serf.DaemonThreads;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,7 +35,9 @@ final class Sight {
         Path segment = newest.get();
         last = newest;
         next = now.plus(AGAIN);
-        looking = CompletableFuture.supplyAsync(() -> decodes.test(segment));
+        looking =
+            CompletableFuture.supplyAsync(
+                () -> decodes.test(segment), work -> DaemonThreads.start("video-check", work));
       }
     }
     return seen;
