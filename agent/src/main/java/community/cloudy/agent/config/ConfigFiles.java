@@ -248,7 +248,12 @@ public record ConfigFiles(Optional<Path> file, List<String> overrides) {
     Origin origin = Origin.whole(path.toString());
     try {
       String text = TextFile.read(new DropInCopy(path).readable(), MOST);
-      return asFields(origin, YamlReader.read(path.toString(), text, problems), problems);
+      Yaml.Fields all =
+          asFields(origin, YamlReader.readWithAnchors(path.toString(), text, problems), problems);
+      // As in a Compose file, these only hold anchors.
+      Map<String, Yaml.Field> settings = new LinkedHashMap<>(all.fields());
+      settings.keySet().removeIf(key -> key.startsWith("x-"));
+      return new Yaml.Fields(all.origin(), settings);
     } catch (IllegalArgumentException e) {
       problems.add(origin, "could not be read: " + e.getMessage() + ".");
       return Yaml.Fields.empty(origin);

@@ -307,11 +307,40 @@ final class ConfigFilesTest {
   }
 
   @Test
-  void refusesAliasesTagsAndSecondDocuments() throws IOException {
-    assertThat(problems("node: &a {name: x}\n"))
+  void expandsAnchorsAndMergeKeys() throws IOException {
+    AgentConfig config =
+        load(
+"""
+x-mesh: &mesh {profile: mesh, label: first, compression: false}
+x-other: &other {label: second}
+gossip: {<<: [*mesh, *other], compression: true, cidrs: &nets [10.0.0.0/8]}
+api: {trusted_proxies: *nets}
+""");
+    assertThat(config)
+        .isEqualTo(
+            load(
+"""
+gossip: {profile: mesh, label: first, cidrs: [10.0.0.0/8]}
+api: {trusted_proxies: [10.0.0.0/8]}
+"""));
+    assertThat(problems("gossip: {<<: mesh}"))
         .singleElement()
         .asString()
-        .contains("1:7: an anchor");
+        .contains("must name a map");
+    assertThat(problems("gossip: *mesh")).singleElement().asString().contains("without an anchor");
+  }
+
+  @Test
+  void boundsWhatAliasesExpandTo() throws IOException {
+    StringBuilder yaml = new StringBuilder("x-0: &a0 []\n");
+    for (int i = 1; i < 12; i++) {
+      yaml.append("x-%d: &a%d [%s]\n".formatted(i, i, ("*a" + (i - 1) + ", ").repeat(10)));
+    }
+    assertThat(problems(yaml.toString())).singleElement().asString().contains("expand to too much");
+  }
+
+  @Test
+  void refusesTagsAndSecondDocuments() throws IOException {
     assertThat(problems("node: !!map {name: x}\n")).singleElement().asString().contains("a tag");
     assertThat(problems("node: {}\n---\nlog: {}\n")).singleElement().asString().contains("second");
   }
