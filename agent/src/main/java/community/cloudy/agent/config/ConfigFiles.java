@@ -145,16 +145,16 @@ public record ConfigFiles(Optional<Path> file, List<String> overrides) {
   }
 
   private Loaded read(Predicate<Path> wanted, Problems problems) {
+    List<Path> ignored = new ArrayList<>();
+    List<Yaml.Fields> sources = new ArrayList<>();
+    paths(problems, ignored).stream()
+        .filter(wanted)
+        .forEach(path -> sources.add(read(path, problems)));
+    overrides.forEach(override -> sources.add(override(override, problems)));
     Layers layers = new Layers();
     Yaml.Fields root = Yaml.Fields.empty(Origin.whole(main().toString()));
-    List<Path> ignored = new ArrayList<>();
-    for (Path path : paths(problems, ignored)) {
-      if (wanted.test(path)) {
-        root = layers.lay(root, read(path, problems));
-      }
-    }
-    for (String override : overrides) {
-      root = layers.lay(root, override(override, problems));
+    for (Yaml.Fields source : ModulesBinding.withIds(sources, problems)) {
+      root = layers.lay(root, source);
     }
     Map<String, ConfigValue> values = new LinkedHashMap<>();
     Section top = new Section("", root, problems, ConfigValue.into(values));

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.agent.config.ModulesConfig.ModuleConfig;
 import community.cloudy.agent.plugins.Plugins;
+import community.cloudy.base.Message;
 import community.cloudy.services.spi.RunMode;
 import community.cloudy.services.spi.ServiceModule;
 import community.cloudy.services.spi.settings.SettingsException;
@@ -14,11 +15,15 @@ import community.cloudy.settings.Origin;
 import community.cloudy.settings.Problem;
 import community.cloudy.settings.Problems;
 import community.cloudy.settings.Section;
+import community.cloudy.settings.Spelling;
 import community.cloudy.settings.Yaml;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -30,7 +35,7 @@ final class ModulesBinding {
 
   static ModulesConfig modules(
       Section top, List<Network> networks, Problems problems, Map<String, ConfigValue> values) {
-    Plugins plugins = Plugins.load(top.optional("plugins", Binding::path));
+    Plugins plugins = plugins(top);
     Section services = top.section("services");
     SortedMap<String, ModuleConfig> settings = new TreeMap<>();
     plugins
@@ -49,8 +54,71 @@ final class ModulesBinding {
                         });
               }
             });
-    services.end();
+    services
+        .all()
+        .fields()
+        .forEach(
+            (name, field) -> {
+              if (!plugins.modules().containsKey(name)) {
+                problems.add(field.key(), unknown(name, plugins));
+              }
+            });
     return new ModulesConfig(plugins, settings, networks);
+  }
+
+  private static Plugins plugins(Section top) {
+    return top.made("plugins", () -> Plugins.load(top.optional("plugins", Binding::path)))
+        .orElseGet(() -> Plugins.load(Optional.empty()));
+  }
+
+  private static String unknown(String name, Plugins plugins) {
+    Set<String> ids = plugins.modules().keySet();
+    String hint =
+        Spelling.unknown(name, Spelling.nearest(name, ids).isPresent() ? ids : plugins.names());
+    StringBuilder text = new StringBuilder(Problem.sentence("services." + name, hint));
+    plugins
+        .refused()
+        .forEach(
+            (jar, why) ->
+                text.append(' ')
+                    .append(Message.of("config-plugin-refused", jar, Message.uncoded(why))));
+    return text.toString();
+  }
+
+  /** Names each module by its id, so that files which use its two names can be merged. */
+  static List<Yaml.Fields> withIds(List<Yaml.Fields> sources, Problems problems) {
+    Yaml.Fields deciding =
+        sources.stream()
+            .filter(it -> it.fields().containsKey("plugins"))
+            .reduce(Yaml.Fields.empty(Origin.whole("")), (earlier, later) -> later);
+    Plugins plugins = plugins(new Section("", deciding, new Problems(), Section.Reading.UNHEARD));
+    Map<String, String> ids = new HashMap<>();
+    plugins.modules().keySet().forEach(id -> ids.put(plugins.name(id), id));
+    return sources.stream().map(it -> withIds(it, ids, problems)).toList();
+  }
+
+  private static Yaml.Fields withIds(
+      Yaml.Fields source, Map<String, String> ids, Problems problems) {
+    Yaml.Field services = source.fields().get("services");
+    if (services == null || !(services.value() instanceof Yaml.Fields written)) {
+      return source;
+    }
+    Map<String, Yaml.Field> modules = new LinkedHashMap<>();
+    written
+        .fields()
+        .forEach(
+            (name, field) -> {
+              Yaml.Field first = modules.putIfAbsent(ids.getOrDefault(name, name), field);
+              if (first != null) {
+                problems.add(
+                    field.key(),
+                    "services.%s is the same module as the one at %s. Keep one."
+                        .formatted(name, first.key()));
+              }
+            });
+    Map<String, Yaml.Field> top = new LinkedHashMap<>(source.fields());
+    top.put("services", new Yaml.Field(services.key(), new Yaml.Fields(written.origin(), modules)));
+    return new Yaml.Fields(source.origin(), top);
   }
 
   private static Optional<ModuleConfig> module(

@@ -1,10 +1,10 @@
 package community.cloudy.agent.plugins;
 
 import community.cloudy.base.Message;
+import community.cloudy.containers.FileTrouble;
 import community.cloudy.services.spi.Descriptor;
 import community.cloudy.services.spi.ServiceModule;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
@@ -52,6 +52,8 @@ public record Plugins(
    * Finds those of the distribution, and those in {@code folder}. A jar there that cannot be used
    * harms no other: it is among the refused. A process loads each folder once, as settings that are
    * read again must be of the classes that run.
+   *
+   * @throws IllegalArgumentException if the folder cannot be read
    */
   public static Plugins load(Optional<Path> folder) {
     return LOADED.computeIfAbsent(folder, Plugins::found);
@@ -93,7 +95,8 @@ public record Plugins(
     } catch (NoSuchFileException | NotDirectoryException e) {
       return List.of();
     } catch (IOException e) {
-      throw new UncheckedIOException(e);
+      throw new IllegalArgumentException(
+          "could not be read from " + folder + ": " + FileTrouble.clause(e), e);
     }
   }
 

@@ -478,4 +478,23 @@ api: {trusted_proxies: [10.0.0.0/8]}
   private static String key(int length) {
     return Base64.getEncoder().encodeToString(new byte[length]);
   }
+
+  @Test
+  void takesAModuleByEitherName() throws IOException {
+    assertThat(load("services: {dns: {enabled: true, port: 1}}", "services.bind.port=5353"))
+        .isEqualTo(load("services: {bind: {enabled: true, port: 5353}}"));
+    assertThat(problems("services: {dns: {}, bind: {}}"))
+        .singleElement()
+        .asString()
+        .contains("the same module");
+  }
+
+  @Test
+  void listsAllModulesAndRefusedPluginsForAnUnknownOne() throws IOException {
+    Files.writeString(folder.resolve("weather.jar"), "not a jar");
+    assertThat(problems("services: {forecast: {}}", "plugins=" + folder))
+        .singleElement()
+        .asString()
+        .contains("dns", "failover", "The plug-in weather.jar was not loaded");
+  }
 }
