@@ -224,7 +224,10 @@ public record ConfigFiles(Optional<Path> file, List<String> overrides) {
   }
 
   private static boolean isYaml(Path file) {
-    return file.toString().toLowerCase(Locale.ROOT).matches(".*\\.ya?ml");
+    // Emacs's locks and Ansible's unfinished copies keep the extension.
+    return String.valueOf(file.getFileName())
+        .toLowerCase(Locale.ROOT)
+        .matches("(?!\\.#|\\.ansible_tmp).*\\.ya?ml");
   }
 
   /** Tells a person's file of another name from what editors and packages leave behind. */

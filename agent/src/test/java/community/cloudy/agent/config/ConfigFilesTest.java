@@ -497,4 +497,12 @@ api: {trusted_proxies: [10.0.0.0/8]}
         .asString()
         .contains("dns", "failover", "The plug-in weather.jar was not loaded");
   }
+
+  @Test
+  void ignoresTemporaryFilesOfEditorsAndAnsible() throws IOException {
+    Path others = Files.createDirectory(folder.resolve("conf.d"));
+    Files.writeString(others.resolve(".ansible_tmpx1node.yaml"), "node: [");
+    Files.createSymbolicLink(others.resolve(".#node.yaml"), Path.of("root@attic.1"));
+    assertThat(problems("")).isEmpty();
+  }
 }
