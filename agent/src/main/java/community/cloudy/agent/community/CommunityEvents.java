@@ -15,6 +15,7 @@ final class CommunityEvents implements SerfListener {
   private final EventLog log;
   private final HeardQueries queries;
   private final Changes changes;
+  private final MembershipLog membership = new MembershipLog();
 
   CommunityEvents(EventLog log, HeardQueries queries, Changes changes) {
     this.log = log;
@@ -28,6 +29,7 @@ final class CommunityEvents implements SerfListener {
       // In this order: who hears of the event finds the lists changed.
       changes.signalMember(change.member().name());
       log.publish(type(change), CommunityJson.member(change.member()));
+      membership.add(change);
     } else if (event instanceof SerfEvent.UserEvent user) {
       CommunityJson.Payload sent = CommunityJson.Payload.of(user.payload());
       log.publish(
