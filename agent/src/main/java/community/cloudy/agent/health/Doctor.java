@@ -22,6 +22,7 @@ import community.cloudy.auth.Lockouts;
 import community.cloudy.base.Message;
 import community.cloudy.base.Printable;
 import community.cloudy.containers.stacks.Compose;
+import community.cloudy.containers.stacks.Stack;
 import community.cloudy.gossip.discovery.Discovery;
 import community.cloudy.gossip.serf.Member;
 import community.cloudy.gossip.serf.MemberStatus;
@@ -67,7 +68,7 @@ public final class Doctor {
   }
 
   /** Returns the checks that are cheap enough for each scrape of the metrics. */
-  List<Check> running(Instant now) {
+  List<Check> running(Instant now, List<Stack> stacks) {
     return List.of(
         Check.run("node", now, () -> List.of(clock(), disk(), memory())),
         Check.run(Check.NETWORK, now, this::network),
@@ -87,7 +88,7 @@ public final class Doctor {
             () -> certificates.ends().stream().map(this::certificate).toList(),
             this::unlistedCertificate),
         Check.run("account", now, () -> recovered(now), any -> Outcome.REMOVED),
-        Check.run("app", now, this::apps));
+        Check.run("app", now, () -> apps(stacks)));
   }
 
   /** It fails only if its alert could not be sent, so that the usual alerts try again. */
@@ -167,9 +168,12 @@ public final class Doctor {
         Map.of("node", name, "fingerprint", pin.key().fingerprint()));
   }
 
-  private List<Finding> apps() {
+  private List<Finding> apps(List<Stack> stacks) {
     List<Finding> found = new ArrayList<>();
-    node.containers().ifPresent(host -> found.add(compose(host.stacks().queries().compose())));
+    node.containers()
+        .map(host -> host.stacks().queries().compose())
+        .filter(compose -> compose.isPresent() || stacks.stream().anyMatch(Stack::managed))
+        .ifPresent(compose -> found.add(compose(compose)));
     node.containers()
         .ifPresent(host -> host.apps().issues().forEach(it -> found.add(Finding.of(it))));
     return found;

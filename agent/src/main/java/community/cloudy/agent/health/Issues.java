@@ -76,7 +76,7 @@ public final class Issues {
             stacks,
             stack -> stackCheck.map(it -> it.needs(stack)).orElse(List.of()),
             maxAge);
-    List<Check> checks = new ArrayList<>(doctor.running(now));
+    List<Check> checks = new ArrayList<>(doctor.running(now, stacks));
     checks.add(Check.run("box", now, this::box));
     node.containers()
         .map(
