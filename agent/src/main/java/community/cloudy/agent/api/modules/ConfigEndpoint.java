@@ -29,6 +29,8 @@ final class ConfigEndpoint {
     this.atStart = atStart;
   }
 
+  // A generated Python client has a class Configuration of its own.
+  @Doc(name = "NodeConfiguration")
   record Configuration(
       @Doc("Every key, also those that are not written.") List<Value> values,
       @Doc("Whom the written auth settings would lock out or demote at the next start.") @Sentence
