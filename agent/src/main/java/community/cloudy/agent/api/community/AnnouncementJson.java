@@ -21,9 +21,9 @@ public record AnnouncementJson(
     Optional<LastResult> lastResult,
     boolean legacyNodesSeeIt) {
   public static AnnouncementJson of(
-      ServiceSpec spec, Optional<Report> report, List<String> unseen) {
+      ServiceSpec spec, Optional<Report> report, List<String> unseen, String ownHost) {
     return new AnnouncementJson(
-        Said.of(spec),
+        Said.of(spec, ownHost),
         report.map(found -> HealthJson.of(found.health())),
         report.map(LastResult::of),
         !unseen.contains(spec.id()));
@@ -33,8 +33,8 @@ public record AnnouncementJson(
   @Doc(name = "AnnouncedService")
   public record Said(
       @Doc(pattern = ServiceJson.ID) String id, @Flat OfferJson offer, CheckJson check) {
-    public static Said of(ServiceSpec spec) {
-      return new Said(spec.id(), OfferJson.of(spec.offer()), CheckJson.of(spec.plan()));
+    public static Said of(ServiceSpec spec, String ownHost) {
+      return new Said(spec.id(), OfferJson.of(spec.offer(), ownHost), CheckJson.of(spec.plan()));
     }
   }
 

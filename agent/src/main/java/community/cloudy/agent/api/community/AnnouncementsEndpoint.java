@@ -3,6 +3,7 @@ package community.cloudy.agent.api.community;
 import community.cloudy.agent.api.call.ApiException;
 import community.cloudy.agent.api.call.Body;
 import community.cloudy.agent.api.call.Call;
+import community.cloudy.agent.api.call.Node;
 import community.cloudy.agent.api.call.ProblemCode;
 import community.cloudy.agent.api.call.Reply;
 import community.cloudy.agent.api.community.AnnouncementJson.CheckJson;
@@ -11,6 +12,7 @@ import community.cloudy.agent.api.community.ServiceJson.OfferJson;
 import community.cloudy.agent.api.community.ServiceJson.ServiceEndpointJson;
 import community.cloudy.agent.api.stream.Watch;
 import community.cloudy.agent.community.Services;
+import community.cloudy.agent.containers.ContainerHost;
 import community.cloudy.agent.containers.SharedContainers;
 import community.cloudy.base.Message;
 import community.cloudy.gossip.discovery.Health;
@@ -33,6 +35,7 @@ import java.util.stream.Collectors;
 final class AnnouncementsEndpoint {
   private static final int MAX_ID = 40;
 
+  private final Node node;
   private final Services services;
   private final Optional<SharedContainers> containers;
 
@@ -62,18 +65,23 @@ final class AnnouncementsEndpoint {
 
   record Withdrawn(String withdrawn) {}
 
-  /** Returns one for {@code services}; {@code containers} announce some of them by themselves. */
-  AnnouncementsEndpoint(Services services, Optional<SharedContainers> containers) {
-    this.services = services;
-    this.containers = containers;
+  AnnouncementsEndpoint(Node node) {
+    this.node = node;
+    services = node.community().services();
+    containers = node.containers().map(ContainerHost::shared);
+  }
+
+  private String ownHost() {
+    return node.community().address().getHostAddress();
   }
 
   CompletableFuture<Reply> list(Call call) {
     List<String> unseen = services.unseenByLegacyNodes();
+    String host = ownHost();
     return Reply.now(
         new Announcements(
             services.own().stream()
-                .map(spec -> AnnouncementJson.of(spec, services.report(spec.id()), unseen))
+                .map(spec -> AnnouncementJson.of(spec, services.report(spec.id()), unseen, host))
                 .toList(),
             containers.stream()
                 .flatMap(shared -> shared.unshared().stream())
@@ -95,9 +103,10 @@ final class AnnouncementsEndpoint {
                     new ApiException(
                         ProblemCode.NOT_FOUND, Message.of("service-not-announced-here")));
     // A weak tag: what the probes find is not what a change is based on.
-    String tag = Watch.tag(Json.write(RecordJson.of(AnnouncementJson.Said.of(spec))));
+    String tag = Watch.tag(Json.write(RecordJson.of(AnnouncementJson.Said.of(spec, ""))));
     return Reply.json(
-            AnnouncementJson.of(spec, services.report(id), services.unseenByLegacyNodes()))
+            AnnouncementJson.of(
+                spec, services.report(id), services.unseenByLegacyNodes(), ownHost()))
         .with("ETag", "W/" + tag);
   }
 

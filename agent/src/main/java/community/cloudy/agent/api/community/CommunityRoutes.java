@@ -10,7 +10,6 @@ import community.cloudy.agent.api.call.Route;
 import community.cloudy.agent.api.call.Route.Deed;
 import community.cloudy.agent.api.jobs.Jobs;
 import community.cloudy.agent.api.stream.Waiting;
-import community.cloudy.agent.containers.ContainerHost;
 import community.cloudy.containers.apps.FrontDoor;
 import java.util.List;
 import java.util.Map;
@@ -40,9 +39,7 @@ public final class CommunityRoutes {
             node.community(),
             waiting.lists(),
             () -> node.modules().atWork(FrontDoor.class).map(FrontDoor::sites).orElse(Map.of()));
-    AnnouncementsEndpoint own =
-        new AnnouncementsEndpoint(
-            node.community().services(), node.containers().map(ContainerHost::shared));
+    AnnouncementsEndpoint own = new AnnouncementsEndpoint(node);
     TrustEndpoint trust =
         new TrustEndpoint(node.community(), () -> node.modules().agreements().all());
     return List.of(

@@ -82,11 +82,16 @@ public record ServiceJson(
       @Doc(min = 1, max = 4) List<ServiceEndpointJson> endpoints,
       @Doc(max = 16) Map<String, String> attributes) {
     public static OfferJson of(Announcement.Offer offer) {
+      return of(offer, "");
+    }
+
+    /** Returns it with {@code ownHost} in the URL of each endpoint that names no host. */
+    static OfferJson of(Announcement.Offer offer, String ownHost) {
       return new OfferJson(
           offer.type(),
           offer.name(),
           offer.description(),
-          offer.endpoints().stream().map(ServiceEndpointJson::of).toList(),
+          offer.endpoints().stream().map(it -> ServiceEndpointJson.of(it, ownHost)).toList(),
           offer.attributes());
     }
   }
@@ -102,9 +107,9 @@ public record ServiceJson(
           String host,
       @Doc(min = 1, max = 65535) int port,
       @Doc(max = 120, fallback = "") String path) {
-    public static ServiceEndpointJson of(ServiceEndpoint endpoint) {
+    static ServiceEndpointJson of(ServiceEndpoint endpoint, String ownHost) {
       return new ServiceEndpointJson(
-          endpoint.toString(),
+          (endpoint.host().isEmpty() ? endpoint.at(ownHost) : endpoint).toString(),
           endpoint.scheme(),
           endpoint.host(),
           endpoint.port(),

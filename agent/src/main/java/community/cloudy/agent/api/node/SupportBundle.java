@@ -77,7 +77,9 @@ final class SupportBundle {
         ConfigJson.of(node.config()),
         DoctorEndpoint.list(report),
         node.community().members().stream().map(KnownMember::of).toList(),
-        node.community().services().own().stream().map(AnnouncementJson.Said::of).toList(),
+        node.community().services().own().stream()
+            .map(it -> AnnouncementJson.Said.of(it, node.community().address().getHostAddress()))
+            .toList(),
         events(),
         metrics.answer(report).body().toString());
   }
