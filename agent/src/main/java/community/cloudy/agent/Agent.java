@@ -20,7 +20,6 @@ import community.cloudy.agent.config.AgentConfig;
 import community.cloudy.agent.config.ApiConfig;
 import community.cloudy.agent.config.ConfigFiles;
 import community.cloudy.agent.config.DropIns;
-import community.cloudy.agent.config.NodeDropIn;
 import community.cloudy.agent.containers.AppSupply;
 import community.cloudy.agent.containers.ContainerHost;
 import community.cloudy.agent.containers.EngineEvents;
@@ -38,6 +37,7 @@ import community.cloudy.agent.pages.FirstSetup;
 import community.cloudy.agent.pages.FirstStart;
 import community.cloudy.agent.pages.PublicPage;
 import community.cloudy.agent.pages.SelfSignedCertificate;
+import community.cloudy.agent.peers.NameTracker;
 import community.cloudy.agent.people.FirstAdmin;
 import community.cloudy.agent.people.People;
 import community.cloudy.agent.setup.FirstConfig;
@@ -74,34 +74,25 @@ final class Agent implements AutoCloseable {
   private static final long LEAVE_SECONDS = 5;
   private static final int HTTP = 80;
 
-  private final AgentConfig config;
+  private final Node node;
   private final Parts parts;
   private final CountDownLatch stop;
   private final AtomicBoolean again;
-  private final Community community;
-  private final People people;
-  private final ModuleHost modules;
-  private final Updates updates;
+  private final NameTracker name;
   private final ApiServer api;
 
   private Agent(
-      AgentConfig config,
+      Node node,
       Parts parts,
       CountDownLatch stop,
       AtomicBoolean again,
-      Community community,
-      People people,
-      ModuleHost modules,
-      Updates updates,
+      NameTracker name,
       ApiServer api) {
-    this.config = config;
-    this.updates = updates;
+    this.node = node;
     this.parts = parts;
     this.stop = stop;
     this.again = again;
-    this.community = community;
-    this.people = people;
-    this.modules = modules;
+    this.name = name;
     this.api = api;
   }
 
@@ -146,19 +137,12 @@ final class Agent implements AutoCloseable {
       InstantSource shown,
       Parts parts) {
     CountDownLatch stop = new CountDownLatch(1);
+    boolean isFirst = new FirstConfig(files.main()).isFirst();
     parts.add(HeapTrim.start());
     StateFolder state = parts.add(StateFolder.open(config.node().data()));
     StateMonitor monitor = parts.add(StateMonitor.open(Inventory.of(config)));
     NodeClock clock = parts.add(NodeClock.start(state, shown));
-    // The new name is stored once the agent runs with it: until then the change can be taken back.
-    Optional<String> renamed =
-        new NodeDropIn(files)
-            .pendingName()
-            .filter(name -> config.node().name().equals(Optional.of(name)));
-    Identity kept =
-        Identity.of(
-            state, config.node().name().filter(any -> renamed.isEmpty()), MachineName.get());
-    Identity identity = renamed.map(kept::named).orElse(kept);
+    Identity identity = Identity.of(state, config.node().name(), MachineName.get());
     renewLostCertificate(config.api(), state.file("tls"), identity.name());
     People people =
         parts.add(
@@ -302,7 +286,7 @@ final class Agent implements AutoCloseable {
               parts.add(page);
             });
     Optional<FirstStart> setup =
-        new FirstConfig(files.main()).isFirst()
+        isFirst
             ? firstStart(config, files, state, identity, people, startAgain).map(parts::add)
             : Optional.empty();
     parts.add(
@@ -310,9 +294,9 @@ final class Agent implements AutoCloseable {
             config.api(),
             people,
             setup.map(pages -> new ConsoleBanner.SetupPages(pages::urls, pages::formUrls))));
-    if (!identity.name().equals(kept.name())) {
-      identity.keepName(state);
-    }
+    identity.keepName(state);
+    NameTracker name = parts.add(new NameTracker(state.path(), community, modules.agreements()));
+    name.start(changes, !isFirst || config.node().name().isPresent());
     log.info(
         "Started name={} version={} gossip={} encrypted={} key={}",
         identity.name(),
@@ -321,7 +305,7 @@ final class Agent implements AutoCloseable {
         !config.gossip().keys().isEmpty(),
         identity.fingerprint());
     monitor.keepCopies();
-    return new Agent(config, parts, stop, again, community, people, modules, updates, api);
+    return new Agent(node, parts, stop, again, name, api);
   }
 
   private static void renewLostCertificate(ApiConfig api, Path folder, String node) {
@@ -374,19 +358,19 @@ final class Agent implements AutoCloseable {
   }
 
   People people() {
-    return people;
+    return node.people();
   }
 
   Community community() {
-    return community;
+    return node.community();
   }
 
   ModuleHost modules() {
-    return modules;
+    return node.modules();
   }
 
   Updates updates() {
-    return updates;
+    return node.updates();
   }
 
   ApiServer api() {
@@ -398,7 +382,7 @@ final class Agent implements AutoCloseable {
    * they do not.
    */
   boolean isWell() throws IOException {
-    community.localMember();
+    community().localMember();
     return api.answers();
   }
 
@@ -420,7 +404,10 @@ final class Agent implements AutoCloseable {
   /** Leaves the community, where the configuration wants that, and stops every part. */
   @Override
   public void close() {
-    if (config.gossip().leaveOnStop() && community.localMember().status() == MemberStatus.ALIVE) {
+    MemberStatus status = community().localMember().status();
+    if (status == MemberStatus.LEFT) {
+      name.left();
+    } else if (status == MemberStatus.ALIVE && node.config().gossip().leaveOnStop()) {
       leave();
     }
     parts.close();
@@ -429,7 +416,7 @@ final class Agent implements AutoCloseable {
 
   private void leave() {
     try {
-      community.leaveForNow().get(LEAVE_SECONDS, TimeUnit.SECONDS);
+      community().leaveForNow().get(LEAVE_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException | TimeoutException e) {
       log.warn(
           "Stopping without having told the community reason={}", String.valueOf(e.getCause()));

@@ -10,6 +10,7 @@ import community.cloudy.agent.invite.Welcome;
 import community.cloudy.agent.setup.Answers;
 import community.cloudy.agent.setup.FirstConfig;
 import community.cloudy.agent.setup.Surroundings;
+import community.cloudy.base.Message;
 import community.cloudy.base.Printable;
 import community.cloudy.services.spi.cli.CliException;
 import community.cloudy.services.spi.cli.Questions;
@@ -152,10 +153,7 @@ final class SetupCommand implements Callable<Integer> {
     invited = invitation.map(SetupInvitation::by);
     invited.ifPresent(this::take);
     Answers answers = ask(questions, around);
-    boolean renamed = around.nodeName().filter(kept -> !kept.equals(answers.name())).isPresent();
-    if (renamed) {
-      new SetupEnd(cloudy).mayRename(around.nodeName().orElseThrow());
-    }
+
     if (replacesKey || answers.keyFile().filter(Files::notExists).isPresent()) {
       makeKey();
     }
@@ -163,8 +161,7 @@ final class SetupCommand implements Callable<Integer> {
     say("Written: " + FirstConfig.inUse(file).path());
     invited.ifPresent(guest -> guest.done(cloudy));
     SetupEnd end = new SetupEnd(cloudy);
-    return end.told(
-        FirstConfig.inUse(file).path(), file.equals(FILE) ? end.start(answers, renamed) : 0);
+    return end.told(FirstConfig.inUse(file).path(), file.equals(FILE) ? end.start(answers) : 0);
   }
 
   /** Takes from an invitation what no option says. */
@@ -208,6 +205,10 @@ final class SetupCommand implements Callable<Integer> {
 
   private String nodeName(String text) {
     String valid = SetupReadings.nodeName(text);
+    Optional<Message> refusal = Surroundings.nameRefusal(root, valid);
+    if (refusal.isPresent()) {
+      throw new CliException(Cloudy.FAILED, refusal.get().toString());
+    }
     return invited
         .map(it -> it.checked(valid, Surroundings.fingerprint(root, file), force))
         .orElse(valid);

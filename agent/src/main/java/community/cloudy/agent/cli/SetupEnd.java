@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.agent.config.ConfigFiles;
 import community.cloudy.agent.setup.Answers;
 import community.cloudy.agent.setup.EngineSetting;
-import community.cloudy.agent.setup.Surroundings;
 import community.cloudy.containers.FileTrouble;
 import community.cloudy.services.spi.cli.CliException;
 import community.cloudy.services.spi.json.Json;
@@ -40,8 +39,8 @@ final class SetupEnd {
   }
 
   /** Returns the exit code of the doctor, or 0 if it is to be asked later. */
-  int start(Answers answers, boolean renamed) {
-    int found = restart(answers.engine().isPresent(), renamed);
+  int start(Answers answers) {
+    int found = restart(answers.engine().isPresent());
     // A setup in the browser has put the dashboard elsewhere.
     if (Files.isDirectory(SYSTEMD)
         && new ConfigFiles(Optional.empty(), List.of()).glance().api().tls().isEmpty()) {
@@ -70,16 +69,14 @@ final class SetupEnd {
               .formatted(FileTrouble.clause(e)));
     }
     say("containers.engine is set; all else is as it was.");
-    return told(main, isService ? restart(socket.isPresent(), false) : 0);
+    return told(main, isService ? restart(socket.isPresent()) : 0);
   }
 
-  private int restart(boolean hasEngine, boolean renamed) {
+  private int restart(boolean hasEngine) {
     if (hasEngine && run("usermod", "--append", "--groups", "docker", "cloudy") != 0) {
       cloudy.err().println("The agent may not use the engine: there is no group docker.");
     }
-    if (renamed) {
-      forgetName();
-    }
+
     if (!Files.isDirectory(SYSTEMD)) {
       say("Next: start the agent, then cloudy doctor.");
       return 0;
@@ -97,17 +94,6 @@ final class SetupEnd {
     return DoctorCommand.exitCode(found);
   }
 
-  private static void forgetName() {
-    try {
-      if (Files.isDirectory(SYSTEMD)) {
-        run("systemctl", "stop", "cloudy.service");
-      }
-      Files.deleteIfExists(Path.of("/").resolve(Surroundings.NAME));
-    } catch (IOException e) {
-      throw new CliException(Cloudy.FAILED, "Could not rename the node: " + e.getMessage());
-    }
-  }
-
   private static int run(String... argv) {
     try {
       return new ProcessBuilder(List.of(argv)).inheritIO().start().waitFor();
@@ -116,25 +102,6 @@ final class SetupEnd {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new CliException(Cloudy.FAILED, "Interrupted.");
-    }
-  }
-
-  /** A node may get another name while it knows nobody, or when it has lost its name to another. */
-  void mayRename(String kept) {
-    JsonNode members = cloudy.client().get("/v1/members");
-    boolean isNameless =
-        members
-            .path("members")
-            .valueStream()
-            .anyMatch(
-                it ->
-                    it.path("name").asText().equals(kept)
-                        && it.path("status").asText().equals("failed"));
-    if (members.path("total").asInt() > 1 && !isNameless) {
-      throw new CliException(
-          Cloudy.FAILED,
-          "This node is %1$s to others, who keep its key by that name. Use --name %1$s."
-              .formatted(kept));
     }
   }
 }

@@ -87,13 +87,6 @@ public record NodeDropIn(ConfigFiles files) {
     }
   }
 
-  /** Returns the node's name in a change that no agent has started with yet. */
-  public Optional<String> pendingName() {
-    return Files.exists(before())
-        ? Optional.ofNullable(written().get("node.name")).map(String::valueOf)
-        : Optional.empty();
-  }
-
   private Map<String, Object> written() {
     Map<String, Object> all = new TreeMap<>();
     if (Files.exists(file())) {

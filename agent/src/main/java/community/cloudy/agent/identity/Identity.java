@@ -1,5 +1,6 @@
 package community.cloudy.agent.identity;
 
+import community.cloudy.base.Message;
 import community.cloudy.base.SafeFile;
 import community.cloudy.gossip.discovery.store.Sha256;
 import java.io.IOException;
@@ -38,13 +39,13 @@ public record Identity(String name, PrivateKey privateKey, PublicKey publicKey) 
    *
    * @param wantedName the configured name; empty takes what there is
    * @param machineName the name at the first start, where none is configured
-   * @throws StateException if the files are damaged or the wanted name is not the node's own
+   * @throws StateException if the files are damaged or {@link NodeName} refuses the wanted name
    */
   public static Identity of(StateFolder state, Optional<String> wantedName, String machineName) {
     Path folder = state.file("identity");
     try {
       SafeFile.createFolder(folder);
-      String name = name(folder.resolve("node.name"), wantedName, machineName);
+      String name = name(state, wantedName, machineName);
       Path keyFile = folder.resolve("node.key");
       if (!Files.exists(folder.resolve("node.pub"))) {
         if (Files.notExists(keyFile)) {
@@ -62,17 +63,15 @@ public record Identity(String name, PrivateKey privateKey, PublicKey publicKey) 
     }
   }
 
-  /** Returns the same node under another name, which nothing stores yet. */
-  public Identity named(String other) {
-    return new Identity(other, privateKey, publicKey);
-  }
-
   /**
-   * Stores the name, so that later starts expect it.
+   * Stores a new name. Until then, a start that fails leaves the node its former one.
    *
    * @throws StateException if that fails
    */
   public void keepName(StateFolder state) {
+    if (new NodeName(state.path()).stored().equals(Optional.of(name))) {
+      return;
+    }
     try {
       SafeFile.write(state.file("identity/node.name"), utf8(name + "\n"), "rw-r--r--");
     } catch (IOException e) {
@@ -80,22 +79,20 @@ public record Identity(String name, PrivateKey privateKey, PublicKey publicKey) 
     }
   }
 
-  private static String name(Path file, Optional<String> wanted, String machineName)
+  private static String name(StateFolder state, Optional<String> wanted, String machineName)
       throws IOException {
+    Path file = state.file("identity/node.name");
     if (!Files.exists(file)) {
       String name = wanted.orElse(machineName);
       SafeFile.write(file, utf8(name + "\n"), "rw-r--r--");
       return name;
     }
     String kept = read(file).strip();
-    if (wanted.isPresent() && !wanted.get().equals(kept)) {
-      throw new StateException(
-          ("Could not start as %s: this node's name is %s since its first start, and others know it"
-                  + " by that. Set node.name to %2$s, or give the new node its own folder with"
-                  + " node.data.")
-              .formatted(wanted.get(), kept));
+    Optional<Message> refusal = wanted.flatMap(new NodeName(state.path())::refusal);
+    if (refusal.isPresent()) {
+      throw new StateException(refusal.get().toString());
     }
-    return kept;
+    return wanted.orElse(kept);
   }
 
   private static byte[] utf8(String text) {

@@ -157,9 +157,6 @@ public record FirstSetup(String node, People people, StateFolder state, ConfigFi
     if (!name.title().isEmpty()) {
       new NodeDropIn(files).set(Map.of(BoxName.TITLE_KEY, name.title()));
     }
-    if (!name.node().equals(node)) {
-      Files.deleteIfExists(state.file("identity/node.name"));
-    }
   }
 
   /** Returns where the node shows itself to browsers. */

@@ -52,7 +52,7 @@ public record Answers(
     # cloudy config check && systemctl restart cloudy
 
     node:
-      # Unique in the community. Change it only with cloudy rename.
+      # Unique in the community. It cannot change once the node has had a neighbour.
       name: %s
       # Shown to people, and what nodes on the same link must share to find each other.
       community: %s

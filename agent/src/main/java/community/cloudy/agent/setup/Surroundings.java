@@ -3,9 +3,10 @@ package community.cloudy.agent.setup;
 import community.cloudy.agent.config.ConfigFiles;
 import community.cloudy.agent.identity.Identity;
 import community.cloudy.agent.identity.MachineName;
+import community.cloudy.agent.identity.NodeName;
+import community.cloudy.base.Message;
 import community.cloudy.gossip.serf.HostAddress;
 import community.cloudy.gossip.serf.HostAddress.Use;
-import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.SocketException;
 import java.nio.file.Files;
@@ -32,8 +33,8 @@ public record Surroundings(
     Map<String, Path> programs,
     boolean legacy,
     Optional<String> nodeName) {
-  /** Where the name of a node is, with the usual {@code node.data}. */
-  public static final Path NAME = Path.of("var/lib/cloudy/identity/node.name");
+  /** Setup writes no {@code node.data}. */
+  private static final String STATE = "var/lib/cloudy";
 
   private static final List<String> PROGRAMS =
       List.of("syncthing", "squid", "named", "ffmpeg", "fping", "docker-compose");
@@ -64,15 +65,12 @@ public record Surroundings(
         Optional.of(root.resolve("var/run/docker.sock")).filter(Files::exists),
         programs,
         Files.exists(root.resolve("etc/avahi-ps-serf.conf")),
-        nodeName(root.resolve(NAME)));
+        new NodeName(root.resolve(STATE)).stored());
   }
 
-  private static Optional<String> nodeName(Path file) {
-    try {
-      return Optional.of(Files.readString(file).strip());
-    } catch (IOException e) {
-      return Optional.empty();
-    }
+  /** Returns why the node of this machine cannot take that name. */
+  public static Optional<Message> nameRefusal(Path root, String name) {
+    return new NodeName(root.resolve(STATE)).refusal(name);
   }
 
   /** Returns the machine's addresses as {@link #addresses} has them, and looks for nothing else. */

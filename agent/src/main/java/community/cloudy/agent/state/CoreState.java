@@ -23,6 +23,7 @@ final class CoreState {
           identity("identity/keyring-*.json", JSON).asRequired(),
           identity("identity/revocations.json", JSON).asRequired(),
           cache("identity/node.pub", PEM),
+          cache("identity/known-to", TEXT),
           cache("tls/node.key", PEM),
           cache("tls/node.pem", PEM),
           cache("tls/node.p12", UNCHECKED),

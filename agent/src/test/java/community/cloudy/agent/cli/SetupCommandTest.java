@@ -174,9 +174,10 @@ final class SetupCommandTest {
 
     assertThat(setup("--yes", "--key", "none")).isZero();
     assertThat(written().node().name()).contains("attic");
-    assertThat(setup("--yes", "--force", "--key", "none", "--name", "cellar"))
-        .as("nobody can say whether others know it")
-        .isEqualTo(3);
+    assertThat(setup("--yes", "--force", "--key", "none", "--name", "cellar")).isZero();
+    Files.writeString(name.resolveSibling("known-to"), "roof");
+    assertThat(setup("--yes", "--force", "--key", "none", "--name", "loft")).isEqualTo(1);
+    assertThat(shell.err()).contains("this node is attic to others, such as roof");
   }
 
   @Test

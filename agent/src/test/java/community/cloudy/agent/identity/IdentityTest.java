@@ -3,10 +3,14 @@ package community.cloudy.agent.identity;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import community.cloudy.gossip.discovery.NodeKey;
+import community.cloudy.gossip.discovery.store.PinFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,14 +35,29 @@ final class IdentityTest {
   }
 
   @Test
-  void takesTheConfiguredNameAtTheFirstStartOnly() {
-    assertThat(identity(Optional.of("attic")).name()).isEqualTo("attic");
-    assertThat(identity(Optional.of("attic")).name()).isEqualTo("attic");
+  void takesTheConfiguredNameUntilANeighbourKnowsIt() {
+    String key = identity(Optional.of("attic")).fingerprint();
     assertThat(identity(Optional.empty()).name()).isEqualTo("attic");
+    assertThat(identity(Optional.of("cellar")))
+        .extracting(Identity::name, Identity::fingerprint)
+        .containsExactly("cellar", key);
+
+    new NodeName(folder.resolve("data")).setKnownTo(List.of("roof"));
+    assertThat(identity(Optional.of("attic")).name()).isEqualTo("attic");
     assertThatThrownBy(() -> identity(Optional.of("cellar")))
         .isInstanceOf(StateException.class)
-        .hasMessageContaining("this node's name is attic")
-        .hasMessageContaining("Set node.name to attic");
+        .hasMessageContaining("this node is attic to others, such as roof");
+  }
+
+  @Test
+  void findsTheNeighboursOfAnEarlierReleaseByTheirPinnedKeys() throws IOException {
+    NodeKey own = NodeKey.of(identity(Optional.of("attic")).publicKey());
+    Path pins = Files.createDirectory(folder.resolve("data/discovery")).resolve("pins.txt");
+    new PinFile(pins).write(Map.of("attic", own));
+    assertThat(identity(Optional.of("cellar")).name()).isEqualTo("cellar");
+
+    Files.writeString(pins, Files.readString(pins) + "0f".repeat(32) + " roof\n");
+    assertThatThrownBy(() -> identity(Optional.of("cellar"))).hasMessageContaining("such as roof");
   }
 
   @Test

@@ -10,13 +10,12 @@ import community.cloudy.agent.config.NodeDropIn;
 import community.cloudy.agent.invite.InviteCode;
 import community.cloudy.agent.invite.Invited;
 import community.cloudy.agent.invite.Welcome;
+import community.cloudy.agent.peers.NameTracker;
 import community.cloudy.agent.setup.BoxName;
 import community.cloudy.agent.setup.FirstConfig;
 import community.cloudy.base.Message;
 import community.cloudy.base.Printable;
-import community.cloudy.gossip.serf.Member;
 import community.cloudy.services.spi.json.Doc;
-import community.cloudy.services.spi.peer.Agreement;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -119,22 +118,13 @@ final class LoneBoxEndpoint {
     return Map.of("node.name", name.node(), BoxName.TITLE_KEY, name.title(), "api.hosts", hosts);
   }
 
-  /** Members are forgotten after days of silence; agreements outlast that. */
   private void requireAlone(Function<String, Message> refusal) {
     if (new FirstConfig(node.dropIns().node().files().main()).isFirst()) {
       throw new ApiException(ProblemCode.CONFLICT, Message.of("setup-comes-first"));
     }
-    String self = node.community().localMember().name();
     List<String> others =
-        Stream.concat(
-                node.community().members().stream().map(Member::name),
-                node.modules().agreements().all().stream()
-                    .filter(Agreement::granted)
-                    .map(Agreement::node))
-            .filter(it -> !it.equals(self))
-            .distinct()
-            .limit(3)
-            .toList();
+        new NameTracker(node.config().node().data(), node.community(), node.modules().agreements())
+            .forgetFormerNeighbours();
     if (!others.isEmpty()) {
       throw new ApiException(
           ProblemCode.CONFLICT, refusal.apply(Printable.of(String.join(", ", others))));
