@@ -206,7 +206,8 @@ final class Binding {
 
   static Path path(String text) {
     try {
-      Path path = Path.of(text.strip()).toAbsolutePath().normalize();
+      Path path =
+          SystemdCredentials.resolve(text.strip(), System.getenv()).toAbsolutePath().normalize();
       // An older version took it for the name of a folder; what it has put there is still found.
       if (text.strip().startsWith("~") && !Files.exists(path)) {
         throw new InvalidValueException(Message.of("path-with-tilde"));

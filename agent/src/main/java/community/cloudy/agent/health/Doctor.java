@@ -8,6 +8,7 @@ import community.cloudy.agent.config.ApiConfig;
 import community.cloudy.agent.config.AuthConfig;
 import community.cloudy.agent.config.ConfigException;
 import community.cloudy.agent.config.ConfigFiles;
+import community.cloudy.agent.config.SystemdCredentials;
 import community.cloudy.agent.identity.NodeClock;
 import community.cloudy.agent.identity.StateFolder;
 import community.cloudy.agent.peers.NetworkStatus;
@@ -480,7 +481,8 @@ public final class Doctor {
             config.gossip().secretFiles().stream(),
             config.alerts().mailPasswordFile().stream(),
             config.auth().bindPasswordFile().stream())
-        .flatMap(files -> files);
+        .flatMap(files -> files)
+        .filter(file -> !SystemdCredentials.manages(file));
   }
 
   private static Stream<Path> inside(Path folder) {

@@ -505,4 +505,19 @@ api: {trusted_proxies: [10.0.0.0/8]}
     Files.createSymbolicLink(others.resolve(".#node.yaml"), Path.of("root@attic.1"));
     assertThat(problems("")).isEmpty();
   }
+
+  @Test
+  void findsSystemdsCredentials() {
+    Map<String, String> environment = Map.of("CREDENTIALS_DIRECTORY", folder.toString());
+    for (String prefix :
+        List.of(
+            "${CREDENTIALS_DIRECTORY}",
+            "$CREDENTIALS_DIRECTORY",
+            "/run/credentials/cloudy.service")) {
+      assertThat(SystemdCredentials.resolve(prefix + "/a.key", environment))
+          .isEqualTo(folder.resolve("a.key"));
+      assertThat(SystemdCredentials.resolve(prefix + "/a.key", Map.of()))
+          .hasToString("/run/credentials/cloudy.service/a.key");
+    }
+  }
 }
