@@ -14,13 +14,21 @@ import community.cloudy.agent.identity.StateException;
 import community.cloudy.agent.identity.StateFolder;
 import community.cloudy.agent.log.Logging;
 import community.cloudy.agent.revocation.Revocations;
+import community.cloudy.agent.validation.ConfigCheck;
+import community.cloudy.agent.validation.ConfigReport;
+import community.cloudy.agent.validation.ServiceUnit;
 import community.cloudy.auth.AuthException;
+import community.cloudy.base.Printable;
 import community.cloudy.gossip.discovery.DiscoveryConfig;
 import community.cloudy.gossip.discovery.DiscoveryException;
 import community.cloudy.gossip.serf.SerfException;
+import community.cloudy.settings.Problem;
 import java.security.KeyPair;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,7 +41,11 @@ final class Foreground implements AgentRunner {
   /** By this code systemd is asked for another start; see the unit. */
   private static final int AGAIN = 75;
 
+  private static final int RECHECK_SECONDS = 3;
+  private static final boolean IS_SERVICE = System.getenv("NOTIFY_SOCKET") != null;
+
   private final String version;
+  private final CountDownLatch terminated = new CountDownLatch(1);
 
   Foreground(String version) {
     this.version = version;
@@ -102,17 +114,57 @@ final class Foreground implements AgentRunner {
     return tags;
   }
 
-  /** Returns 0 after a clean stop, 1 if the agent could not start. */
+  /**
+   * Returns 0 after a clean stop, 1 if a part could not start.
+   *
+   * @throws ConfigException if the configuration is the cause
+   */
   @Override
   public int run(ConfigFiles files) {
     int exit;
     do {
-      AgentConfig config = files.load();
-      files.sync();
-      Logging.start(config.log());
-      exit = run(files, config, serf(version, config));
-    } while (exit == AGAIN && System.getenv("NOTIFY_SOCKET") == null);
+      exit = checkAndRun(files);
+    } while (exit == AGAIN && !IS_SERVICE);
     return exit;
+  }
+
+  private int checkAndRun(ConfigFiles files) {
+    ConfigReport report = ConfigCheck.atStart(files.next());
+    AgentConfig config = report.loaded().config();
+    files.sync();
+    Logging.start(config.log());
+    List<Problem> blockers = report.blockers();
+    if (blockers.isEmpty()) {
+      report.faults().forEach(it -> log().warn("{}", it.problem()));
+      return run(files, config, serf(version, config));
+    }
+    NodeDropIn byApi = new NodeDropIn(files);
+    boolean isTakenBack =
+        blockers.stream().map(Problem::origin).anyMatch(byApi::has) && byApi.takeBack();
+    if (!isTakenBack && (!IS_SERVICE || ServiceUnit.isStartedByHand())) {
+      throw new ConfigException(blockers);
+    }
+    blockers.forEach(it -> log().error("{}", it));
+    return isTakenBack ? AGAIN : awaitMachine(files, blockers.get(0));
+  }
+
+  /** At boot an address or a disk may come late, and nobody is there to start the agent again. */
+  private int awaitMachine(ConfigFiles files, Problem first) {
+    log().error("Waiting until the configuration can be used");
+    Signals.on("TERM", terminated::countDown);
+    try (Systemd systemd = Systemd.of(System.getenv())) {
+      systemd.status("Waiting: " + Printable.of(first.toString()));
+      // Otherwise the rest of the boot would wait too.
+      systemd.ready(() -> true);
+      while (!terminated.await(RECHECK_SECONDS, TimeUnit.SECONDS)) {
+        if (ConfigCheck.atStart(files.next()).blockers().isEmpty()) {
+          return AGAIN;
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    return 0;
   }
 
   int run(ConfigFiles files, AgentConfig config, Agent.CommunityStarter community) {

@@ -71,6 +71,11 @@ final class Systemd implements AutoCloseable {
     }
   }
 
+  /** Sets the line that {@code systemctl status} shows. */
+  void status(String text) {
+    say("STATUS=" + text);
+  }
+
   /** Says that the agent is well, if it is; without that word systemd starts another. */
   void beat(Callable<Boolean> well) {
     try {

@@ -112,7 +112,7 @@ final class LauncherIT {
             "--set",
             "api.listen=");
 
-    assertThat(result.exit()).isEqualTo(1);
-    assertThat(result.err()).contains("Could not write to the state folder " + file);
+    assertThat(result.exit()).isEqualTo(2);
+    assertThat(result.err()).contains("node.data cannot be used: a file is in the way at " + file);
   }
 }

@@ -68,7 +68,7 @@ final class Sandbox {
   private static boolean isUnit() {
     try {
       return lines(Path.of("/proc/self/cgroup")).stream()
-          .anyMatch(line -> line.endsWith("/cloudy.service"));
+          .anyMatch(line -> line.matches(".*/cloudy(-check-[0-9]+)?\\.service"));
     } catch (IOException e) {
       return false;
     }

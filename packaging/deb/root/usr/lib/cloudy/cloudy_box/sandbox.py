@@ -80,7 +80,7 @@ def require_configuration() -> None:
     """A mistake that was saved long ago must not take the node down."""
     if unit_property(UNIT, "ActiveState") == "active":
         try:
-            run("runuser", "-u", "cloudy", "--", "cloudy", "config", "check")
+            run("cloudy", "config", "check", "--for-restart")
         except Refused as error:
             raise Refused("The agent would not start again. First see: cloudy config check") from error
 

@@ -84,7 +84,7 @@ public final class ApiServer implements AutoCloseable {
     server.setHandler(new HttpsRedirect(new ApiHandler(node, routes, socketUsers::get)));
     server.setErrorHandler(new ErrorPage());
     server.addBean(new NetworkConnectionLimit(MAX_CONNECTIONS, server));
-    Optional<HostPort> listen = config.listen().filter(address -> isSafe(config, address));
+    Optional<HostPort> listen = config.listen().filter(address -> config.mayListen());
     certificates = new Certificates(node);
     tls = listen.flatMap(address -> config.tls()).map(TlsFiles::open);
     tcp = listen.map(this::tcp);
@@ -151,18 +151,6 @@ public final class ApiServer implements AutoCloseable {
     threads.setReservedThreads(0);
     threads.setIdleTimeout((int) IDLE.toMillis());
     return threads;
-  }
-
-  /** The node runs on without this listener rather than open to the network, or not at all. */
-  private static boolean isSafe(ApiConfig config, HostPort listen) {
-    if (!config.mayListen()) {
-      log.error(
-          "Not listening on api.listen {}: it is beyond loopback, and passwords would cross the"
-              + " network readable. Set api.tls, or api.insecure if the network is protected"
-              + " otherwise.",
-          listen);
-    }
-    return config.mayListen();
   }
 
   private ServerConnector tcp(HostPort listen) {

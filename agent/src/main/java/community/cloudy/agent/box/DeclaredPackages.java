@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Reads {@code META-INF/cloudy/ID.packages} of a module: a Debian package and its files a line. */
@@ -23,16 +24,29 @@ public final class DeclaredPackages {
 
   /** Does the same for what the jar of {@code owner} declares as {@code id}. */
   public static List<String> missing(Class<?> owner, String id, Path root) {
+    return rows(owner, id).stream()
+        .filter(
+            row ->
+                Stream.of(row[1].split(",", -1))
+                    .noneMatch(file -> Files.exists(Path.of(root.toString(), file))))
+        .map(row -> row[0])
+        .toList();
+  }
+
+  /** Returns the package that has one of a module's programs. */
+  public static Optional<String> providing(ServiceModule<?, ?> module, String program) {
+    return rows(module.getClass(), module.descriptor().id()).stream()
+        .filter(row -> List.of(row[1].split(",", -1)).contains(program))
+        .map(row -> row[0])
+        .findFirst();
+  }
+
+  private static List<String[]> rows(Class<?> owner, String id) {
     try (InputStream in = owner.getResourceAsStream("/META-INF/cloudy/" + id + ".packages")) {
       String text = in == null ? "" : new String(in.readNBytes(MAX_BYTES), StandardCharsets.UTF_8);
       return text.lines()
           .map(line -> line.strip().split("\\s+", -1))
           .filter(row -> row.length > 1 && !row[0].startsWith("#"))
-          .filter(
-              row ->
-                  Stream.of(row[1].split(",", -1))
-                      .noneMatch(file -> Files.exists(Path.of(root.toString(), file))))
-          .map(row -> row[0])
           .toList();
     } catch (IOException e) {
       throw new UncheckedIOException(e);

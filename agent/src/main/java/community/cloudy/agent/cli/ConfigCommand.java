@@ -4,11 +4,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import community.cloudy.agent.config.AgentConfig;
 import community.cloudy.agent.config.ConfigException;
 import community.cloudy.agent.config.ConfigFiles;
+import community.cloudy.agent.validation.AgentUserCheck;
+import community.cloudy.agent.validation.ConfigFault;
 import community.cloudy.auth.AuthException;
 import community.cloudy.base.Message;
 import community.cloudy.base.Printable;
 import community.cloudy.services.spi.cli.Table;
 import community.cloudy.services.spi.json.RecordJson;
+import community.cloudy.settings.Problem;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -37,17 +41,41 @@ final class ConfigCommand implements Runnable {
         spec.commandLine(), "Say what: cloudy config check or cloudy config show");
   }
 
-  @Command(name = "check", description = "Validates a configuration and reports all errors.")
-  void check(@Mixin ConfigOptions config) {
-    ConfigFiles.Look look = config.files().look();
-    look.notes().forEach(note -> cloudy.err().println(Printable.of(note.toString())));
-    if (!look.leftOut().isEmpty()) {
-      throw new ConfigException(look.leftOut());
+  @Command(
+      name = "check",
+      description =
+          "Checks that the agent would start with a configuration on this machine, and serve all of it.")
+  void check(
+      @Mixin ConfigOptions config,
+      @Option(
+              names = "--syntax-only",
+              description =
+                  "Checks keys and values, but not this machine's ports, programs and state.")
+          boolean syntaxOnly,
+      @Option(
+              names = "--for-restart",
+              description =
+                  "Fails only if a restart would stop the agent or drop a module's setting.")
+          boolean forRestart) {
+    List<Problem> notes = new ArrayList<>();
+    List<Problem> errors = new ArrayList<>();
+    if (syntaxOnly) {
+      notes.addAll(config.files().next().notes());
+    } else {
+      ConfigFault.Severity fails =
+          forRestart ? ConfigFault.Severity.DROPS_SETTING : ConfigFault.Severity.NOT_SERVED;
+      AgentUserCheck.of(config.files())
+          .forEach(it -> (it.isAtLeast(fails) ? errors : notes).add(it.problem()));
+    }
+    notes.forEach(note -> cloudy.err().println(Printable.of(note.toString())));
+    if (!errors.isEmpty()) {
+      throw new ConfigException(errors);
     }
     Optional<String> warning =
-        lockouts(config.files().load()).map(it -> it + " " + Message.of("doctor-lockout-fix"));
-    Checked checked =
-        new Checked(true, look.notes().stream().map(String::valueOf).toList(), warning);
+        syntaxOnly
+            ? Optional.empty()
+            : lockouts(config.files()).map(it -> it + " " + Message.of("doctor-lockout-fix"));
+    Checked checked = new Checked(true, notes.stream().map(String::valueOf).toList(), warning);
     cloudy.print(
         RecordJson.of(checked),
         warning
@@ -57,10 +85,12 @@ final class ConfigCommand implements Runnable {
 
   private record Checked(boolean valid, List<String> notes, Optional<String> warning) {}
 
-  private Optional<Message> lockouts(AgentConfig config) {
+  private Optional<Message> lockouts(ConfigFiles files) {
+    AgentConfig config = files.glance();
     try {
-      return config.auth().lockouts(config.node().data().resolve("auth"));
-    } catch (AuthException e) {
+      // The password for LDAP may be a credential that only the service can read.
+      return files.load().auth().lockouts(config.node().data().resolve("auth"));
+    } catch (AuthException | ConfigException e) {
       if (config.auth().ldap().isPresent()) {
         cloudy.err().println(Printable.of("Not checked for lockouts. " + e.getMessage()));
       }

@@ -2,18 +2,13 @@ package community.cloudy.agent.cli;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import community.cloudy.agent.config.AgentConfig;
-import community.cloudy.agent.config.ConfigException;
 import community.cloudy.agent.config.ConfigFiles;
+import community.cloudy.agent.validation.AgentUserCheck;
+import community.cloudy.agent.validation.ConfigFault;
 import community.cloudy.base.Message;
 import community.cloudy.containers.process.Command;
 import community.cloudy.services.spi.json.Json;
-import community.cloudy.settings.HostPort;
-import community.cloudy.settings.Problem;
 import java.io.IOException;
-import java.net.BindException;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -56,17 +51,22 @@ final class StoppedAgent {
   }
 
   private void configuration(ConfigFiles files) {
-    try {
-      AgentConfig config = files.load();
+    List<ConfigFault> faults =
+        AgentUserCheck.of(files).stream()
+            .filter(it -> it.isAtLeast(ConfigFault.Severity.NOT_SERVED))
+            .limit(MOST_PROBLEMS)
+            .toList();
+    faults.forEach(
+        it ->
+            add(
+                "configuration",
+                "failing",
+                it.problem().toString(),
+                "Correct that, and start the agent"));
+    if (faults.isEmpty()) {
       add("configuration", "ok", Message.of("can-be-used", files.main()).toString(), "");
-      disk(config.node().data());
-      port("gossip.bind", config.gossip().bind());
-      config.api().listen().ifPresent(listen -> port("api.listen", listen));
-    } catch (ConfigException e) {
-      for (Problem problem : e.problems().stream().limit(MOST_PROBLEMS).toList()) {
-        add("configuration", "failing", problem.toString(), "Mend the file, and start the agent");
-      }
     }
+    disk(files.glance().node().data());
   }
 
   private void disk(Path data) {
@@ -93,23 +93,6 @@ final class StoppedAgent {
           "unknown",
           Message.of("may-not-look-into", data).toString(),
           "Ask as root: sudo cloudy doctor");
-    }
-  }
-
-  /** The agent is not there: whoever has its port keeps it from starting. */
-  private void port(String key, HostPort place) {
-    try (ServerSocket socket = new ServerSocket()) {
-      socket.bind(new InetSocketAddress(place.host(), place.port()));
-      add(key, "ok", Message.of("is-free", place).toString(), "");
-    } catch (BindException e) {
-      boolean taken = String.valueOf(e.getMessage()).contains("in use");
-      add(
-          key,
-          "failing",
-          taken ? "another program has " + place : place + ": " + e.getMessage(),
-          taken ? "Find it with ss -tlnp, or set " + key : "Set " + key);
-    } catch (IOException e) {
-      add(key, "unknown", place + ": " + e.getMessage(), "");
     }
   }
 

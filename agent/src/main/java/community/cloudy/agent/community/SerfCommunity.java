@@ -1,5 +1,6 @@
 package community.cloudy.agent.community;
 
+import community.cloudy.agent.config.AgentConfig;
 import community.cloudy.agent.config.GossipConfig;
 import community.cloudy.agent.events.EventLog;
 import community.cloudy.agent.revocation.Revocations;
@@ -200,6 +201,14 @@ public final class SerfCommunity implements Community {
     } catch (SocketException e) {
       return gossip.bind();
     }
+  }
+
+  /** Tells whether the configured tags fit beside those that the node sets itself. */
+  public static boolean tagsFit(AgentConfig config) {
+    return Serf.fit(
+        tags(
+            config.gossip(),
+            Place.of(config.node()).map(it -> Map.of(Place.TAG, it.tag())).orElse(Map.of())));
   }
 
   private static Map<String, String> tags(GossipConfig gossip, Map<String, String> about) {

@@ -1,6 +1,8 @@
 package community.cloudy.agent.config;
 
+import java.nio.file.Path;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Everything a person can set.
@@ -53,5 +55,15 @@ public record AgentConfig(
         publicPage,
         log,
         Optional.empty());
+  }
+
+  /** Returns the files with keys and passwords that it names. */
+  public Stream<Path> secretFiles() {
+    return Stream.of(
+            api.tls().map(ApiConfig.Tls::key).stream(),
+            gossip.secretFiles().stream(),
+            alerts.mailPasswordFile().stream(),
+            auth.bindPasswordFile().stream())
+        .flatMap(files -> files);
   }
 }

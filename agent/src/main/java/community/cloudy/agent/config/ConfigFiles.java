@@ -1,6 +1,5 @@
 package community.cloudy.agent.config;
 
-import community.cloudy.services.spi.ServiceModule;
 import community.cloudy.settings.Origin;
 import community.cloudy.settings.Problem;
 import community.cloudy.settings.Problems;
@@ -15,11 +14,13 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -39,26 +40,6 @@ public record ConfigFiles(Optional<Path> file, List<String> overrides) {
   private static final Logger LOG = LoggerFactory.getLogger(ConfigFiles.class);
   private static final Path DEFAULT = Path.of("/etc/cloudy/cloudy.yaml");
   private static final int MAX_DROP_INS = 256;
-
-  /** What was read: the configuration, as which tree, every key of it, and what does not count. */
-  private record Loaded(
-      AgentConfig config, Yaml.Fields root, Map<String, ConfigValue> values, List<Problem> notes) {}
-
-  /**
-   * What a look at a configuration found that can be used.
-   *
-   * @param leftOut what the node would go on without
-   * @param notes what does not count although it is written
-   */
-  public record Look(List<Problem> leftOut, List<Problem> notes) {}
-
-  /**
-   * One reading of the files, as the next start would take them.
-   *
-   * @param values every key, in order
-   * @param notes what does not count although it is written
-   */
-  public record Next(AgentConfig config, List<ConfigValue> values, List<Problem> notes) {}
 
   /** Copies the list. */
   public ConfigFiles {
@@ -93,58 +74,28 @@ public record ConfigFiles(Optional<Path> file, List<String> overrides) {
    * @throws ConfigException with all that is wrong
    */
   public List<ConfigValue> values() {
-    return List.copyOf(read(path -> true).values().values());
+    return next().values();
   }
 
   /**
-   * Looks for what the agent would find only at work: whether this machine has the addresses, and
-   * what modules say of the files they are given.
-   *
-   * @throws ConfigException with all that is wrong, if it cannot be used at all
-   */
-  public Look look() {
-    Loaded loaded = read(path -> true);
-    List<Problem> leftOut = new ArrayList<>();
-    loaded
-        .config()
-        .modules()
-        .settings()
-        .forEach(
-            (id, config) -> {
-              ServiceModule<?, ?> module = loaded.config().modules().plugins().modules().get(id);
-              if (module != null) {
-                leftOut.addAll(ModulesBinding.check(loaded.root(), module, config));
-              }
-            });
-    return new Look(leftOut, notes(loaded));
-  }
-
-  /**
-   * Reads everything once, without asking the modules.
+   * Reads everything as the next start would.
    *
    * @throws ConfigException with all that is wrong
    */
-  Next next() {
-    Loaded loaded = read(path -> true);
-    return new Next(loaded.config(), List.copyOf(loaded.values().values()), notes(loaded));
+  public LoadedConfig next() {
+    return read(path -> true);
   }
 
-  private static List<Problem> notes(Loaded loaded) {
-    List<Problem> notes = new ArrayList<>(loaded.notes());
-    notes.addAll(OwnPlaces.notes(loaded.config(), loaded.values()));
-    return notes;
-  }
-
-  private Loaded read(Predicate<Path> wanted) {
+  private LoadedConfig read(Predicate<Path> wanted) {
     Problems problems = new Problems();
-    Loaded loaded = read(wanted, problems);
+    LoadedConfig loaded = read(wanted, problems);
     if (!problems.found().isEmpty()) {
       throw new ConfigException(problems.found());
     }
     return loaded;
   }
 
-  private Loaded read(Predicate<Path> wanted, Problems problems) {
+  private LoadedConfig read(Predicate<Path> wanted, Problems problems) {
     List<Path> ignored = new ArrayList<>();
     List<Yaml.Fields> sources = new ArrayList<>();
     paths(problems, ignored).stream()
@@ -157,7 +108,8 @@ public record ConfigFiles(Optional<Path> file, List<String> overrides) {
       root = layers.lay(root, source);
     }
     Map<String, ConfigValue> values = new LinkedHashMap<>();
-    Section top = new Section("", root, problems, ConfigValue.into(values));
+    Map<String, Set<Object>> parsed = new HashMap<>();
+    Section top = new Section("", root, problems, ConfigValue.into(values, parsed));
     AgentConfig config = Binding.agent(top, problems, values);
     List<Problem> notes = new ArrayList<>(layers.outranked());
     ignored.forEach(
@@ -165,7 +117,12 @@ public record ConfigFiles(Optional<Path> file, List<String> overrides) {
             notes.add(
                 new Problem(
                     Origin.whole(path.toString()), "is not read: its name must end in .yaml.")));
-    return new Loaded(config, root, values, notes);
+    return new LoadedConfig(
+        config,
+        new Yaml.Fields(Origin.whole(main().toString()), root.fields()),
+        List.copyOf(values.values()),
+        parsed,
+        notes);
   }
 
   /** Returns the main file. */

@@ -4,9 +4,11 @@ import community.cloudy.settings.Origin;
 import community.cloudy.settings.Section;
 import community.cloudy.settings.Yaml;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -35,12 +37,23 @@ public record ConfigValue(String key, String value, Optional<Origin> origin) {
     return new ConfigValue(key, words(field.value()), Optional.of(field.key()));
   }
 
-  /** Returns what adds each key that is read to {@code values}. */
-  static Section.Reading into(Map<String, ConfigValue> values) {
-    return (key, written, fallback) ->
+  /**
+   * Returns what adds each key that is read to {@code values}, and its meaning to {@code parsed}.
+   */
+  static Section.Reading into(Map<String, ConfigValue> values, Map<String, Set<Object>> parsed) {
+    return new Section.Reading() {
+      @Override
+      public void read(String key, Optional<Yaml.Field> written, Object fallback) {
         values.put(
             key,
             written.map(field -> written(key, field)).orElseGet(() -> fallback(key, fallback)));
+      }
+
+      @Override
+      public void parsed(String key, Object value) {
+        parsed.computeIfAbsent(key, any -> new HashSet<>()).add(value);
+      }
+    };
   }
 
   static String words(Object value) {

@@ -115,7 +115,7 @@ public final class DropIns {
    *
    * @throws ConfigException with all that is wrong
    */
-  public ConfigFiles.Next next() {
+  public LoadedConfig next() {
     return files.next();
   }
 

@@ -6,6 +6,7 @@ import community.cloudy.settings.TextFile;
 import community.cloudy.settings.Yaml;
 import community.cloudy.settings.YamlReader;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -50,8 +51,19 @@ final class KeyFile {
       return TextFile.read(file, MAX_BYTES);
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(
-          "could not be read from " + file + ": " + e.getMessage(), e);
+          "could not be read from " + file + ": " + e.getMessage() + remedy(file), e);
     }
+  }
+
+  private static String remedy(Path file) {
+    if (Files.isReadable(file)) {
+      return "";
+    } else if (SystemdCredentials.manages(file)) {
+      return ". Add it to the service with LoadCredential=";
+    }
+    return Files.exists(file)
+        ? ". Give it to the agent's user: chown " + System.getProperty("user.name") + " " + file
+        : ". Create it where the agent can read it, such as in /etc/cloudy";
   }
 
   private static Secret decoded(Path file, String base64) {

@@ -160,6 +160,11 @@ public record NodeDropIn(ConfigFiles files) {
     }
   }
 
+  /** Tells whether something is written in this file. */
+  public boolean has(Origin origin) {
+    return origin.source().equals(file().toString());
+  }
+
   /** Gives up what was there before: the agent has started. */
   public void confirm() {
     if (before().toFile().delete()) {

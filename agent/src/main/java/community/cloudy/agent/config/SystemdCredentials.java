@@ -31,6 +31,6 @@ public final class SystemdCredentials {
 
   /** Tells whether systemd manages that file, and with it who may read it. */
   public static boolean manages(Path file) {
-    return file.startsWith("/run/credentials");
+    return file.startsWith("/run/credentials") || file.startsWith("/etc/credstore");
   }
 }

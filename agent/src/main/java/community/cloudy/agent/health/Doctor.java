@@ -4,10 +4,9 @@ import community.cloudy.agent.alerts.Outcome;
 import community.cloudy.agent.api.call.Node;
 import community.cloudy.agent.community.Release;
 import community.cloudy.agent.config.AgentConfig;
-import community.cloudy.agent.config.ApiConfig;
 import community.cloudy.agent.config.AuthConfig;
 import community.cloudy.agent.config.ConfigException;
-import community.cloudy.agent.config.ConfigFiles;
+import community.cloudy.agent.config.LoadedConfig;
 import community.cloudy.agent.config.SystemdCredentials;
 import community.cloudy.agent.identity.NodeClock;
 import community.cloudy.agent.identity.StateFolder;
@@ -412,7 +411,7 @@ public final class Doctor {
   private List<Finding> outranked() {
     try {
       List<Finding> found = new ArrayList<>();
-      ConfigFiles.Next written = node.dropIns().next();
+      LoadedConfig written = node.dropIns().next();
       written
           .notes()
           .forEach(note -> found.add(finding(Diagnosis.CONFIG_OUTRANKED, note.toString())));
@@ -477,10 +476,7 @@ public final class Doctor {
             // What is in a private folder is private.
             Stream.of(data).filter(Doctor::isOpen).flatMap(Doctor::inside),
             Stream.of(people),
-            config.api().tls().map(ApiConfig.Tls::key).stream(),
-            config.gossip().secretFiles().stream(),
-            config.alerts().mailPasswordFile().stream(),
-            config.auth().bindPasswordFile().stream())
+            config.secretFiles())
         .flatMap(files -> files)
         .filter(file -> !SystemdCredentials.manages(file));
   }

@@ -16,6 +16,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -63,6 +64,17 @@ public record StateCheck(Inventory inventory) {
     return damaged.stream()
         .map(name -> Issue.failing("state " + name, evidence(name), now).withFix(remedy(name)))
         .toList();
+  }
+
+  /** Returns the first damage with which the agent does not start, and how to repair it. */
+  public Optional<Message> damagedIdentity() {
+    return files().entrySet().stream()
+        .filter(
+            it ->
+                it.getValue().kind() == StateEntry.Kind.IDENTITY
+                    && isDamaged(it.getKey(), it.getValue()))
+        .map(it -> Message.join(" ", List.of(evidence(it.getKey()), remedy(it.getKey()))))
+        .findFirst();
   }
 
   Message evidence(Path name) {

@@ -2,6 +2,7 @@ package community.cloudy.agent.state;
 
 import community.cloudy.agent.identity.StateException;
 import community.cloudy.agent.timing.Recurring;
+import community.cloudy.base.Message;
 import community.cloudy.base.TaskQueue;
 import community.cloudy.base.state.ClosedFiles;
 import community.cloudy.base.state.StateEntry;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -62,12 +64,10 @@ public final class StateMonitor implements AutoCloseable {
   private void treatDamage() {
     SortedMap<Path, StateEntry> damaged = check.files();
     damaged.entrySet().removeIf(it -> !check.isDamaged(it.getKey(), it.getValue()));
-    damaged.forEach(
-        (name, entry) -> {
-          if (entry.kind() == StateEntry.Kind.IDENTITY) {
-            throw new StateException(check.evidence(name) + " " + check.remedy(name));
-          }
-        });
+    Optional<Message> fatal = damaged.isEmpty() ? Optional.empty() : check.damagedIdentity();
+    if (fatal.isPresent()) {
+      throw new StateException(fatal.get().toString());
+    }
     damaged.forEach(
         (name, entry) -> {
           if (entry.kind() == StateEntry.Kind.DECISION) {

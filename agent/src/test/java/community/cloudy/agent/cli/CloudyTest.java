@@ -215,7 +215,7 @@ final class CloudyTest {
     Path good = Files.writeString(folder.resolve("good.yaml"), "log: {level: debug}\n");
     Path bad = Files.writeString(folder.resolve("bad.yaml"), "log: {level: loud}\nx: 1\n");
 
-    assertThat(cloudy("config", "check", "--config", good.toString())).isZero();
+    assertThat(cloudy("config", "check", "--syntax-only", "--config", good.toString())).isZero();
     assertThat(cloudy("config", "check", "--config", bad.toString())).isEqualTo(2);
     assertThat(err.toString().lines())
         .containsExactly(

@@ -91,7 +91,10 @@ final class JsonOutputTest {
                   .asText())
           .isEqualTo("since");
       assertThat(
-              json(0, "config check -o json --config " + folder.resolve("cloudy.yaml"))
+              json(
+                      0,
+                      "config check --syntax-only -o json --config "
+                          + folder.resolve("cloudy.yaml"))
                   .path("valid")
                   .asBoolean())
           .isTrue();

@@ -39,7 +39,8 @@ final class AskedKeys extends Section {
   }
 
   private AskedKeys(String path, Map<String, ConfigValue> read, Map<String, Asked> asked) {
-    super(path, Yaml.Fields.empty(NOWHERE), new Problems(), ConfigValue.into(read));
+    super(
+        path, Yaml.Fields.empty(NOWHERE), new Problems(), ConfigValue.into(read, new HashMap<>()));
     this.path = path;
     this.read = read;
     this.asked = asked;
@@ -91,6 +92,12 @@ final class AskedKeys extends Section {
   public <T> List<T> list(String key, Function<String, T> parser) {
     asked(key, "list: " + taken(parser), "[%s]");
     return super.list(key, parser);
+  }
+
+  @Override
+  public <T> List<T> list(String key, List<T> fallback, Function<String, T> parser) {
+    asked(key, "list: " + taken(parser), "[%s]");
+    return super.list(key, fallback, parser);
   }
 
   @Override

@@ -118,19 +118,6 @@ final class DropInsTest {
   }
 
   @Test
-  void addressesThatThisMachineDoesNotHaveAreNamed() throws IOException {
-    Files.writeString(main, "gossip:\n  bind: no-such-card:7946\napi: {listen: 198.51.100.7}\n");
-    ConfigFiles.Look look = new ConfigFiles(Optional.of(main), List.of()).look();
-    assertThat(look.leftOut()).isEmpty();
-    assertThat(look.notes())
-        .extracting(problem -> problem.toString().replace(folder + "/", ""))
-        .containsExactly(
-            "cloudy.yaml:2:3: gossip.bind is the name no-such-card, which must be that of an"
-                + " address of this machine.",
-            "cloudy.yaml:3:7: api.listen is 198.51.100.7, which this machine does not have now.");
-  }
-
-  @Test
   void whatAnOptionSaysCannotBeWritten() throws IOException {
     Files.writeString(main, "services: {squid: {port: 3129}}\n");
     dropIns = new DropIns(new ConfigFiles(Optional.of(main), List.of("services.squid.port=3131")));

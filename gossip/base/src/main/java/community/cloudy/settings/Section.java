@@ -39,6 +39,9 @@ public class Section {
      * @param fallback what counts otherwise
      */
     void read(String key, Optional<Yaml.Field> written, Object fallback);
+
+    /** Takes note of what a key means, whether it is written or has its default. */
+    default void parsed(String key, Object value) {}
   }
 
   /** Begins to read a map at {@code path}, which is empty for the whole. */
@@ -68,10 +71,12 @@ public class Section {
   /** Reads a value that is always there; nothing written means {@code fallback}. */
   public <T> T value(String key, T fallback, Function<String, T> parser) {
     note(key, fallback, true);
-    return scalar(key)
-        .filter(scalar -> !scalar.isNull())
-        .flatMap(scalar -> parsed(key, scalar, parser))
-        .orElse(fallback);
+    return result(
+        key,
+        scalar(key)
+            .filter(scalar -> !scalar.isNull())
+            .flatMap(scalar -> parsed(key, scalar, parser))
+            .orElse(fallback));
   }
 
   /** Reads a value that is always there; nothing written means that {@code fallback} is. */
@@ -96,10 +101,10 @@ public class Section {
     note(key, fallback, false);
     Optional<Yaml.Scalar> scalar = scalar(key);
     if (scalar.isEmpty()) {
-      return fallback;
+      return result(key, fallback);
     }
     boolean off = scalar.get().isNull() || scalar.get().text().isEmpty();
-    return off ? Optional.empty() : parsed(key, scalar.get(), parser);
+    return result(key, off ? Optional.empty() : parsed(key, scalar.get(), parser));
   }
 
   /** Reads a value that is not there unless written. */
@@ -115,6 +120,10 @@ public class Section {
   /** Reads a list, or one value, or some with commas between; nothing written means none. */
   public <T> List<T> list(String key, Function<String, T> parser) {
     note(key, List.of(), true);
+    return result(key, values(key, parser));
+  }
+
+  private <T> List<T> values(String key, Function<String, T> parser) {
     if (written(key) instanceof Yaml.Scalar scalar) {
       return scalar.text().isEmpty() || scalar.isNull() ? List.of() : line(key, scalar, parser);
     }
@@ -143,9 +152,9 @@ public class Section {
 
   /** Reads a list; nothing written means {@code fallback}. */
   public <T> List<T> list(String key, List<T> fallback, Function<String, T> parser) {
-    List<T> values = list(key, parser);
     note(key, fallback, false);
-    return has(key) ? values : fallback;
+    List<T> values = values(key, parser);
+    return result(key, has(key) ? values : fallback);
   }
 
   /** Reads a list; nothing written means that {@code fallback} is. */
@@ -169,7 +178,7 @@ public class Section {
                 wrongKind(key + "." + name, field.value(), "a single value");
               }
             });
-    return texts;
+    return result(key, texts);
   }
 
   /** Opens the map under {@code key}; nothing written means an empty one. */
@@ -247,6 +256,11 @@ public class Section {
                     field.key(), Problem.sentence(name(key), Spelling.unknown(key, known)));
               }
             });
+  }
+
+  private <T> T result(String key, T value) {
+    reading.parsed(name(key), value);
+    return value;
   }
 
   private void note(String key, Object fallback, boolean emptyIsNothing) {

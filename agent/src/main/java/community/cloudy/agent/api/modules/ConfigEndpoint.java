@@ -4,8 +4,8 @@ import community.cloudy.agent.api.call.Blocking;
 import community.cloudy.agent.api.call.Call;
 import community.cloudy.agent.api.call.Node;
 import community.cloudy.agent.api.call.Reply;
-import community.cloudy.agent.config.ConfigFiles;
 import community.cloudy.agent.config.ConfigValue;
+import community.cloudy.agent.config.LoadedConfig;
 import community.cloudy.base.Message;
 import community.cloudy.services.spi.json.Doc;
 import community.cloudy.services.spi.json.Sentence;
@@ -59,7 +59,7 @@ final class ConfigEndpoint {
 
   private Configuration read() {
     Map<String, String> inUse = inUse();
-    ConfigFiles.Next next = node.dropIns().next();
+    LoadedConfig next = node.dropIns().next();
     return new Configuration(
         next.values().stream().map(value -> json(value, inUse)).toList(),
         node.people().lockouts(next.config().auth()));
