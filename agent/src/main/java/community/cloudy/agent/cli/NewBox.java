@@ -2,13 +2,13 @@ package community.cloudy.agent.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import community.cloudy.agent.config.AgentConfig;
+import community.cloudy.agent.validation.ListenCheck;
+import community.cloudy.base.Message;
 import community.cloudy.containers.backup.DiskFloor;
 import community.cloudy.services.spi.cli.CliException;
 import community.cloudy.services.spi.settings.Size;
 import community.cloudy.settings.HostPort;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -113,17 +113,12 @@ final class NewBox {
   }
 
   private void taken(String key, HostPort place) {
-    try (ServerSocket socket = new ServerSocket()) {
-      socket.bind(new InetSocketAddress(place.host(), place.port()));
-    } catch (IOException e) {
-      boolean isTaken = String.valueOf(e.getMessage()).contains("in use");
-      lacks.add(
-          isTaken
-              ? "Another program has %s. Find it with ss -tlnp and stop it, or set %s after the restore."
-                  .formatted(place, key)
-              : "This box cannot have %s: %s. Give it that address, or set %s after the restore."
-                  .formatted(place, e.getMessage(), key));
-    }
+    ListenCheck.of(config.node().data(), place)
+        .ifPresent(
+            why ->
+                lacks.add(
+                    Message.of("config-unusable", key, why)
+                        + " You can also change it after the restore."));
   }
 
   /** Returns where the old box answers, if the agent that runs here sees it. */

@@ -21,7 +21,7 @@ import java.util.Optional;
 /**
  * Finds out why the agent could not listen somewhere. What it holds itself is free at a restart.
  */
-final class ListenCheck {
+public final class ListenCheck {
   /** Outside the unit, this user lacks its runtime folder and its right to low ports. */
   private static final boolean IS_SERVICE_USER = "cloudy".equals(System.getProperty("user.name"));
 
@@ -31,6 +31,11 @@ final class ListenCheck {
 
   ListenCheck(PortOwners owners) {
     this.owners = owners;
+  }
+
+  /** Returns why an agent with that state folder could not open a TCP port. */
+  public static Optional<Message> of(Path state, HostPort place) {
+    return new ListenCheck(new PortOwners(state, false)).open(place, false);
   }
 
   static boolean isWildcard(String host) {
