@@ -18,8 +18,10 @@ import community.cloudy.agent.community.Notices;
 import community.cloudy.agent.community.SerfCommunity;
 import community.cloudy.agent.config.AgentConfig;
 import community.cloudy.agent.config.ApiConfig;
+import community.cloudy.agent.config.ConfigException;
 import community.cloudy.agent.config.ConfigFiles;
 import community.cloudy.agent.config.DropIns;
+import community.cloudy.agent.config.LoadedConfig;
 import community.cloudy.agent.containers.AppSupply;
 import community.cloudy.agent.containers.ContainerHost;
 import community.cloudy.agent.containers.EngineEvents;
@@ -40,6 +42,7 @@ import community.cloudy.agent.pages.SelfSignedCertificate;
 import community.cloudy.agent.peers.NameTracker;
 import community.cloudy.agent.people.FirstAdmin;
 import community.cloudy.agent.people.People;
+import community.cloudy.agent.reload.RunningConfig;
 import community.cloudy.agent.setup.FirstConfig;
 import community.cloudy.agent.state.Inventory;
 import community.cloudy.agent.state.StateMonitor;
@@ -138,6 +141,7 @@ final class Agent implements AutoCloseable {
       Parts parts) {
     CountDownLatch stop = new CountDownLatch(1);
     boolean isFirst = new FirstConfig(files.main()).isFirst();
+    LoadedConfig started = files.next();
     parts.add(HeapTrim.start());
     StateFolder state = parts.add(StateFolder.open(config.node().data()));
     StateMonitor monitor = parts.add(StateMonitor.open(Inventory.of(config)));
@@ -234,6 +238,7 @@ final class Agent implements AutoCloseable {
             updates,
             dropIns,
             alerts,
+            new RunningConfig(started, dropIns, community, modules, alerts),
             clock,
             clock.instant(),
             stop::countDown,
@@ -289,6 +294,8 @@ final class Agent implements AutoCloseable {
         isFirst
             ? firstStart(config, files, state, identity, people, startAgain).map(parts::add)
             : Optional.empty();
+    setup.ifPresent(
+        any -> node.running().restartWhen(() -> !new FirstConfig(files.main()).isFirst()));
     parts.add(
         ConsoleBanner.start(
             config.api(),
@@ -384,6 +391,23 @@ final class Agent implements AutoCloseable {
   boolean isWell() throws IOException {
     community().localMember();
     return api.answers();
+  }
+
+  /** Reloads the configuration, as SIGHUP asks; logs what fails. */
+  void reload() {
+    try {
+      node.running().reload();
+    } catch (ConfigException e) {
+      log.error("Could not reload, going on as before: {}", e.getMessage());
+    }
+    if (restartsToReload()) {
+      stop();
+    }
+  }
+
+  /** Tells whether it stopped in order to finish a reload. */
+  boolean restartsToReload() {
+    return node.running().mustRestart();
   }
 
   /** Asks for a stop; returns at once. */

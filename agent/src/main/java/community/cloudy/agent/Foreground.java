@@ -27,6 +27,7 @@ import java.security.KeyPair;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -41,11 +42,16 @@ final class Foreground implements AgentRunner {
   /** By this code systemd is asked for another start; see the unit. */
   private static final int AGAIN = 75;
 
+  /** Not an exit code: systemd would take the end of the process for a failed reload. */
+  private static final int RELOAD = -1;
+
   private static final int RECHECK_SECONDS = 3;
   private static final boolean IS_SERVICE = System.getenv("NOTIFY_SOCKET") != null;
 
   private final String version;
   private final CountDownLatch terminated = new CountDownLatch(1);
+  private volatile CompletableFuture<Runnable> reload = new CompletableFuture<>();
+  private boolean hasRun;
 
   Foreground(String version) {
     this.version = version;
@@ -121,10 +127,12 @@ final class Foreground implements AgentRunner {
    */
   @Override
   public int run(ConfigFiles files) {
+    // During a start, the signal's thread waits for the agent.
+    Signals.on("HUP", () -> reload.join().run());
     int exit;
     do {
       exit = checkAndRun(files);
-    } while (exit == AGAIN && !IS_SERVICE);
+    } while (exit == RELOAD || (exit == AGAIN && !IS_SERVICE));
     return exit;
   }
 
@@ -141,7 +149,7 @@ final class Foreground implements AgentRunner {
     NodeDropIn byApi = new NodeDropIn(files);
     boolean isTakenBack =
         blockers.stream().map(Problem::origin).anyMatch(byApi::has) && byApi.takeBack();
-    if (!isTakenBack && (!IS_SERVICE || ServiceUnit.isStartedByHand())) {
+    if (!isTakenBack && (!IS_SERVICE || (!hasRun && ServiceUnit.isStartedByHand()))) {
       throw new ConfigException(blockers);
     }
     blockers.forEach(it -> log().error("{}", it));
@@ -170,12 +178,27 @@ final class Foreground implements AgentRunner {
   int run(ConfigFiles files, AgentConfig config, Agent.CommunityStarter community) {
     try (Agent agent = Agent.start(version, files, config, community);
         Systemd systemd = Systemd.of(System.getenv())) {
-      Signals.on("TERM", agent::stop);
-      Signals.on("INT", agent::stop);
-      Signals.on("HUP", () -> systemd.reload(() -> reload(files, agent)));
+      Runnable terminate =
+          () -> {
+            terminated.countDown();
+            agent.stop();
+          };
+      Signals.on("TERM", terminate);
+      Signals.on("INT", terminate);
       new NodeDropIn(files).confirm();
       systemd.ready(agent::isWell);
-      agent.awaitStop();
+      hasRun = true;
+      reload.complete(() -> systemd.reload(agent::reload));
+      if (terminated.getCount() > 0) {
+        agent.awaitStop();
+      }
+      reload = new CompletableFuture<>();
+      if (terminated.getCount() == 0) {
+        return 0;
+      } else if (agent.restartsToReload()) {
+        systemd.keepRunning();
+        return RELOAD;
+      }
       return agent.startsAgain() ? AGAIN : 0;
     } catch (StateException
         | ApiStartException
@@ -193,19 +216,5 @@ final class Foreground implements AgentRunner {
   @Override
   public int rehearse(boolean idle) {
     return Rehearsal.run(version, idle, config -> serf(version, config));
-  }
-
-  private static void reload(ConfigFiles files, Agent agent) {
-    try {
-      AgentConfig config = files.load();
-      files.sync();
-      Logging.apply(config.log());
-      agent.modules().applyAll(config.modules());
-      log()
-          .info(
-              "Reloaded level={}; what is not about modules needs a restart", config.log().level());
-    } catch (ConfigException e) {
-      log().error("Could not reload, going on as before: {}", e.getMessage());
-    }
   }
 }

@@ -23,6 +23,7 @@ final class Systemd implements AutoCloseable {
   private final Words words;
   private final long watchdogMicros;
   private final ScheduledExecutorService beats = TaskQueue.serial("watchdog");
+  private String lastWord = "STOPPING=1";
 
   /** Takes what systemd is told, such as {@code READY=1}. */
   @FunctionalInterface
@@ -109,10 +110,15 @@ final class Systemd implements AutoCloseable {
     }
   }
 
+  /** Has {@link #close} say that the process goes on with another agent. */
+  void keepRunning() {
+    lastWord = "WATCHDOG=1";
+  }
+
   /** Says that the agent stops. */
   @Override
   public void close() {
     beats.shutdownNow();
-    say("STOPPING=1");
+    say(lastWord);
   }
 }

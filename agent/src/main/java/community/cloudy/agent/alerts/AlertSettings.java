@@ -59,7 +59,11 @@ public final class AlertSettings {
         .filter(it -> it != config.language())
         .ifPresent(it -> keys.put("alerts.language", it.code()));
     file.set(keys);
-    AlertsConfig read = dropIns.read().alerts();
+    apply(dropIns.read().alerts());
+  }
+
+  /** Applies settings that were read from the files. */
+  public synchronized void apply(AlertsConfig read) {
     if (!digest(read).equals(digest(config))) {
       codes.clear();
     }

@@ -14,6 +14,7 @@ import community.cloudy.agent.api.call.Reply;
 import community.cloudy.agent.api.stream.Download;
 import community.cloudy.agent.api.stream.EventStream;
 import community.cloudy.agent.api.stream.StreamWriter;
+import community.cloudy.agent.reload.RunningConfig;
 import community.cloudy.agent.timing.Activity;
 import community.cloudy.base.Message;
 import java.nio.ByteBuffer;
@@ -43,6 +44,7 @@ final class ApiHandler extends Handler.Abstract {
   private static final String CHALLENGE = "Bearer realm=\"cloudy\"";
 
   private final Routes routes;
+  private final RunningConfig running;
   private final HostGate gate;
   private final Optional<ContainerGate> containers;
   private final Callers callers;
@@ -60,6 +62,7 @@ final class ApiHandler extends Handler.Abstract {
 
   ApiHandler(Node node, Routes routes, Supplier<SocketUsers> socketUsers) {
     this.routes = routes;
+    running = node.running();
     activity = node.changes().activity();
     gate = new HostGate(node.config().api());
     containers =
@@ -98,6 +101,9 @@ final class ApiHandler extends Handler.Abstract {
   }
 
   private CompletableFuture<Answer> answer(Request request) {
+    if (running.mustRestart()) {
+      throw new ApiException(ProblemCode.BUSY, Message.of("node-starting"));
+    }
     Caller caller = callers.of(request);
     caller.address().ifPresent(from -> containers.ifPresent(refuse -> refuse.check(from)));
     if (!caller.viaSocket()) {

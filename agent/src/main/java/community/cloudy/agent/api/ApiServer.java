@@ -104,6 +104,7 @@ public final class ApiServer implements AutoCloseable {
   /** Starts it in the same way, with these checks. */
   public static ApiServer start(Node node, Issues issues) {
     ApiServer api = new ApiServer(node, issues);
+    node.running().onReload(config -> api.setOperators(config.api().operators()));
     api.open(node.config().api().operators());
     return api;
   }
@@ -119,6 +120,10 @@ public final class ApiServer implements AutoCloseable {
       close();
       throw ApiStartException.of(e);
     }
+  }
+
+  private void setOperators(List<String> names) {
+    socketUsers.updateAndGet(it -> new SocketUsers(it.admins(), SocketFile.operators(names)));
   }
 
   private void beatLater() {

@@ -119,7 +119,7 @@ final class Callers {
     return caller
         .session()
         .map(people.sessions()::isOpen)
-        .orElseGet(() -> caller.viaSocket() || of(request).person().equals(caller.person()));
+        .orElseGet(() -> of(request).person().equals(caller.person()));
   }
 
   private Optional<Person> atSocket(ConnectionMetaData connection) {

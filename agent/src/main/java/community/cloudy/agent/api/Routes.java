@@ -24,7 +24,6 @@ import community.cloudy.agent.api.stacks.StackRoutes;
 import community.cloudy.agent.api.stream.Lists;
 import community.cloudy.agent.api.stream.Waiting;
 import community.cloudy.agent.api.tenants.TenantGuard;
-import community.cloudy.agent.config.ConfigValue;
 import community.cloudy.agent.health.AddressCheck;
 import community.cloudy.agent.health.Issues;
 import community.cloudy.agent.modules.HostPeople;
@@ -123,10 +122,10 @@ final class Routes {
       Jobs jobs) {
     TenantGuard tenants = new TenantGuard(node, engine, jobs);
     Routes table = new Routes(route -> PagedLists.of(tenants.guarded(route)));
-    List<ConfigValue> atStart = node.dropIns().values();
+
     table.parts.add(table.new Part("/healthz", () -> List.of(NodeRoutes.health(node))));
     table.parts.add(table.new Part("/", () -> own(node, issues, waiting, blocking, engine, jobs)));
-    table.parts.add(table.new Part("/v1/", () -> ModuleRoutes.of(node, atStart, modules, jobs)));
+    table.parts.add(table.new Part("/v1/", () -> ModuleRoutes.of(node, modules, jobs)));
     table.parts.add(table.new Part("/v1/", () -> new PeerEndpoint(node, modules, jobs).routes()));
     table.parts.add(table.new Part("/v1/box", () -> new BoxEndpoint(node, modules, jobs).routes()));
     table.parts.add(

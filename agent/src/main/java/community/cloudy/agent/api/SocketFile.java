@@ -12,7 +12,6 @@ import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipal;
 import java.nio.file.attribute.UserPrincipalLookupService;
-import java.nio.file.attribute.UserPrincipalNotFoundException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -88,15 +87,21 @@ record SocketFile(Path path) {
     Set<UserPrincipal> admins = new HashSet<>();
     admins.add(Files.getOwner(path));
     admins.add(users.lookupPrincipalByName("root"));
-    Set<UserPrincipal> named = new HashSet<>();
-    for (String operator : operators) {
+    return new SocketUsers(admins, operators(operators));
+  }
+
+  /** Returns those that are users of this machine; the configuration check reports the others. */
+  static Set<UserPrincipal> operators(List<String> names) {
+    Set<UserPrincipal> users = new HashSet<>();
+    for (String name : names) {
       try {
-        named.add(users.lookupPrincipalByName(operator));
-      } catch (UserPrincipalNotFoundException e) {
-        log.warn("No such user, who would be an operator user={} key=api.operators", operator);
+        users.add(
+            FileSystems.getDefault().getUserPrincipalLookupService().lookupPrincipalByName(name));
+      } catch (IOException e) {
+        log.debug("Not an operator user={} reason={}", name, e.toString());
       }
     }
-    return new SocketUsers(admins, named);
+    return users;
   }
 
   private void setGroup(UserPrincipalLookupService users) {

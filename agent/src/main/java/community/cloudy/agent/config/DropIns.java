@@ -10,7 +10,6 @@ import community.cloudy.services.spi.Issue;
 import community.cloudy.services.spi.ServiceModule;
 import community.cloudy.services.spi.settings.SettingsException;
 import community.cloudy.settings.Origin;
-import community.cloudy.settings.Problem;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -55,8 +54,13 @@ public final class DropIns {
    */
   public AgentConfig read() {
     AgentConfig config = files.load();
-    copies().forEach(DropInCopy::refresh);
+    keepCopies();
     return config;
+  }
+
+  /** Copies the files that the API writes, which were just read without an error. */
+  public void keepCopies() {
+    copies().forEach(DropInCopy::refresh);
   }
 
   /** Returns a warning for each damaged file whose copy is read instead. Thread-safe. */
@@ -85,29 +89,11 @@ public final class DropIns {
         .toList();
   }
 
-  /**
-   * Returns every key and where it is written.
-   *
-   * @throws ConfigException with all that is wrong
-   */
-  public List<ConfigValue> values() {
-    return files.values();
-  }
-
   /** Tells whether a file is one of those that {@link #write} makes. */
   public boolean isOwn(Origin origin) {
     Path file = Path.of(origin.source());
     return files.folder().equals(file.getParent())
         && OWN.matcher(String.valueOf(file.getFileName())).matches();
-  }
-
-  /**
-   * Returns what is written and does not count.
-   *
-   * @throws ConfigException with all that is wrong
-   */
-  public List<Problem> notes() {
-    return next().notes();
   }
 
   /**
@@ -173,7 +159,7 @@ public final class DropIns {
    * @param now how the modules are set
    */
   public void renew(ModulesConfig now) {
-    copies().forEach(DropInCopy::refresh);
+    keepCopies();
     try {
       for (Map.Entry<String, ModuleConfig> module : now.settings().entrySet()) {
         if (isWhole(file(module.getKey()))) {

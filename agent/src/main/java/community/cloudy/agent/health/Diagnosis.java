@@ -267,6 +267,14 @@ public enum Diagnosis {
       State.FAILING,
       Message.of("doctor-config-unreadable", Message.uncoded("reason")),
       Message.of("doctor-config-unreadable-fix")),
+  CONFIG_RESTART_NEEDED(
+      State.WARNING,
+      Message.of("doctor-config-restart-needed", "keys"),
+      Message.of("doctor-config-restart-needed-fix")),
+  CONFIG_RELOAD_NEEDED(
+      State.WARNING,
+      Message.of("doctor-config-reload-needed", "keys"),
+      Message.of("doctor-config-reload-needed-fix")),
   CONFIG_SAFE(State.OK, Message.of("doctor-config-safe")),
   CONFIG_NOT_OPENED(
       State.FAILING,

@@ -16,6 +16,7 @@ import community.cloudy.agent.revocation.Revocations;
 import community.cloudy.agent.setup.EngineSetting;
 import community.cloudy.agent.setup.FirstConfig;
 import community.cloudy.agent.updates.Trial;
+import community.cloudy.agent.validation.ConfigReport;
 import community.cloudy.auth.Directory;
 import community.cloudy.auth.LdapConfig;
 import community.cloudy.auth.Lockouts;
@@ -382,9 +383,7 @@ public final class Doctor {
 
   private List<Finding> warnings() {
     Map<Diagnosis, Boolean> all = new EnumMap<>(Diagnosis.class);
-    all.put(
-        Diagnosis.CONFIG_NOT_OPENED,
-        !config.api().mayListen() && config.api().listen().isPresent());
+
     all.put(Diagnosis.CONFIG_INSECURE, config.api().insecure() && config.api().tls().isEmpty());
     all.put(
         Diagnosis.CONFIG_PLAIN_LDAP,
@@ -410,11 +409,9 @@ public final class Doctor {
   /** Returns what somebody has written and waits for in vain. */
   private List<Finding> outranked() {
     try {
-      List<Finding> found = new ArrayList<>();
-      LoadedConfig written = node.dropIns().next();
-      written
-          .notes()
-          .forEach(note -> found.add(finding(Diagnosis.CONFIG_OUTRANKED, note.toString())));
+      ConfigReport report = node.running().check();
+      List<Finding> found = new ArrayList<>(ConfigFindings.of(report));
+      LoadedConfig written = report.loaded();
       AuthConfig next = written.config().auth();
       if (!next.equals(config.auth())) {
         node.people().lockouts(next).map(Doctor::lockout).ifPresent(found::add);

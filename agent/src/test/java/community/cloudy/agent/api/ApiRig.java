@@ -24,6 +24,7 @@ import community.cloudy.agent.modules.ModuleEvents;
 import community.cloudy.agent.modules.ModuleHost;
 import community.cloudy.agent.people.People;
 import community.cloudy.agent.people.QuickPeople;
+import community.cloudy.agent.reload.RunningConfig;
 import community.cloudy.agent.updates.Updates;
 import community.cloudy.auth.Person;
 import community.cloudy.auth.Role;
@@ -122,6 +123,8 @@ public final class ApiRig implements AutoCloseable {
       AgentConfig config, FakeCommunity community, Changes changes, Path folder) {
     InstantSource clock = () -> Instant.EPOCH;
     People people = people(config, folder, clock);
+    ModuleHost modules = modules(config, community, changes, people, folder);
+    AlertSettings alerts = new AlertSettings(config, dropIns(folder));
     return new Node(
         "1",
         config,
@@ -132,10 +135,11 @@ public final class ApiRig implements AutoCloseable {
         people,
         new Invitations(InstantSource.system(), new SecureRandom()),
         Optional.empty(),
-        modules(config, community, changes, people, folder),
+        modules,
         updates(community, Optional.empty(), folder),
         dropIns(folder),
-        new AlertSettings(config, dropIns(folder)),
+        alerts,
+        new RunningConfig(dropIns(folder).next(), dropIns(folder), community, modules, alerts),
         clock(folder, clock),
         clock.instant(),
         () -> {},
@@ -211,6 +215,7 @@ public final class ApiRig implements AutoCloseable {
 
   /** Returns what its API answers from. */
   Node node() {
+    AlertSettings alerts = new AlertSettings(config, dropIns(folder));
     return new Node(
         "1",
         config,
@@ -224,7 +229,8 @@ public final class ApiRig implements AutoCloseable {
         modules,
         updates,
         dropIns(folder),
-        new AlertSettings(config, dropIns(folder)),
+        alerts,
+        new RunningConfig(dropIns(folder).next(), dropIns(folder), community, modules, alerts),
         clock(folder, clock),
         clock.instant(),
         () -> {},

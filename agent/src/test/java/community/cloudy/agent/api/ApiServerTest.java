@@ -10,7 +10,9 @@ import community.cloudy.agent.community.Changes;
 import community.cloudy.agent.config.AgentConfig;
 import community.cloudy.agent.config.ConfigFiles;
 import community.cloudy.agent.invite.Invitations;
+import community.cloudy.agent.modules.ModuleHost;
 import community.cloudy.agent.people.People;
+import community.cloudy.agent.reload.RunningConfig;
 import community.cloudy.auth.Role;
 import community.cloudy.gossip.serf.MemberStatus;
 import java.io.IOException;
@@ -68,6 +70,8 @@ final class ApiServerTest {
             .formatted(folder));
     AgentConfig config = new ConfigFiles(Optional.of(file), List.of()).load();
     people = ApiRig.people(config, folder, () -> STARTED.plusSeconds(90));
+    ModuleHost modules = ApiRig.modules(config, community, changes, people, folder);
+    AlertSettings alerts = new AlertSettings(config, ApiRig.dropIns(folder));
     return new Node(
         "1.2",
         config,
@@ -78,10 +82,12 @@ final class ApiServerTest {
         people,
         new Invitations(InstantSource.system(), new SecureRandom()),
         Optional.empty(),
-        ApiRig.modules(config, community, changes, people, folder),
+        modules,
         ApiRig.updates(community, Optional.empty(), folder),
         ApiRig.dropIns(folder),
-        new AlertSettings(config, ApiRig.dropIns(folder)),
+        alerts,
+        new RunningConfig(
+            ApiRig.dropIns(folder).next(), ApiRig.dropIns(folder), community, modules, alerts),
         ApiRig.clock(folder, () -> STARTED.plusSeconds(90)),
         STARTED,
         stopped::countDown,

@@ -119,7 +119,7 @@ final class ModulesApiTest {
     assertThat(value("gossip.profile").path("value").asText()).isEqualTo("wan");
     assertThat(value("gossip.profile").path("source").asText()).isEqualTo("file");
     assertThat(value("gossip.profile").path("in_use").asBoolean()).isFalse();
-    assertThat(value("log.level").path("in_use").asBoolean()).isTrue();
+    assertThat(value("log.level").path("in_use").asBoolean()).as("before a reload").isFalse();
     assertThat(value("node.community").path("source").asText()).isEqualTo("default");
     assertThat(value("node.community").has("place")).isFalse();
   }

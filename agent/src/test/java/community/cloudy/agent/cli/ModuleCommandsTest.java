@@ -127,7 +127,7 @@ final class ModuleCommandsTest {
     Files.createDirectories(folder.resolve("conf.d"));
     Path file = folder.resolve("conf.d/90-mine.yaml");
     Files.writeString(file, "services: {echo: {enabled: true, word: mine}}\n");
-    assertThat(run("reload")).contains("Read again.");
+    assertThat(run("reload")).contains("Reloaded the configuration.");
     assertThat(run("module")).contains("it says mine");
     Files.writeString(file, "services: {echo: {enabled: true, word: bad}}\n");
     assertThat(shell.run("reload")).isEqualTo(1);

@@ -60,7 +60,7 @@ final class DropInsTest {
     Files.writeString(main, "services:\n  squid:\n    port: 3129\n");
     set("port", 3130);
 
-    assertThat(dropIns.notes())
+    assertThat(dropIns.next().notes())
         .extracting(note -> note.toString().replace(folder + "/", ""))
         .containsExactly(
             "cloudy.yaml:3:5: services.squid.port does not count: conf.d/50-services-squid.yaml:4:5"
@@ -104,7 +104,7 @@ final class DropInsTest {
 
     assertThat(dropIns.read().node().community()).isEqualTo("hort");
     assertThat(dropIns.read().node().name()).contains("attic");
-    assertThat(dropIns.notes())
+    assertThat(dropIns.next().notes())
         .extracting(note -> note.toString().replace(folder + "/", ""))
         .containsExactly("conf.d/30.conf: is not read: its name must end in .yaml.");
   }

@@ -12,6 +12,7 @@ import community.cloudy.agent.invite.Invitations;
 import community.cloudy.agent.modules.ModuleHost;
 import community.cloudy.agent.peers.PeerService;
 import community.cloudy.agent.people.People;
+import community.cloudy.agent.reload.RunningConfig;
 import community.cloudy.agent.updates.Updates;
 import java.time.Instant;
 import java.util.Optional;
@@ -20,7 +21,7 @@ import java.util.Optional;
  * What the API answers from.
  *
  * @param version of the software
- * @param config what the node runs with
+ * @param config what the node was started with
  * @param fingerprint of the node's public key
  * @param community the node's view of the others
  * @param changes says when that view changes
@@ -32,6 +33,7 @@ import java.util.Optional;
  * @param updates how versions have run, and when apps are updated
  * @param dropIns writes what is changed of the configuration
  * @param alerts where alerts go
+ * @param running compares the files with what the node runs with, and reloads them
  * @param clock the time of day, as far as it is known
  * @param started when the agent started
  * @param stop asks the agent to stop; returns at once
@@ -52,6 +54,7 @@ public record Node(
     Updates updates,
     DropIns dropIns,
     AlertSettings alerts,
+    RunningConfig running,
     NodeClock clock,
     Instant started,
     Runnable stop,
@@ -72,6 +75,7 @@ public record Node(
       Updates updates,
       DropIns dropIns,
       AlertSettings alerts,
+      RunningConfig running,
       NodeClock clock,
       Instant started,
       Runnable stop,
@@ -90,6 +94,7 @@ public record Node(
         updates,
         dropIns,
         alerts,
+        running,
         clock,
         started,
         stop,

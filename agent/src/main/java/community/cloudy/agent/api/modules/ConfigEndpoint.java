@@ -6,27 +6,23 @@ import community.cloudy.agent.api.call.Node;
 import community.cloudy.agent.api.call.Reply;
 import community.cloudy.agent.config.ConfigValue;
 import community.cloudy.agent.config.LoadedConfig;
+import community.cloudy.agent.validation.ConfigReport;
 import community.cloudy.base.Message;
 import community.cloudy.services.spi.json.Doc;
 import community.cloudy.services.spi.json.Sentence;
 import community.cloudy.settings.Origin;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Tells what is configured, where that is written, and whether the agent runs with it. */
 final class ConfigEndpoint {
   private final Node node;
   private final Blocking blocking;
-  private final List<ConfigValue> atStart;
 
-  ConfigEndpoint(Node node, List<ConfigValue> atStart, Blocking blocking) {
+  ConfigEndpoint(Node node, Blocking blocking) {
     this.node = node;
     this.blocking = blocking;
-    this.atStart = atStart;
   }
 
   // A generated Python client has a class Configuration of its own.
@@ -58,36 +54,22 @@ final class ConfigEndpoint {
   }
 
   private Configuration read() {
-    Map<String, String> inUse = inUse();
-    LoadedConfig next = node.dropIns().next();
+    ConfigReport report = node.running().check();
+    LoadedConfig next = report.loaded();
     return new Configuration(
-        next.values().stream().map(value -> json(value, inUse)).toList(),
+        next.values().stream()
+            .map(value -> json(value, !report.unapplied().contains(value.key())))
+            .toList(),
         node.people().lockouts(next.config().auth()));
   }
 
-  private Value json(ConfigValue value, Map<String, String> inUse) {
-    // The log follows whenever the files are read again.
-    boolean follows = value.key().startsWith("log.");
+  private Value json(ConfigValue value, boolean inUse) {
     return new Value(
         value.key(),
         value.value(),
         value.origin().map(this::source).orElse(Source.DEFAULT),
         value.origin().map(ConfigEndpoint::place),
-        follows || value.value().equals(inUse.get(value.key())));
-  }
-
-  /** Modules may be set otherwise while the agent runs; all else is as it was at the start. */
-  private Map<String, String> inUse() {
-    Stream<ConfigValue> fixed =
-        atStart.stream().filter(value -> !value.key().startsWith("services."));
-    Stream<ConfigValue> modules =
-        node.modules().states().stream()
-            .flatMap(
-                state ->
-                    state.config().stream()
-                        .flatMap(config -> config.values(state.descriptor().id()).stream()));
-    return Stream.concat(fixed, modules)
-        .collect(Collectors.toMap(ConfigValue::key, ConfigValue::value, (one, other) -> other));
+        inUse);
   }
 
   private Source source(Origin origin) {

@@ -7,12 +7,13 @@ import community.cloudy.agent.api.call.Call;
 import community.cloudy.agent.api.call.Node;
 import community.cloudy.agent.api.call.ProblemCode;
 import community.cloudy.agent.api.call.Reply;
-import community.cloudy.agent.config.AgentConfig;
 import community.cloudy.agent.config.ModulesConfig;
 import community.cloudy.agent.config.ModulesConfig.ModuleConfig;
-import community.cloudy.agent.log.Logging;
 import community.cloudy.agent.modules.ModuleHost;
+import community.cloudy.agent.reload.RunningConfig;
 import community.cloudy.agent.setup.FirstConfig;
+import community.cloudy.agent.validation.ConfigFault;
+import community.cloudy.agent.validation.ConfigReport;
 import community.cloudy.base.Message;
 import community.cloudy.services.spi.ServiceModule;
 import community.cloudy.services.spi.json.Doc;
@@ -20,6 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * Changes how a module is set: the module takes it and proves that it works, then it is written
@@ -34,7 +37,13 @@ final class ModuleConfigEndpoint {
 
   record Reloaded(
       @Doc("What is written and does not count, and why.") List<String> notes,
-      @Doc("Why modules go on as before, by id.") Map<String, String> refused) {}
+      @Doc("Why modules go on as before, by id.") Map<String, String> refused,
+      @Doc("The changed keys that only a restart applies.") List<String> restartNeeded,
+      @Doc("Those of them, or their sections, that take rights away.") List<String> withdrawnRights,
+      @Doc(
+              "Whether the agent now restarts by itself, to end those rights or to close its setup page.")
+          boolean restarts,
+      @Doc("Why the agent would not start with these files.") List<String> errors) {}
 
   ModuleConfigEndpoint(Node node, Blocking blocking) {
     this.node = node;
@@ -81,17 +90,28 @@ final class ModuleConfigEndpoint {
         });
   }
 
-  /** Reads the whole configuration again; what is not about modules and logs needs a restart. */
+  /** Reads the whole configuration again. */
   CompletableFuture<Reply> reloadAll(Call call) {
     call.body().end();
     return blocking.run(
         () -> {
-          AgentConfig read = node.dropIns().read();
-          Logging.apply(read.log());
+          RunningConfig.Reload done = node.running().reload();
+          boolean restarts = node.running().mustRestart();
+          if (restarts) {
+            CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS).execute(node.stop());
+          }
+          ConfigReport report = done.report();
+          List<String> errors = report.blockers().stream().map(String::valueOf).toList();
+          List<String> notes =
+              Stream.concat(
+                      report.loaded().notes().stream(),
+                      report.faults().stream().map(ConfigFault::problem))
+                  .map(String::valueOf)
+                  .filter(it -> !errors.contains(it))
+                  .toList();
           return Reply.json(
               new Reloaded(
-                  node.dropIns().notes().stream().map(String::valueOf).toList(),
-                  modules.applyAll(read.modules())));
+                  notes, done.refused(), done.waiting(), done.withdrawn(), restarts, errors));
         });
   }
 }

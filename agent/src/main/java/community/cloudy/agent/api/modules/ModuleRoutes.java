@@ -11,12 +11,10 @@ import community.cloudy.agent.api.call.Reply;
 import community.cloudy.agent.api.call.Route;
 import community.cloudy.agent.api.call.Route.Deed;
 import community.cloudy.agent.api.jobs.Jobs;
-import community.cloudy.agent.config.ConfigValue;
 import community.cloudy.auth.Role;
 import community.cloudy.services.spi.Resource;
 import community.cloudy.services.spi.ServiceModule;
 import community.cloudy.services.spi.json.Doc;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -25,19 +23,8 @@ import java.util.Optional;
 public final class ModuleRoutes {
   private ModuleRoutes() {}
 
-  /** Returns all of them at once. */
+  /** Returns those that all modules have. */
   public static List<Route> of(Node node, Blocking blocking, Jobs jobs) {
-    List<Route> routes = new ArrayList<>(of(node, node.dropIns().values(), blocking, jobs));
-    node.modules().all().forEach(module -> routes.addAll(of(module, node, blocking, jobs)));
-    return routes;
-  }
-
-  /**
-   * Returns those that all modules have.
-   *
-   * @param atStart the configuration with which the agent was started
-   */
-  public static List<Route> of(Node node, List<ConfigValue> atStart, Blocking blocking, Jobs jobs) {
     ModulesEndpoint endpoint = new ModulesEndpoint(node, blocking, jobs);
     ModuleConfigEndpoint config = new ModuleConfigEndpoint(node, blocking);
     String one = "/v1/modules/{module}";
@@ -61,7 +48,7 @@ public final class ModuleRoutes {
             endpoint::restart),
         Route.post(
             "reloadModule", OPERATOR, one + "/reload", Deed.of("module.reload"), config::reload),
-        Route.get("config", ADMIN, "/v1/config", new ConfigEndpoint(node, atStart, blocking)::get),
+        Route.get("config", ADMIN, "/v1/config", new ConfigEndpoint(node, blocking)::get),
         Route.post("reload", ADMIN, "/v1/reload", Deed.of("config.reload"), config::reloadAll),
         Route.get("moduleConfig", OPERATOR, one + "/config", config::get),
         Route.put(

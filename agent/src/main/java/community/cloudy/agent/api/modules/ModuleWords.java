@@ -47,7 +47,7 @@ public final class ModuleWords {
         "reloadModule", "Reads again how a module is set, and has it do so.", ModuleJson.class);
     api.tells(
         "reload",
-        "Reads the configuration again; what is not about modules and logs needs a restart.",
+        "Reloads the configuration, and names the keys that wait for a restart.",
         ModuleConfigEndpoint.Reloaded.class);
   }
 }
