@@ -243,6 +243,7 @@ final class Agent implements AutoCloseable {
             clock.instant(),
             stop::countDown,
             startAgain);
+    node.running().announcements().apply(config.announcements());
     ApiServer api = parts.add(ApiServer.start(node, new Issues(node, monitor::issues)));
     parts.add(node.peers().start());
     containers.ifPresent(host -> parts.add(new Hosting(node, host).start()));

@@ -1,6 +1,8 @@
 package community.cloudy.agent.config;
 
+import community.cloudy.gossip.discovery.ServiceSpec;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -18,6 +20,7 @@ import java.util.stream.Stream;
  * @param publicPage what those without an account see
  * @param log what is logged
  * @param peerPort the peer port, if the owner has chosen one
+ * @param announcements the services that the files announce
  */
 public record AgentConfig(
     NodeConfig node,
@@ -30,8 +33,9 @@ public record AgentConfig(
     AlertsConfig alerts,
     PublicPageConfig publicPage,
     LogConfig log,
-    Optional<Integer> peerPort) {
-  /** Makes one with the default peer port. */
+    Optional<Integer> peerPort,
+    List<ServiceSpec> announcements) {
+  /** Makes one with the default peer port and no announcements. */
   public AgentConfig(
       NodeConfig node,
       GossipConfig gossip,
@@ -54,7 +58,8 @@ public record AgentConfig(
         alerts,
         publicPage,
         log,
-        Optional.empty());
+        Optional.empty(),
+        List.of());
   }
 
   /** Returns the files with keys and passwords that it names. */

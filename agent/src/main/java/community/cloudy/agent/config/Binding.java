@@ -38,9 +38,10 @@ final class Binding {
   static AgentConfig agent(Section top, Problems problems, Map<String, ConfigValue> values) {
     Section node = top.section("node");
     List<Network> networks = node.list("networks", Network::parse);
+    NodeConfig self = node(node);
     AgentConfig config =
         new AgentConfig(
-            node(node),
+            self,
             gossip(top.section("gossip")),
             discovery(top.section("discovery")),
             api(top.section("api")),
@@ -50,7 +51,8 @@ final class Binding {
             AlertsBinding.alerts(top.section("alerts")),
             publicPage(top.section("public_page")),
             log(top.section("log")),
-            peerPort(top.section("peers")));
+            peerPort(top.section("peers")),
+            AnnouncementsBinding.announcements(top, self));
     top.end();
     return config;
   }

@@ -185,6 +185,7 @@ public final class Doctor {
     List<Finding> found = new ArrayList<>(List.of(release()));
     found.addAll(warnings());
     found.addAll(Finding.ofAll(node.dropIns().issues(node.clock().instant())));
+    found.addAll(Finding.ofAll(node.running().announcements().issues(node.clock().instant())));
     found.add(permissions());
 
     return found;

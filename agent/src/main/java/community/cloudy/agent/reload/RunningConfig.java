@@ -29,12 +29,13 @@ import org.slf4j.LoggerFactory;
 public final class RunningConfig {
   private static final Logger log = LoggerFactory.getLogger(RunningConfig.class);
   private static final Pattern RELOADED =
-      Pattern.compile("(services|log|alerts|api\\.operators)(\\..*)?");
+      Pattern.compile("(services|announcements|log|alerts|api\\.operators)(\\..*)?");
   private final LoadedConfig started;
   private final DropIns files;
   private final Community community;
   private final ModuleHost modules;
   private final AlertSettings alerts;
+  private final FileAnnouncements announcements;
   private final List<Consumer<AgentConfig>> listeners = new CopyOnWriteArrayList<>();
   private volatile LoadedConfig reloaded;
   private volatile BooleanSupplier endsSetup = () -> false;
@@ -66,6 +67,12 @@ public final class RunningConfig {
     this.modules = modules;
     this.alerts = alerts;
     reloaded = started;
+    announcements = new FileAnnouncements(community.services(), started.config().node().data());
+  }
+
+  /** Returns the services that the files announce. */
+  public FileAnnouncements announcements() {
+    return announcements;
   }
 
   /** Tells whether a reload applies a key. */
@@ -160,6 +167,7 @@ public final class RunningConfig {
     Logging.apply(config.log());
     alerts.apply(config.alerts());
     listeners.forEach(it -> it.accept(config));
+    announcements.apply(config.announcements());
     reloaded = report.loaded();
     List<String> waiting = report.unapplied().stream().filter(key -> !isReloaded(key)).toList();
     List<String> withdrawn = WithdrawnRights.between(started.config(), config);

@@ -40,6 +40,7 @@ final class CoreState {
           cache("box-address", TEXT),
           cache("discovery/seen.txt", TEXT),
           cache("services/announced", TEXT),
+          cache("discovery/configured", TEXT),
           cache("alerts.json", JSON),
           decision(Inventory.PINS, LINES).asRequired(),
           decision("discovery/announcements.json", JSON),

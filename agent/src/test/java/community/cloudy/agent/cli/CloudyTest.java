@@ -221,7 +221,7 @@ final class CloudyTest {
         .containsExactly(
             bad + ":1:14: log.level must be one of error, warn, info, debug, trace.",
             bad
-                + ":2:1: x is not known here. Known: alerts, api, auth, containers, discovery,"
+                + ":2:1: x is not known here. Known: alerts, announcements, api, auth, containers, discovery,"
                 + " gossip, log, node, peers, plugins, public_page, services.");
   }
 

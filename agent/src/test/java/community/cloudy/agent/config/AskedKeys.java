@@ -112,6 +112,15 @@ final class AskedKeys extends Section {
     return new AskedKeys(name(key), read, asked);
   }
 
+  /** A map by id has one entry, which stands for all. */
+  @Override
+  public Yaml.Fields all() {
+    return path.equals("announcements")
+        ? new Yaml.Fields(
+            NOWHERE, Map.of("ID", new Yaml.Field(NOWHERE, Yaml.Fields.empty(NOWHERE))))
+        : super.all();
+  }
+
   /** Says in words what a parser takes: it is asked to take nonsense. */
   private static String taken(Function<String, ?> parser) {
     try {

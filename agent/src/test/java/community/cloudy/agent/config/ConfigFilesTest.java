@@ -287,7 +287,7 @@ final class ConfigFilesTest {
             "cloudy.yaml:6:9: gossip.tags must be a map, not a single value.",
             "cloudy.yaml:7:16: gossip.compression must be true or false.",
             "cloudy.yaml:8:15: api.listen must be host:port, such as 0.0.0.0:7000.",
-            "cloudy.yaml:9:1: serf is not known here. Known: alerts, api, auth, containers,"
+            "cloudy.yaml:9:1: serf is not known here. Known: alerts, announcements, api, auth, containers,"
                 + " discovery, gossip, log, node, peers, plugins, public_page, services.");
   }
 

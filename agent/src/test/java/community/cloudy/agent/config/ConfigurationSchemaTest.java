@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.agent.Reference;
 import community.cloudy.agent.modules.EchoModule;
+import community.cloudy.agent.plugins.Plugins;
 import community.cloudy.services.spi.ServiceModule;
 import community.cloudy.services.spi.json.Json;
 import community.cloudy.settings.Problems;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.ServiceLoader;
 import org.junit.jupiter.api.Test;
 
@@ -56,6 +58,18 @@ final class ConfigurationSchemaTest {
                     .withObjectProperty("properties")
                     .set(module.descriptor().id(), plain(ModulesConfig.schema(module))));
     root.withObjectProperty("properties").set("services", services);
+    Plugins plugins = Plugins.load(Optional.empty());
+    for (String id : plugins.modules().keySet()) {
+      if (!plugins.name(id).equals(id)) {
+        services
+            .withObjectProperty("properties")
+            .putObject(plugins.name(id))
+            .put("$ref", "#/properties/services/properties/" + id);
+      }
+    }
+    ObjectNode announcements = root.withObject("/properties/announcements");
+    announcements.set("additionalProperties", announcements.remove("properties").get("ID"));
+    root.putObject("patternProperties").putObject("^x-");
 
     byte[] expected = Json.pretty(root);
     if (Boolean.getBoolean("cloudy.docs.write")) {

@@ -2,6 +2,8 @@ package community.cloudy.agent.api.community;
 
 import community.cloudy.agent.api.community.ServiceJson.HealthJson;
 import community.cloudy.agent.api.community.ServiceJson.OfferJson;
+import community.cloudy.agent.config.CheckSettings;
+import community.cloudy.agent.config.CheckSettings.Kind;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.gossip.discovery.ServiceSpec;
 import community.cloudy.gossip.discovery.health.Check;
@@ -58,15 +60,6 @@ public record AnnouncementJson(
           Optional<Integer> down,
       @Doc(value = "Successes in a row until it is ok again.", min = 1, max = 10)
           Optional<Integer> up) {
-    public enum Kind {
-      HTTP,
-      HTTPS,
-      TCP,
-      UDP,
-      DNS,
-      PUSHED,
-      NONE
-    }
 
     public static CheckJson of(Optional<CheckPlan> plan) {
       Optional<Check> check = plan.map(CheckPlan::check);
@@ -92,26 +85,7 @@ public record AnnouncementJson(
 
     /** Returns the plan, empty for no check, of a service with {@code endpoints}. */
     public Optional<CheckPlan> plan(List<ServiceEndpoint> endpoints) {
-      if (kind.equals(Optional.of(Kind.NONE))) {
-        return Optional.empty();
-      }
-      Check check = kind.map(this::check).orElseGet(() -> ServiceSpec.usualCheck(endpoints.get(0)));
-      CheckPlan usual = CheckPlan.of(check);
-      Duration every = interval.orElse(usual.interval());
-      Duration within =
-          timeout.orElse(every.compareTo(usual.timeout()) < 0 ? every : usual.timeout());
-      return Optional.of(new CheckPlan(check, every, within, down.orElse(3), up.orElse(2)));
-    }
-
-    private Check check(Kind wanted) {
-      return switch (wanted) {
-        case HTTP, HTTPS -> new Check.Http(wanted == Kind.HTTPS, path.orElse("/"));
-        case TCP -> new Check.Tcp();
-        case UDP -> new Check.Udp();
-        case DNS -> new Check.Dns(name.orElse(""));
-        case PUSHED -> new Check.Pushed();
-        case NONE -> throw new IllegalArgumentException("no kind of check");
-      };
+      return new CheckSettings(kind, path, name, interval, timeout, down, up).plan(endpoints);
     }
   }
 }

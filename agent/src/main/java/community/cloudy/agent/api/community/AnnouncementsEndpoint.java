@@ -127,6 +127,7 @@ final class AnnouncementsEndpoint {
   private CompletableFuture<Reply> announce(
       Optional<String> id, OfferJson offer, Optional<CheckJson> check, boolean replace) {
     ServiceSpec spec = spec(id, offer, check);
+    requireNotFromFile(spec.id());
     services.announce(spec, replace);
     return done(answer(spec.id()));
   }
@@ -134,11 +135,19 @@ final class AnnouncementsEndpoint {
   CompletableFuture<Reply> withdraw(Call call) {
     call.body().end();
     String id = call.at("id");
+    requireNotFromFile(id);
     // A container would announce itself again.
     if (!containers.map(shared -> shared.unshare(id)).orElse(false)) {
       services.withdraw(id);
     }
     return Reply.now(new Withdrawn(id));
+  }
+
+  /** The next reload would undo the change. */
+  private void requireNotFromFile(String id) {
+    if (node.running().announcements().has(id)) {
+      throw new ApiException(ProblemCode.CONFLICT, Message.of("announcement-from-file", id));
+    }
   }
 
   /** Shares the service of a container again that was withdrawn. */

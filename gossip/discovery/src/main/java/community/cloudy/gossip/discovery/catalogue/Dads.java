@@ -477,4 +477,15 @@ public final class Dads {
   public void refuseUnknownKeys() {
     pins.refuseUnknown();
   }
+
+  /**
+   * Checks that a node of that name could announce an offer.
+   *
+   * @throws IllegalArgumentException if it is too large
+   */
+  public static void checkSize(String node, String id, Announcement.Offer offer) {
+    NodeKey any = new NodeKey(Bytes.wrap(new byte[32]));
+    OwnServices.checkLength(
+        new Announcement(any, node, id, 1, Announcement.MAX_TTL, Optional.of(offer)));
+  }
 }

@@ -75,8 +75,20 @@ final class OwnServices {
     if (!offers.containsKey(id) && offers.size() >= Catalogue.PER_NODE) {
       throw new InvalidValueException(Message.of("too-many-announcements", Catalogue.PER_NODE));
     }
+    checkLength(announcement(id, Optional.of(offer), 1));
+  }
+
+  /** Leaves room for the longest evidence of a failing check. */
+  static void checkLength(Announcement it) {
     Health longest = new Health(Health.State.FAILING, "x".repeat(Health.MAX_EVIDENCE));
-    SignedAnnouncement.checkLength(announcement(id, Optional.of(offer.with(longest)), 1));
+    SignedAnnouncement.checkLength(
+        new Announcement(
+            it.key(),
+            it.node(),
+            it.id(),
+            it.sequence(),
+            it.ttlSeconds(),
+            it.offer().map(offer -> offer.with(longest))));
   }
 
   /** Announces a service or changes it; tells whether that changed anything. */
