@@ -68,6 +68,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -152,6 +153,12 @@ final class Agent implements AutoCloseable {
         parts.add(
             People.open(
                 config.auth(), state.file("auth"), clock, clock.running(), new SecureRandom()));
+    Consumer<AgentConfig> setAdmin =
+        from ->
+            from.auth()
+                .adminPassword()
+                .ifPresent(it -> FirstAdmin.configure(people, it.password()));
+    setAdmin.accept(config);
     FirstAdmin.make(people, System.err, FirstAdmin.isRead(System.getenv()));
     Changes changes = new Changes();
     EventLog events = new EventLog(clock, new SecureRandom());
@@ -244,6 +251,7 @@ final class Agent implements AutoCloseable {
             stop::countDown,
             startAgain);
     node.running().announcements().apply(config.announcements());
+    node.running().onReload(setAdmin);
     ApiServer api = parts.add(ApiServer.start(node, new Issues(node, monitor::issues)));
     parts.add(node.peers().start());
     containers.ifPresent(host -> parts.add(new Hosting(node, host).start()));

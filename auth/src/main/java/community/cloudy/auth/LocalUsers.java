@@ -304,7 +304,12 @@ public final class LocalUsers {
     }
   }
 
-  private static void checkPassword(Secret password) {
+  /**
+   * Checks that a user could have that password.
+   *
+   * @throws AuthException {@link Code#INVALID}
+   */
+  public static void checkPassword(Secret password) {
     if (password.length() > MAX_PASSWORD_BYTES
         || password.revealText().codePoints().count() < MIN_PASSWORD) {
       throw new AuthException(

@@ -60,7 +60,7 @@ public final class PasswordHash {
    *
    * @throws AuthException {@link Code#BUSY}
    */
-  String hash(Secret password) {
+  public String hash(Secret password) {
     byte[] salt = new byte[SALT_BYTES];
     random.nextBytes(salt);
     byte[] hash = argon2(password, new Cost(memoryKib, PASSES, LANES), salt, HASH_BYTES);
@@ -76,7 +76,7 @@ public final class PasswordHash {
    *
    * @throws AuthException {@link Code#BUSY}
    */
-  boolean verify(Secret password, String verifier) {
+  public boolean verify(Secret password, String verifier) {
     Matcher phc = PHC.matcher(verifier);
     if (!phc.matches()) {
       burn(password);

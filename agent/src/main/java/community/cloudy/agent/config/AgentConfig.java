@@ -68,7 +68,8 @@ public record AgentConfig(
             api.tls().map(ApiConfig.Tls::key).stream(),
             gossip.secretFiles().stream(),
             alerts.mailPasswordFile().stream(),
-            auth.bindPasswordFile().stream())
+            auth.bindPasswordFile().stream(),
+            auth.adminPassword().map(AuthConfig.PasswordFile::file).stream())
         .flatMap(files -> files);
   }
 }

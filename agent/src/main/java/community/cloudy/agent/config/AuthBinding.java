@@ -1,7 +1,9 @@
 package community.cloudy.agent.config;
 
+import community.cloudy.auth.AuthException;
 import community.cloudy.auth.LdapConfig;
 import community.cloudy.auth.LdapUrl;
+import community.cloudy.auth.LocalUsers;
 import community.cloudy.auth.Role;
 import community.cloudy.auth.Roles;
 import community.cloudy.auth.Secret;
@@ -34,9 +36,26 @@ final class AuthBinding {
             passwordFile,
             roles(auth.section("roles")),
             sessions(auth, auth.section("sessions")),
-            auth.flag("offline_may_change", true));
+            auth.flag("offline_may_change", true),
+            auth.optional("admin_password_file", AuthBinding::adminPassword));
     auth.end();
     return config;
+  }
+
+  private static AuthConfig.PasswordFile adminPassword(String text) {
+    Path file = Binding.path(text);
+    Secret password = KeyFile.secret(file);
+    if (password.revealText().lines().count() > 1) {
+      throw new IllegalArgumentException(
+          "names " + file + ", which has several lines. Keep only the password");
+    }
+    try {
+      LocalUsers.checkPassword(password);
+    } catch (AuthException e) {
+      throw new IllegalArgumentException(
+          "names " + file + ". " + String.valueOf(e.getMessage()).replaceFirst("\\.$", ""), e);
+    }
+    return new AuthConfig.PasswordFile(file, password);
   }
 
   /** Reads every key, whether there are servers or not, so that all problems are told at once. */

@@ -1,7 +1,10 @@
 package community.cloudy.agent.people;
 
+import community.cloudy.auth.AuthException;
+import community.cloudy.auth.PasswordHash;
 import community.cloudy.auth.Secret;
 import community.cloudy.base.SafeFile;
+import community.cloudy.base.state.StateFile;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -31,6 +34,28 @@ public final class FirstAdmin {
   /** Makes the admin, where there has never been a user. */
   public static void make(People people, PrintStream err, boolean isRead) {
     people.users().firstAdmin().ifPresent(password -> handOver(people, password, err, isRead));
+  }
+
+  /**
+   * Gives the admin the password of a configured file, once for each new content. A password that
+   * somebody sets later therefore survives restarts.
+   */
+  public static void configure(People people, Secret password) {
+    StateFile<String> applied =
+        StateFile.text(people.folder().resolve("configured-password"), 1024);
+    PasswordHash hasher = people.login().hasher();
+    try {
+      boolean isNew = people.users().firstAdmin().isPresent();
+      String last = applied.get().strip();
+      if (isNew || last.isEmpty() || !hasher.verify(password, last)) {
+        people.accounts().passwd("admin", password);
+        forget(people, "admin");
+        applied.tryWrite(hasher.hash(password) + "\n");
+        log.info("Password set from auth.admin_password_file login=admin");
+      }
+    } catch (AuthException e) {
+      log.error("Could not apply auth.admin_password_file: {}", e.getMessage());
+    }
   }
 
   private static void handOver(People people, Secret password, PrintStream err, boolean isRead) {

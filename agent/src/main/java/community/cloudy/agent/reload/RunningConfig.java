@@ -29,7 +29,8 @@ import org.slf4j.LoggerFactory;
 public final class RunningConfig {
   private static final Logger log = LoggerFactory.getLogger(RunningConfig.class);
   private static final Pattern RELOADED =
-      Pattern.compile("(services|announcements|log|alerts|api\\.operators)(\\..*)?");
+      Pattern.compile(
+          "(services|announcements|log|alerts|auth\\.admin_password_file|api\\.operators)(\\..*)?");
   private final LoadedConfig started;
   private final DropIns files;
   private final Community community;

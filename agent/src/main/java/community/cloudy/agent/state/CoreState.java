@@ -66,6 +66,7 @@ final class CoreState {
           decision("audit.jsonl*", UNCHECKED),
           decision("first-admin-password", UNCHECKED),
           decision("setup-code", UNCHECKED),
+          decision("configured-password", UNCHECKED),
           cache("sessions", TEXT),
           cache("offline", TEXT));
 
