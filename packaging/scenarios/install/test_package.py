@@ -86,7 +86,7 @@ def has_few_rights(attic: Box) -> None:
 def set_up(attic: Box) -> None:
     attic.sh("cloudy setup --yes --name attic --community village --no-mdns --key new"
              " --engine /var/run/docker.sock")
-    fails(attic, "cloudy setup --yes", "with --force")
+    fails(attic, "cloudy setup --yes --community town", "with --force")
     soon(says, attic, "cloudy doctor", "permissions +ok")
     attic.sh("journalctl -u cloudy -o cat | sed -n 's/^ *password: *//p' | head -n 1 >password")
     attic.sh(LOGIN)

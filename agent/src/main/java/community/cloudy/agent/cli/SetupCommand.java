@@ -145,6 +145,9 @@ final class SetupCommand implements Callable<Integer> {
     }
     Surroundings around = Surroundings.look(root);
     Questions questions = new Questions(cloudy, yes);
+    if (yes && !force && !FirstConfig.inUse(file).setsNothing()) {
+      return repeat(around);
+    }
     mayReplace(questions);
     tell(around);
     if (invitation.isEmpty() && join.size() == 1 && InviteCode.resembles(join.get(0))) {
@@ -157,11 +160,27 @@ final class SetupCommand implements Callable<Integer> {
     if (replacesKey || answers.keyFile().filter(Files::notExists).isPresent()) {
       makeKey();
     }
-    write(answers.yaml(shared) + FirstConfig.inUse(file).browserSections());
+    write(
+        invitation.map(FirstConfig::invitationMark).orElse("")
+            + answers.yaml(shared)
+            + FirstConfig.inUse(file).browserSections());
     say("Written: " + FirstConfig.inUse(file).path());
     invited.ifPresent(guest -> guest.done(cloudy));
     SetupEnd end = new SetupEnd(cloudy);
     return end.told(FirstConfig.inUse(file).path(), file.equals(FILE) ? end.start(answers) : 0);
+  }
+
+  private int repeat(Surroundings around) {
+    Path there = FirstConfig.inUse(file).path();
+    List<String> other =
+        new SetupRepeat(file, spec.commandLine().getParseResult(), around).differences();
+    if (!other.isEmpty()) {
+      throw new CliException(
+          Cloudy.FAILED,
+          "%s does not match %s, and was left as it is. Replace it with --force; the old one is kept beside it."
+              .formatted(there, String.join(", ", other)));
+    }
+    return new SetupEnd(cloudy).unchanged(there, file.equals(FILE));
   }
 
   /** Takes from an invitation what no option says. */
@@ -234,7 +253,7 @@ final class SetupCommand implements Callable<Integer> {
     }
     Path there = FirstConfig.inUse(file).path();
     String question = "There is a configuration in " + there + ". Replace it?";
-    if (yes || !questions.agree("--force", question, false)) {
+    if (!questions.agree("--force", question, false)) {
       throw new CliException(
           Cloudy.FAILED,
           "Left " + there + " as it is. Replace it with --force; the old one is kept beside it.");

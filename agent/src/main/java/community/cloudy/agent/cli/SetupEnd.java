@@ -19,7 +19,7 @@ final class SetupEnd {
   private static final Path SYSTEMD = Path.of("/run/systemd/system");
 
   private final Cloudy cloudy;
-  private final ObjectNode told = Json.object();
+  private final ObjectNode told = Json.object().put("changed", true);
 
   SetupEnd(Cloudy cloudy) {
     this.cloudy = cloudy;
@@ -49,6 +49,22 @@ final class SetupEnd {
               .formatted(answers.name()));
     }
     return found;
+  }
+
+  /** Ends a setup that had nothing to change. The first one may have failed to start the agent. */
+  int unchanged(Path config, boolean isService) {
+    if (isService && Files.isDirectory(SYSTEMD)) {
+      service("start");
+    }
+    say("Already set up: " + config);
+    told.put("changed", false);
+    return told(config, 0);
+  }
+
+  private static void service(String verb) {
+    if (run("systemctl", verb, "cloudy.service") != 0) {
+      throw new CliException(Cloudy.FAILED, "The agent did not start. See why: cloudy doctor");
+    }
   }
 
   /** Changes the container engine alone; {@code isService} says whether systemd runs that node. */
@@ -81,10 +97,7 @@ final class SetupEnd {
       say("Next: start the agent, then cloudy doctor.");
       return 0;
     }
-    if (run("systemctl", "restart", "cloudy.service") != 0) {
-      throw new CliException(
-          Cloudy.FAILED, "The agent did not start. Look with: journalctl -u cloudy");
-    }
+    service("restart");
     DoctorCommand doctor = new DoctorCommand(cloudy);
     if (!cloudy.wantsJson()) {
       return doctor.call();

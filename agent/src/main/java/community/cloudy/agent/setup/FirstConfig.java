@@ -2,6 +2,7 @@ package community.cloudy.agent.setup;
 
 import community.cloudy.agent.config.ConfigFiles;
 import community.cloudy.base.SafeFile;
+import community.cloudy.gossip.discovery.store.Sha256;
 import community.cloudy.settings.TextFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -85,6 +86,11 @@ public record FirstConfig(Path path) {
     if (Files.isDirectory(agents)) {
       Files.setOwner(file, Files.getOwner(agents));
     }
+  }
+
+  /** Returns a comment by which a repeated setup knows its invitation, which works only once. */
+  public static String invitationMark(String code) {
+    return "# From the invitation " + Sha256.of(utf8(code.strip())).substring(0, 16) + "\n";
   }
 
   /** Returns a new gossip key. */

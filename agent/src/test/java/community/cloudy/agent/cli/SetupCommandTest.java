@@ -103,7 +103,8 @@ final class SetupCommandTest {
   void neverReplacesUnasked() throws IOException {
     Files.writeString(file, "node: {name: cellar}\n");
 
-    assertThat(setup("--yes")).isEqualTo(1);
+    assertThat(setup("--yes")).isZero();
+    assertThat(setup("--yes", "--name", "attic")).isEqualTo(1);
     shell.types("\n");
     assertThat(setup()).isEqualTo(1);
 
@@ -312,5 +313,26 @@ final class SetupCommandTest {
     assertThat(written().node().community()).isEqualTo("poble");
     assertThat(written().gossip().keys()).isEqualTo(before.gossip().keys());
     assertThat(written().api().listen()).isEqualTo(before.api().listen());
+  }
+
+  @Test
+  void canBeRepeatedAndNamesWhatDiffers() throws IOException {
+    String line =
+        "--yes --name attic --community poble --bind 127.0.0.1 --join 10.1.2.3,10.1.2.4 --no-mdns --profile MESH --key new --ldap ldaps://a.test --ldap-base dc=a --engine none";
+    assertThat(setup(line.split(" "))).as(shell.err()).isZero();
+    AgentConfig first = written();
+
+    assertThat(setup(line.split(" "))).as(shell.err()).isZero();
+    assertThat(
+            setup(
+                "--yes --name loft --community vall --bind all --join 10.1.2.3 --profile lan --key none --ldap ldaps://b.test --ldap-base dc=b --engine /run/e --invitation x"
+                    .split(" ")))
+        .isEqualTo(1);
+
+    assertThat(shell.err())
+        .contains(
+            "--name, --community, --bind, --join, --profile, --key, --ldap, --ldap-base, --engine, --invitation");
+    assertThat(written()).isEqualTo(first);
+    assertThat(folder.resolve("cloudy.yaml.old")).doesNotExist();
   }
 }
