@@ -95,8 +95,9 @@ final class DebIT {
 
   @Test
   void keepsTheConfigurationOfItsOwner() throws Exception {
-    assertThat(ok("dpkg-deb", "--info", built().toString(), "conffiles"))
-        .isEqualTo("/etc/cloudy/cloudy.yaml\n");
+    assertThat(ok("dpkg-deb", "--contents", built().toString()))
+        .contains("./usr/share/cloudy/cloudy.yaml")
+        .doesNotContain("./etc/cloudy/cloudy.yaml");
   }
 
   @Test

@@ -1,7 +1,7 @@
 # The configuration of this node. Every key has a default; /usr/share/doc/cloudy/reference lists them.
 # "cloudy setup" asks what it needs to know and writes this file; "cloudy config check" looks at it.
-# Files in conf.d/ are read after it. "systemctl restart cloudy" puts a change to use; what is
-# about services, "systemctl reload cloudy" does.
+# Files in conf.d/ are read after it. "cloudy reload" applies a change, or says that it needs
+# "systemctl restart cloudy".
 
 # node: {name: attic, community: guifi}
 # gossip:
