@@ -109,7 +109,7 @@ class Box(Host):
 def debian_mirror(suite: str = "bookworm", *more: str) -> Path:
     """Returns an apt repository with what a complete box needs, and those packages."""
     bare = run(PROJECT / "packaging/lab/install-bare", suite, *more).strip()
-    return Path(bare, "mirror-more" if more else "mirror")
+    return Path(bare, f"mirror-{more[0]}" if more else "mirror")
 
 
 @cache

@@ -41,6 +41,7 @@ INSTALL_PARTS = {
     "package": (),
     "box-care": (*BROWSER, "agent/dashboard/e2e/box.mjs"),
     "tutorial": ("docs/tutorial.md",),
+    "readme": ("README.md", "docs/rollout.md"),
     "usb-disk": (),
 }
 # Root in a container may not be allowed to make namespaces.

@@ -24,6 +24,7 @@ nav:
       - Box care: docs/box-care.md
       - Hosting for members: docs/hosting.md
       - From an older Cloudy: docs/migrate.md
+      - Roll-outs: docs/rollout.md
       - Running a node: docs/running-a-node.md
       - State files and their repair: docs/state.md
       - Upgrade notes: docs/upgrading.md

@@ -43,19 +43,20 @@ class Lan:
 
         return connect
 
-    def debian_box(self, name: str, connect: Connect, *units: str) -> Box:
+    def debian_box(self, name: str, connect: Connect, *units: str, mirror: Path | None = None) -> Box:
         """Has Java and the modules' programs, and the file PACKAGE. Of its servers, only those units run."""
         box = self.lab.add(Box(name, self.lab.folder, debian(self.suite), connect))
         box.masked = [it for it in SERVERS + DOCKER if it not in units]
+        box.mirror = mirror
         box.power_on()
         shutil.copy(self.package, box.path(f"/root/{PACKAGE}"))
         return box
 
-    def bare_box(self, name: str, connect: Connect, suite: str = "") -> Box:
-        """Has no Java, Python or Docker. Its apt has a mirror, and the release is in /srv/release."""
+    def bare_box(self, name: str, connect: Connect, suite: str = "", *more: str) -> Box:
+        """Has no Java, Python or Docker. Its mirror also has `more`, and the release is in /srv/release."""
         suite = suite or self.suite
         box = self.lab.add(Box(name, self.lab.folder, debian(suite, is_bare=True), connect))
-        box.masked, box.mirror = [], debian_mirror(suite)
+        box.masked, box.mirror = [], debian_mirror(suite, *more)
         box.mounts["/srv/release"] = self.repository.folder
         box.power_on()
         box.sh("echo force-unsafe-io >/etc/dpkg/dpkg.cfg.d/lab; apt-get update -qq")

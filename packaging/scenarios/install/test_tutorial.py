@@ -1,47 +1,12 @@
-"""Types what docs/tutorial.md says on two boxes, and then makes a tunnel between them.
-
-A block after "<!-- on BOX -->" is typed there, line by line. What is shown below a line must come, with any
-numbers. A block after "<!-- FILE on BOX -->" is that file.
-"""
+"""Types what docs/tutorial.md says on two boxes, and then makes a tunnel between them."""
 from __future__ import annotations
 
-import re
-import shlex
-
-from lab import Failure, until
-from lab.box import PROJECT, Box
+from lab import until
+from lab.box import Box
 
 from ..expect import has, main_pid, never, says, sees, soon, succeeds
 from .lan import DOCKER, Lan, add_busybox_image
-
-BLOCK = re.compile(r"(?:^<!-- (?:(\S+) )?on (\w+) -->\n)?^```\w*\n(.*?)^```$", re.M | re.S)
-INVITATION = re.compile("--invitation .*")
-
-
-def pattern_of(line: str) -> str:
-    columns = re.split("  +", INVITATION.sub("--invitation ", line))
-    return ".*".join(re.sub(r"\d+", "[0-9]+", re.escape(it)) for it in columns)
-
-
-class Reader:
-    def __init__(self) -> None:
-        self.invitation, self.commands = "", 0
-
-    def enter(self, box: Box, command: str, shown: list[str]) -> bool:
-        command = INVITATION.sub(self.invitation, command)
-        # Through a file, because "ssh -f" keeps its output open.
-        said = box.sh(f"""trap 'cat /tmp/said' EXIT
-            DEBIAN_FRONTEND=noninteractive bash -c {shlex.quote(command)} >/tmp/said 2>&1""")
-        self.invitation = next(iter(INVITATION.findall(said)), self.invitation)
-        if missing := [it for it in shown if not re.search(pattern_of(it), said)]:
-            raise Failure(f"{command} shows no line like {missing}: {said}")
-        return True
-
-    def follow(self, box: Box, block: str) -> None:
-        for part in re.split(r"^\$ ", block, flags=re.M)[1:]:
-            command, *shown = part.splitlines()
-            self.commands += 1
-            until(f"{box.name}: {command}", lambda: self.enter(box, command, shown), 180 if shown else 0)
+from .reader import Reader, blocks
 
 
 def tunnel(attic: Box, loft: Box) -> None:
@@ -81,11 +46,8 @@ def test_tutorial_and_tunnel(lan: Lan) -> None:
     attic.sh("cat >.ssh/authorized_keys", key)
 
     reader = Reader()
-    for file, name, block in BLOCK.findall((PROJECT / "docs/tutorial.md").read_text()):
+    for file, name, block in blocks("docs/tutorial.md"):
         assert name, f"The tutorial does not say on which box: {block}"
-        if file:
-            boxes[name].sh(f"cat >{file}", block)
-        else:
-            reader.follow(boxes[name], block)
+        reader.follow(boxes[name], file, block)
     assert reader.commands >= 20
     tunnel(attic, loft)
