@@ -1180,6 +1180,21 @@ export interface RefusedPlugin {
   reason_said?: Said;
 }
 
+export interface Reloaded {
+  /** What is written and does not count, and why. */
+  notes: string[];
+  /** Why modules go on as before, by id. */
+  refused: Record<string, string>;
+  /** The changed keys that only a restart applies. */
+  restart_needed: string[];
+  /** Those of them, or their sections, that take rights away. */
+  withdrawn_rights: string[];
+  /** Whether the agent now restarts by itself, to end those rights or to close its setup page. */
+  restarts: boolean;
+  /** Why the agent would not start with these files. */
+  errors: string[];
+}
+
 export interface RemainingNode {
   node: string;
   /** When it gets the new gossip key. */

@@ -72,6 +72,9 @@ export function pressFor(check: Check, again: () => Promise<void>): ComponentChi
       ) : undefined;
     case 'config-first-password':
       return <Way to={['people', 'me']} word={t.password} />;
+    case 'config-restart-needed':
+      return <AdminButton word={t.restart} press={() => change(undefined, t.restart)} />;
+    case 'config-reload-needed':
     case 'config-unreadable':
       return <Way to={['settings']} word={details} />;
     case 'module-ill':

@@ -8,6 +8,7 @@ export const settings = texts(
     reloadHow:
       'Modules and logging pick up changes after a reload. Everything else needs a restart of the agent.',
     reloaded: 'The configuration files were reloaded.',
+    waiting: (keys: string) => `These changes wait for a restart: ${keys}`,
     where:
       'Edit /etc/cloudy/cloudy.yaml and the files in conf.d next to it. Changes made in the dashboard are saved to conf.d/50-services-….yaml, one file per service.',
     modules: 'Change the settings of modules',
@@ -29,6 +30,7 @@ export const settings = texts(
     reloadHow:
       'Els mòduls i el registre apliquen els canvis en tornar a carregar. Per a la resta cal reiniciar l’agent.',
     reloaded: 'S’han tornat a carregar els fitxers de configuració.',
+    waiting: (keys: string) => `Aquests canvis esperen un reinici: ${keys}`,
     where:
       'Editeu /etc/cloudy/cloudy.yaml i els fitxers de conf.d que hi ha al costat. Els canvis fets al tauler es desen a conf.d/50-services-….yaml, un fitxer per servei.',
     modules: 'Canvia la configuració dels mòduls',
@@ -50,6 +52,7 @@ export const settings = texts(
     reloadHow:
       'Los módulos y el registro aplican los cambios al volver a cargar. Para lo demás hay que reiniciar el agente.',
     reloaded: 'Se han vuelto a cargar los archivos de configuración.',
+    waiting: (keys: string) => `Estos cambios esperan un reinicio: ${keys}`,
     where:
       'Edite /etc/cloudy/cloudy.yaml y los archivos de conf.d que hay al lado. Los cambios hechos en el panel se guardan en conf.d/50-services-….yaml, un archivo por servicio.',
     modules: 'Cambiar la configuración de los módulos',

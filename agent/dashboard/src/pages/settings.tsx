@@ -1,6 +1,7 @@
 /** How the node is configured, where that is written, and whether it counts yet. */
 import { useState } from 'preact/hooks';
 import rooms from 'rooms:index.ts';
+import type { Reloaded } from '../answers';
 import { call } from '../api';
 import { useLive } from '../live';
 import { link } from '../router';
@@ -9,6 +10,7 @@ import { useMay } from '../session';
 import type { Said } from '../types';
 import { Await, Button, Card, Empty, Page, State, Table, toast } from '../ui';
 import { AlertsCard } from './alerts';
+import { remedies } from './remedies.lang';
 import { settings } from './settings.lang';
 
 interface Value {
@@ -43,10 +45,13 @@ export function Settings() {
     );
   }
   const reload = async () => {
-    const answer = await call<{ refused: Record<string, string> }>('POST', '/v1/reload', {});
+    const answer = await call<Reloaded>('POST', '/v1/reload', {});
     const refused = Object.entries(answer.refused).map(([id, why]) => `${id}: ${why}`);
-    toast(refused.join('\n') || t.reloaded, refused.length > 0 ? 'bad' : 'ok');
-    await live.reload();
+    const errors = [...refused, ...answer.errors].join('\n');
+    const keys = answer.restart_needed.join(', ');
+    const done = answer.restarts ? remedies().restarts : keys ? t.waiting(keys) : t.reloaded;
+    toast(errors || done, errors ? 'bad' : 'ok');
+    if (!answer.restarts) await live.reload();
   };
   return (
     <Page title={t.title} lead={t.lead} actions={<Button onClick={reload}>{t.reload}</Button>}>

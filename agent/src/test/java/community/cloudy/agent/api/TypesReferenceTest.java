@@ -75,6 +75,7 @@ final class TypesReferenceTest {
           "OwnFactors",
           "OwnSites",
           "Refusals",
+          "Reloaded",
           "RevocationPlan",
           "RevocationStatus",
           "Services",
