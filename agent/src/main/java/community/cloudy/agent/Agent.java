@@ -443,7 +443,13 @@ final class Agent implements AutoCloseable {
     } else if (status == MemberStatus.ALIVE && node.config().gossip().leaveOnStop()) {
       leave();
     }
-    parts.close();
+    try {
+      if (restartsToReload()) {
+        people().accounts().distrustRoles(node.running()::withdraws);
+      }
+    } finally {
+      parts.close();
+    }
     log.info("Stopped");
   }
 

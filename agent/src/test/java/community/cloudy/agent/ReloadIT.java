@@ -9,8 +9,10 @@ import com.unboundid.ldap.listener.InMemoryDirectoryServerConfig;
 import com.unboundid.ldap.listener.InMemoryListenerConfig;
 import community.cloudy.agent.setup.FirstConfig;
 import community.cloudy.services.spi.Ports;
+import community.cloudy.services.spi.json.Json;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -96,6 +98,15 @@ final class ReloadIT {
                 .formatted(user, password, agent.url()));
   }
 
+  private String token(RunningAgent agent, String login) throws Exception {
+    String csrf = Json.read(login.getBytes(StandardCharsets.UTF_8)).path("csrf").asText();
+    return new Bash(folder)
+        .said(
+            "curl -s -b cookies -H 'X-Cloudy-Csrf: %s' --json '{\"name\": \"script\", \"role\": \"admin\"}' %s/v1/tokens | jq -r .token"
+                .formatted(csrf, agent.url()))
+        .strip();
+  }
+
   private String status(RunningAgent agent, String path) throws Exception {
     return new Bash(folder)
         .said("curl -s -b cookies -o /dev/null -w '%{http_code}' " + agent.url() + path)
@@ -149,6 +160,11 @@ final class ReloadIT {
         assertThat(login(agent, "pau", "only for pau")).contains("admin");
         assertThat(status(agent, "/v1/config")).isEqualTo("200");
 
+        String token =
+            "curl -s -o /dev/null -w '%%{http_code}' -H 'Authorization: Bearer %s' %s/v1/config"
+                .formatted(token(agent, login(agent, "pau", "only for pau")), agent.url());
+        assertThat(new Bash(folder).said(token)).contains("200");
+
         write("api: {tls: {certificate: /absent, key: /absent}}");
         RunningAgent.Result blocked = agent.run("reload");
         assertThat(blocked.exit()).isEqualTo(1);
@@ -157,6 +173,7 @@ final class ReloadIT {
 
         assertThat(reload(agent, "")).contains("has restarted");
         assertThat(status(agent, "/v1/config")).isIn("401", "403");
+        assertThat(new Bash(folder).said(token)).contains("403");
         assertThat(login(agent, "pau", "only for pau")).contains("viewer");
       }
     }

@@ -136,6 +136,15 @@ public final class AccountService implements AutoCloseable {
     }
   }
 
+  /**
+   * Logs out the LDAP accounts with these roles, and makes them at most guests until the directory
+   * confirms their role. It may be down, or show groups only at a login.
+   */
+  public void distrustRoles(Predicate<Role> withdrawn) {
+    ldap.ifPresent(it -> it.distrustRoles(withdrawn));
+    registry.saveIfPossible();
+  }
+
   /** Asks at once about the account of a name for which a login has found no entry. */
   void recheck(LoginName name) {
     ldap.orElseThrow()

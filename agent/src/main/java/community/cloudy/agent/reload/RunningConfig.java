@@ -12,6 +12,7 @@ import community.cloudy.agent.log.Logging;
 import community.cloudy.agent.modules.ModuleHost;
 import community.cloudy.agent.validation.ConfigCheck;
 import community.cloudy.agent.validation.ConfigReport;
+import community.cloudy.auth.Role;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +42,7 @@ public final class RunningConfig {
   private volatile LoadedConfig reloaded;
   private volatile BooleanSupplier endsSetup = () -> false;
   private volatile boolean mustRestart;
+  private volatile List<String> endedByRestart = List.of();
 
   /**
    * What a reload did.
@@ -96,6 +98,12 @@ public final class RunningConfig {
    */
   public boolean mustRestart() {
     return mustRestart;
+  }
+
+  /** Tells whether that restart may take a role away from people of the LDAP directory. */
+  public boolean withdraws(Role role) {
+    return endedByRestart.contains("auth.ldap")
+        || endedByRestart.contains("auth.roles." + role.word());
   }
 
   /**
@@ -177,6 +185,7 @@ public final class RunningConfig {
     log.info("Reloaded level={} restart_needed={}", config.log().level(), waiting);
     if (report.blockers().isEmpty() && (!withdrawn.isEmpty() || endsSetup.getAsBoolean())) {
       log.info("Restarting to apply the configuration withdrawn_rights={}", withdrawn);
+      endedByRestart = withdrawn;
       mustRestart = true;
     } else if (!withdrawn.isEmpty()) {
       log.error("Rights remain, because the agent would not start again keys={}", withdrawn);
