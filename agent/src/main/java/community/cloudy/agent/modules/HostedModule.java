@@ -215,8 +215,8 @@ final class HostedModule<C extends Record, I extends ServiceInstance<C>> {
   private void end(Phase next, Message why) {
     Optional<I> running = instance;
     instance = Optional.empty();
-    phase = next;
     reason = why;
+    phase = next;
     failures = 0;
     nextStart = Instant.MIN;
     if (running.isPresent()) {
@@ -350,8 +350,10 @@ final class HostedModule<C extends Record, I extends ServiceInstance<C>> {
     }
   }
 
-  private static Health.State health(Phase phase) {
-    return phase == Phase.WAITING ? Health.State.FAILING : Health.State.UNKNOWN;
+  private Health.State health(Phase phase) {
+    return phase == Phase.WAITING && !reason.has("about-to-start")
+        ? Health.State.FAILING
+        : Health.State.UNKNOWN;
   }
 
   Optional<OffSite> offSite() {
