@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import community.cloudy.containers.data.LinkedFolders;
 import community.cloudy.containers.lifecycle.StackRecord;
 import community.cloudy.containers.policy.Yaml;
 import community.cloudy.containers.policy.YamlReader;
@@ -80,7 +81,8 @@ final class DerivedNamesTest {
             """);
 
     Yaml.Fields tried =
-        TriedStack.of(run, Path.of("/staging"), false, new ScratchPlaces(List.of()));
+        TriedStack.of(
+            run, Path.of("/staging"), false, new ScratchPlaces(List.of()), LinkedFolders.NONE);
 
     assertThat(YamlWriter.write(tried))
         .contains("/staging/site:/site:rw", "/srv/films:/films:ro", "store", "service:web")
@@ -125,7 +127,11 @@ final class DerivedNamesTest {
 
     Yaml.Fields tried =
         TriedStack.of(
-            model, Path.of("/test"), false, new ScratchPlaces(List.of("/srv/app", "archive")));
+            model,
+            Path.of("/test"),
+            false,
+            new ScratchPlaces(List.of("/srv/app", "archive")),
+            LinkedFolders.NONE);
 
     assertThat(YamlWriter.write(tried))
         .contains(
