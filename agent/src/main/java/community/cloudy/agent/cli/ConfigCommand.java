@@ -60,7 +60,7 @@ final class ConfigCommand implements Runnable {
     List<Problem> notes = new ArrayList<>();
     List<Problem> errors = new ArrayList<>();
     if (syntaxOnly) {
-      notes.addAll(config.files().next().notes());
+      notes.addAll(config.files().checkSyntax());
     } else {
       ConfigFault.Severity fails =
           forRestart ? ConfigFault.Severity.DROPS_SETTING : ConfigFault.Severity.NOT_SERVED;

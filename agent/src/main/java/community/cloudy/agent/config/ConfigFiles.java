@@ -7,6 +7,7 @@ import community.cloudy.settings.Section;
 import community.cloudy.settings.TextFile;
 import community.cloudy.settings.Yaml;
 import community.cloudy.settings.YamlReader;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -61,6 +62,31 @@ public record ConfigFiles(Optional<Path> file, List<String> overrides) {
    */
   public AgentConfig glance() {
     return read(path -> true, new Problems()).config();
+  }
+
+  /**
+   * Checks keys and values on a machine that may lack the secret files; returns what does not
+   * count.
+   *
+   * @throws ConfigException with all that is wrong
+   */
+  public List<Problem> checkSyntax() {
+    Problems problems = new Problems();
+    LoadedConfig loaded = read(path -> true, problems);
+    List<Origin> absent =
+        loaded.values().stream()
+            .filter(it -> it.key().endsWith("_file") && !new File(it.value()).canRead())
+            .flatMap(it -> loaded.field(it.key()).stream())
+            .map(Yaml.Field::value)
+            .filter(Yaml.Scalar.class::isInstance)
+            .map(Yaml::origin)
+            .toList();
+    List<Problem> errors =
+        problems.found().stream().filter(it -> !absent.contains(it.origin())).toList();
+    if (!errors.isEmpty()) {
+      throw new ConfigException(errors);
+    }
+    return loaded.notes();
   }
 
   /** Reads all files but one. */

@@ -27,6 +27,10 @@ public record LoadedConfig(
     List<Problem> notes) {
   /** Returns where a key or a section is written. */
   public Optional<Origin> written(String key) {
+    return field(key).map(Yaml.Field::key);
+  }
+
+  Optional<Yaml.Field> field(String key) {
     Yaml.Field at = new Yaml.Field(root.origin(), root);
     for (String part : key.split("\\.", -1)) {
       Yaml.Field next = at.value() instanceof Yaml.Fields map ? map.fields().get(part) : null;
@@ -35,7 +39,7 @@ public record LoadedConfig(
       }
       at = next;
     }
-    return Optional.of(at.key());
+    return Optional.of(at);
   }
 
   /** Tells whether a key means the same in both, however it is spelled. */

@@ -212,11 +212,13 @@ final class CloudyTest {
 
   @Test
   void checksAConfiguration() throws IOException {
-    Path good = Files.writeString(folder.resolve("good.yaml"), "log: {level: debug}\n");
+    Path good =
+        Files.writeString(
+            folder.resolve("good.yaml"), "gossip: {encrypt_key_file: /on/the/node}\n");
     Path bad = Files.writeString(folder.resolve("bad.yaml"), "log: {level: loud}\nx: 1\n");
 
     assertThat(cloudy("config", "check", "--syntax-only", "--config", good.toString())).isZero();
-    assertThat(cloudy("config", "check", "--config", bad.toString())).isEqualTo(2);
+    assertThat(cloudy("config", "check", "--syntax-only", "--config", bad.toString())).isEqualTo(2);
     assertThat(err.toString().lines())
         .containsExactly(
             bad + ":1:14: log.level must be one of error, warn, info, debug, trace.",
