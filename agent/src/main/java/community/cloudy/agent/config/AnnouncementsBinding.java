@@ -6,6 +6,7 @@ import community.cloudy.gossip.discovery.ServiceSpec;
 import community.cloudy.gossip.discovery.catalogue.Dads;
 import community.cloudy.settings.Section;
 import community.cloudy.settings.Values;
+import community.cloudy.settings.Yaml;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -48,11 +49,19 @@ final class AnnouncementsBinding {
     SortedMap<String, String> attributes = new TreeMap<>(service.texts("attributes"));
     CheckSettings check = check(service.section("check"));
     service.end();
+    if (type.isEmpty()) {
+      service.problem("type", "is missing");
+    }
+    // A wrong port is reported already.
+    Yaml.Field written = service.all().fields().get("port");
+    if (written == null || ConfigValue.words(written.value()).isEmpty()) {
+      service.problem("port", "is missing");
+    }
+    if (type.isEmpty() || port.isEmpty()) {
+      return Optional.empty();
+    }
     return service.made(
         () -> {
-          if (type.isEmpty() || port.isEmpty()) {
-            throw new IllegalArgumentException("needs a type and a port");
-          }
           if (id.startsWith("cloudy-")) {
             throw new IllegalArgumentException(
                 "begins with cloudy-, which is reserved. Choose another id");

@@ -1,5 +1,6 @@
 package community.cloudy.agent.config;
 
+import community.cloudy.containers.FileTrouble;
 import community.cloudy.settings.Origin;
 import community.cloudy.settings.Problem;
 import community.cloudy.settings.Problems;
@@ -201,7 +202,7 @@ public record ConfigFiles(Optional<Path> file, List<String> overrides) {
       return paths;
     } catch (IOException | UncheckedIOException e) {
       problems.add(
-          Origin.whole(folder.toString()), "could not list the folder: " + e.getMessage() + ".");
+          Origin.whole(folder.toString()), "could not list the folder: " + FileTrouble.of(e));
     }
     return paths;
   }

@@ -520,4 +520,27 @@ api: {trusted_proxies: [10.0.0.0/8]}
           .hasToString("/run/credentials/cloudy.service/a.key");
     }
   }
+
+  @Test
+  void namesTheOneFaultOfAnAnnouncement() throws IOException {
+    Map<String, String> rows =
+        Map.of(
+            "{port: 80}",
+            "type is missing",
+            "{type: a}",
+            "port is missing",
+            "{type: a, port: ''}",
+            "port is missing",
+            "{type: a, port: 80800}",
+            "from 1 to 65535",
+            "{type: a, port: 80, attributes: {a: X, b: X, c: X, d: X, e: X}}"
+                .replace("X", "x".repeat(200)),
+            "bytes");
+    for (Map.Entry<String, String> row : rows.entrySet()) {
+      assertThat(problems("announcements: {wiki: " + row.getKey() + "}"))
+          .singleElement()
+          .asString()
+          .contains(row.getValue());
+    }
+  }
 }
