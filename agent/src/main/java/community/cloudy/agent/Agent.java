@@ -407,7 +407,8 @@ final class Agent implements AutoCloseable {
     try {
       node.running().reload();
     } catch (ConfigException e) {
-      log.error("Could not reload, going on as before: {}", e.getMessage());
+      // It is in the log, and a signal has nobody to answer.
+
     }
     if (restartsToReload()) {
       stop();

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.unboundid.ldap.listener.InMemoryDirectoryServer;
 import com.unboundid.ldap.listener.InMemoryDirectoryServerConfig;
 import com.unboundid.ldap.listener.InMemoryListenerConfig;
+import community.cloudy.agent.api.RawHttp;
 import community.cloudy.agent.setup.FirstConfig;
 import community.cloudy.services.spi.Ports;
 import community.cloudy.services.spi.json.Json;
@@ -57,7 +58,8 @@ final class ReloadIT {
 
       assertThat(reload(agent, yaml))
           .contains("wait for a restart: gossip.profile, gossip.encrypt_key_file.");
-      assertThat(doctor(agent)).contains("config-restart-needed");
+      assertThat(RawHttp.unix(folder.resolve("sock")).get("/v1/issues").body())
+          .contains("config-restart-needed");
     }
     try (RunningAgent agent = RunningAgent.embedded(folder)) {
       assertThat(doctor(agent)).doesNotContain("-needed");
@@ -131,7 +133,9 @@ final class ReloadIT {
       assertThat(status(agent, "/v1/members")).isEqualTo("401");
       assertThat(login(agent, "admin", "from the second file")).contains("csrf");
       Files.writeString(file, "short");
-      assertThat(agent.run("reload").output()).contains("90.yaml:1:", "auth.admin_password_file");
+      assertThat(agent.run("reload").output())
+          .contains("90.yaml:1:", "auth.admin_password_file", "rights remain")
+          .doesNotContain("\ufffd");
     }
   }
 

@@ -29,4 +29,9 @@ public final class ConfigException extends RuntimeException {
   public List<Problem> problems() {
     return problems;
   }
+
+  /** Returns the problems for a log or the API, which take no line breaks. */
+  public String inOneLine() {
+    return String.valueOf(getMessage()).replace('\n', ' ');
+  }
 }

@@ -36,7 +36,11 @@ public final class Issues {
 
   /** The checks that read every backup's manifest and every configuration file. */
   private record Slow(
-      Instant begun, List<String> stacks, List<Verdict> verdicts, List<Check> checks) {}
+      Instant begun,
+      int reloads,
+      List<String> stacks,
+      List<Verdict> verdicts,
+      List<Check> checks) {}
 
   /** Checks nothing until it is asked. */
   public Issues(Node node) {
@@ -122,8 +126,10 @@ public final class Issues {
       Duration maxAge) {
     List<String> stacks = all.stream().map(Stack::name).toList();
     Instant begun = node.clock().running().instant();
+    int reloads = node.running().reloads();
     Slow known = last.get();
     if (known != null
+        && known.reloads() == reloads
         && known.stacks().equals(stacks)
         && Duration.between(known.begun(), begun).abs().compareTo(maxAge) < 0) {
       return known;
@@ -136,7 +142,7 @@ public final class Issues {
     checks.add(Check.run("path", now, () -> paths.run(modules, all, now)));
     checks.add(Check.run("config", now, doctor::setup));
     checks.add(Check.run(Check.STATE, now, () -> Finding.ofAll(state.apply(now))));
-    Slow made = new Slow(begun, stacks, verdicts, checks);
+    Slow made = new Slow(begun, reloads, stacks, verdicts, checks);
     last.updateAndGet(other -> other != null && other.begun().isAfter(begun) ? other : made);
     return made;
   }

@@ -3,6 +3,7 @@ package community.cloudy.agent.reload;
 import community.cloudy.agent.alerts.AlertSettings;
 import community.cloudy.agent.community.Community;
 import community.cloudy.agent.config.AgentConfig;
+import community.cloudy.agent.config.ConfigException;
 import community.cloudy.agent.config.ConfigValue;
 import community.cloudy.agent.config.DropIns;
 import community.cloudy.agent.config.LoadedConfig;
@@ -13,12 +14,15 @@ import community.cloudy.agent.modules.ModuleHost;
 import community.cloudy.agent.validation.ConfigCheck;
 import community.cloudy.agent.validation.ConfigReport;
 import community.cloudy.auth.Role;
+import community.cloudy.settings.Problem;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -39,6 +43,7 @@ public final class RunningConfig {
   private final AlertSettings alerts;
   private final FileAnnouncements announcements;
   private final List<Consumer<AgentConfig>> listeners = new CopyOnWriteArrayList<>();
+  private final AtomicInteger reloads = new AtomicInteger();
   private volatile LoadedConfig reloaded;
   private volatile BooleanSupplier endsSetup = () -> false;
   private volatile boolean mustRestart;
@@ -169,7 +174,7 @@ public final class RunningConfig {
    * @throws ConfigException if the files are invalid; nothing has changed then
    */
   public synchronized Reload reload() {
-    ConfigReport report = check();
+    ConfigReport report = checkForReload();
     AgentConfig config = report.loaded().config();
     files.keepCopies();
     files.node().files().sync();
@@ -190,6 +195,27 @@ public final class RunningConfig {
     } else if (!withdrawn.isEmpty()) {
       log.error("Rights remain, because the agent would not start again keys={}", withdrawn);
     }
+    reloads.incrementAndGet();
     return new Reload(report, refused, waiting, withdrawn);
+  }
+
+  private ConfigReport checkForReload() {
+    try {
+      return check();
+    } catch (ConfigException e) {
+      log.error("Could not reload, going on as before: {}", e.inOneLine());
+      reloads.incrementAndGet();
+      List<Problem> all = new ArrayList<>(e.problems());
+      all.add(
+          new Problem(
+              started.root().origin(),
+              "was not reloaded, so all former settings and rights remain."));
+      throw new ConfigException(all);
+    }
+  }
+
+  /** Counts the reloads that have ended, after each of which an earlier check is outdated. */
+  public int reloads() {
+    return reloads.get();
   }
 }

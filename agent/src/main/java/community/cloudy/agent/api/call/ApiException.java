@@ -75,7 +75,7 @@ public final class ApiException extends RuntimeException implements Message.Sour
       return problemOf(refused);
     }
     if (cause instanceof ConfigException refused) {
-      return Problem.of(ProblemCode.CONFLICT, Message.from(refused).mapValues(Printable::of));
+      return Problem.of(ProblemCode.CONFLICT, Message.uncoded(refused.inOneLine()));
     }
     if (cause instanceof UncheckedIOException unchecked && unchecked.getCause() != null) {
       Message why = FileTrouble.message(unchecked.getCause());
