@@ -1,6 +1,6 @@
 """Runs the tests of all modules in one pool, when `mvn -Ppool -DskipTests verify` has packed them.
 
-  packaging/test-pool [--change | --quick | --early | --late] [--at-once N] [--restic OPTION]
+  packaging/test-pool [--change | --quick | --tier TIER] [--at-once N] [--restic OPTION]
                       [--compose OPTION] [PATTERN...]
 
 The longest begin first, and as many run at once as keep the cores busy, or N. Each process
@@ -11,7 +11,7 @@ it fails. A PATTERN chooses by name, as in 'containers/*' or '*/SyncIT'.
 With --change, all tests of what differs from when they last passed are run; also those of every day, unless
 only the Java of service modules differs.
 With --quick, the unit tests and `./run --check` are run, which is all that an unchanged clone needs.
-With --early, those that need only the first module are run, and with --late all others.
+With --tier, those that packaging/pool/tiers.tsv puts into the gate, or into that shard, are run.
 Without --change or --quick, a skipped test fails unless packaging/pool/test-skips lists it.
 Output and reports are left in target/pool. Its times.tsv, after a whole run, can replace that in
 packaging/pool.
@@ -30,6 +30,7 @@ from dataclasses import dataclass, replace
 from fnmatch import fnmatch
 from pathlib import Path
 
+import tiers
 import times
 from batches import Task, batched, halves, to_blame
 from changes import CORE, Changes
@@ -38,8 +39,6 @@ from tags import Tag
 from tasks import MAY_UNSHARE, ROOT, tasks
 from verdict import CANNOT, Verdict, listed, may_retry
 
-# They can run on the core that the rest of the build leaves idle.
-EARLY = ["gossip/serf/*Simulation"]
 QUICK = ["*/units", "packaging/*_test.py", "packaging/run"]
 EVERY_DAY = [*QUICK, "packaging/pool/lint*"]
 # They read every module.
@@ -164,8 +163,7 @@ def main() -> int:
                         " `test-engines compose` prints")
     parser.add_argument("--change", action="store_true", help="runs what a change needs")
     parser.add_argument("--quick", action="store_true", help="runs what an unchanged clone needs")
-    parser.add_argument("--early", action="store_true", help="runs what can run during the build")
-    parser.add_argument("--late", action="store_true", help="runs the rest, when those have passed")
+    parser.add_argument("--tier", choices=(tiers.GATE, *tiers.SHARDS), help="runs the gate, or one shard")
     parser.add_argument("patterns", nargs="*", default=["*"], metavar="PATTERN")
     chosen = parser.parse_args()
     recorded = times.read()
@@ -183,10 +181,9 @@ def main() -> int:
         changed = {folder for folder in hashes if changes.differs(folder)}
         print(f"Changed: {', '.join(sorted(changed)) or 'nothing'}", flush=True)
         wanted = [task for task in wanted if task.tested & changed or matches(task, ALWAYS)]
-    early = [task for task in wanted if matches(task, EARLY)]
-    covered = {task.name for task in (early if chosen.early else wanted)}
-    if chosen.early or chosen.late:
-        wanted = [task for task in wanted if (task in early) == chosen.early]
+    if chosen.tier:
+        wanted = [task for task in wanted if tiers.of(task.name) == chosen.tier]
+    covered = {task.name for task in wanted}
     if not wanted:
         print("There are no such tests, or none is packed: mvn -Ppool -DskipTests verify.", file=sys.stderr)
         return 2
@@ -195,7 +192,7 @@ def main() -> int:
     cores = os.cpu_count() or 1
     least, most = chosen.at_once or 2 * cores, chosen.at_once or 4 * cores
     # Five batches or more for each that runs, so that they end at about the same time.
-    batches = batched(wanted, len(wanted) if chosen.early else max(1, len(wanted) // (5 * least)))
+    batches = batched(wanted, max(1, len(wanted) // (5 * least)))
     if chosen.change:  # After a small change, the agent's units take longer than all the rest.
         batches = [part for it in batches for part in (halves(it) if it.name == "agent/units" else [it])]
     runs = paced(with_retries, times.longest_first(batches, recorded), least, most, Cores().idle)

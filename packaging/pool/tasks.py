@@ -82,6 +82,12 @@ def life() -> Task:
     return Task("packaging/life", ROOT, command, "packaging/scenarios", uses=LAB)
 
 
+def collection() -> Task:
+    """Imports every scenario, so that those that run only on demand do not break unnoticed."""
+    command = ["pytest-3", "-q", "--collect-only", "packaging/scenarios"]
+    return Task("packaging/collect", ROOT, command, "packaging/scenarios", uses=LAB)
+
+
 def example(change: bool) -> Task:
     """`./run --check`; a whole run also starts it a second time, and breaks it."""
     command = ["env", HEAP, *ALONE_IN_NETWORK, "packaging/demo/test", *([] if change else ["--all"])]
@@ -159,7 +165,7 @@ class Module:
 
 def tasks(restic: str, compose: str, change: bool) -> list[Task]:
     found = [install(it) for it in INSTALL_PARTS]
-    found += [village(), *networks(), example(change), life()]
+    found += [village(), *networks(), example(change), life(), collection()]
     found += [script("pool/lint", "packaging"), script("pool/lint-api", "packaging")]
     found.append(script("pool/lint-java", "packaging", *(["--change"] if change else [])))
     for file in sorted(ROOT.glob("packaging/*/*_test.py")):
