@@ -111,7 +111,9 @@ final class StoredIT {
         Files.exists(homePorts)
             ? Optional.of(
                 "http://127.0.0.1:"
-                    + Json.read(Files.readAllBytes(homePorts)).at("/ports/the-garden").asInt())
+                    + Json.read(Files.readAllBytes(homePorts))
+                        .at("/ports/website-the-garden")
+                        .asInt())
             : Optional.empty();
 
     try (Box box = new Box(folder);
