@@ -130,7 +130,7 @@ public final class ConfigCheck {
     Path data = config.node().data();
     if (!inUse.test("node.data")) {
       Optional<Message> trouble =
-          StateFolder.isReadOnly(data)
+          Files.isDirectory(data) && StateFolder.isReadOnly(data)
               ? Optional.empty()
               : ListenCheck.folder(data).or(() -> foreignOwner(data));
       trouble
