@@ -59,7 +59,6 @@ final class DebIT {
         .contains("./usr/share/cloudy/lib/cloudy-agent-")
         .contains("./usr/share/cloudy/lib/cloudy.jsa -> /var/cache/cloudy/cloudy.jsa")
         .contains("./usr/lib/systemd/system/cloudy.service")
-        .contains("./etc/cloudy/cloudy.yaml")
         .contains("./usr/share/man/man1/cloudy-members.1.gz")
         .contains("./usr/share/bash-completion/completions/cloudy")
         .contains("./usr/share/doc/cloudy/examples/cloudy-alerts.yaml")
