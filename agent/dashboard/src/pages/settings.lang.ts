@@ -6,7 +6,7 @@ export const settings = texts(
     lead: 'The configuration of this node. Passwords and keys are not shown.',
     reload: 'Reload files',
     reloadHow:
-      'Modules and logging pick up changes after a reload. Everything else needs a restart of the agent.',
+      'A reload applies modules, announcements, alerts and logging, and names what needs a restart.',
     reloaded: 'The configuration files were reloaded.',
     waiting: (keys: string) => `These changes wait for a restart: ${keys}`,
     where:
@@ -28,7 +28,7 @@ export const settings = texts(
     lead: 'La configuració d’aquest node. No s’hi mostren les contrasenyes ni les claus.',
     reload: 'Torna a carregar els fitxers',
     reloadHow:
-      'Els mòduls i el registre apliquen els canvis en tornar a carregar. Per a la resta cal reiniciar l’agent.',
+      'Tornar a carregar aplica els mòduls, els anuncis, els avisos i el registre, i diu què necessita un reinici.',
     reloaded: 'S’han tornat a carregar els fitxers de configuració.',
     waiting: (keys: string) => `Aquests canvis esperen un reinici: ${keys}`,
     where:
@@ -50,7 +50,7 @@ export const settings = texts(
     lead: 'La configuración de este nodo. No se muestran las contraseñas ni las claves.',
     reload: 'Volver a cargar los archivos',
     reloadHow:
-      'Los módulos y el registro aplican los cambios al volver a cargar. Para lo demás hay que reiniciar el agente.',
+      'Volver a cargar aplica los módulos, los anuncios, los avisos y el registro, y dice qué necesita un reinicio.',
     reloaded: 'Se han vuelto a cargar los archivos de configuración.',
     waiting: (keys: string) => `Estos cambios esperan un reinicio: ${keys}`,
     where:
