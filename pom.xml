@@ -36,6 +36,8 @@
     <project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>
     <!-- When target/classpath is written, for the profiles whose tools run outside Maven. -->
     <classpath.phase>none</classpath.phase>
+    <!-- When the API client is generated, which only an integration test uses. -->
+    <client.phase>none</client.phase>
     <!-- The coverage profile sets it. -->
     <argLine />
     <assertj.version>3.27.7</assertj.version>
@@ -399,7 +401,6 @@
           <configuration>
             <includes>
               <include>**/*Test.java</include>
-              <include>**/*Simulation.java</include>
             </includes>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
@@ -409,18 +410,14 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.5.4</version>
           <configuration>
+            <includes>
+              <include>**/*IT.java</include>
+              <include>**/*Simulation.java</include>
+            </includes>
             <trimStackTrace>false</trimStackTrace>
             <!-- Tests with real parts wait more than they compute. -->
             <forkCount>2</forkCount>
           </configuration>
-          <executions>
-            <execution>
-              <goals>
-                <goal>integration-test</goal>
-                <goal>verify</goal>
-              </goals>
-            </execution>
-          </executions>
         </plugin>
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
@@ -472,10 +469,6 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-failsafe-plugin</artifactId>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
@@ -509,6 +502,34 @@
       </properties>
     </profile>
     <profile>
+      <!-- Adds the integration tests and simulations. -->
+      <id>it</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <client.phase>pre-integration-test</client.phase>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>integration-test</goal>
+                  <goal>verify</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- What packaging/test-pool needs to run the tests of a module without Maven. -->
       <id>pool</id>
       <modules>
@@ -523,6 +544,7 @@
       </dependencies>
       <properties>
         <classpath.phase>package</classpath.phase>
+        <client.phase>pre-integration-test</client.phase>
       </properties>
     </profile>
     <profile>

@@ -223,7 +223,7 @@
           <execution>
             <!-- The API's description, of which a client is generated. -->
             <id>api-document</id>
-            <phase>pre-integration-test</phase>
+            <phase>${client.phase}</phase>
             <goals>
               <goal>exec</goal>
             </goals>
@@ -248,7 +248,7 @@
         <executions>
           <execution>
             <id>client</id>
-            <phase>pre-integration-test</phase>
+            <phase>${client.phase}</phase>
             <goals>
               <goal>generate</goal>
             </goals>

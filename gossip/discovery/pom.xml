@@ -80,7 +80,7 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
+        <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <!-- A thousand simulated nodes. -->
           <argLine>@{argLine} -Xmx6g</argLine>

@@ -75,10 +75,9 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
+        <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <!-- A thousand simulated nodes, twice. -->
-          <forkCount>2</forkCount>
           <argLine>@{argLine} -Xmx4g</argLine>
         </configuration>
       </plugin>
