@@ -38,6 +38,10 @@
     <classpath.phase>none</classpath.phase>
     <!-- When the API client is generated, which only an integration test uses. -->
     <client.phase>none</client.phase>
+    <unit.tests>**/*Test.java</unit.tests>
+    <!-- A named test is in only one of the modules that are built. -->
+    <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+    <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
     <!-- The coverage profile sets it. -->
     <argLine />
     <assertj.version>3.27.7</assertj.version>
@@ -400,7 +404,7 @@
           <version>3.5.4</version>
           <configuration>
             <includes>
-              <include>**/*Test.java</include>
+              <include>${unit.tests}</include>
             </includes>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
@@ -528,6 +532,18 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- With -Dit.test, only the unit tests that -Dtest names run. -->
+      <id>named-it</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <unit.tests>none</unit.tests>
+      </properties>
     </profile>
     <profile>
       <!-- What packaging/test-pool needs to run the tests of a module without Maven. -->
