@@ -39,6 +39,7 @@
     <!-- When the API client is generated, which only an integration test uses. -->
     <client.phase>none</client.phase>
     <unit.tests>**/*Test.java</unit.tests>
+    <forkCount>2</forkCount>
     <!-- A named test is in only one of the modules that are built. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
@@ -407,6 +408,8 @@
               <include>${unit.tests}</include>
             </includes>
             <trimStackTrace>false</trimStackTrace>
+            <!-- Unit tests end before the optimising compiler pays off. -->
+            <argLine>@{argLine} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -Xmx4g</argLine>
           </configuration>
         </plugin>
         <plugin>
