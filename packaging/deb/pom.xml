@@ -129,4 +129,18 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>without-dpkg</id>
+      <activation>
+        <file>
+          <missing>/usr/bin/dpkg-deb</missing>
+        </file>
+      </activation>
+      <properties>
+        <deb.phase>none</deb.phase>
+      </properties>
+    </profile>
+  </profiles>
 </project>
