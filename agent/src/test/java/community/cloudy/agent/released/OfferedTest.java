@@ -36,6 +36,8 @@ final class OfferedTest {
   /** Fields that releases refused to do without, though their documents gave only the names. */
   private static final Path ALWAYS_NEEDED = Path.of("src/test/resources/always-needed.txt");
 
+  private static final String TABLES = "tables.txt";
+
   private static final Map<Offer, Set<String>> TODAY = new EnumMap<>(Offer.class);
 
   private static final Pattern ROW = Pattern.compile("(?m)^\\| `([^`]+)` \\|");
@@ -117,6 +119,7 @@ final class OfferedTest {
       for (Offer offer : Offer.values()) {
         Files.write(offer.in(release), offer.names());
       }
+      Files.write(release.resolve(TABLES), Headings.of(Path.of("..")));
     }
     return Releases.nodes();
   }
@@ -139,6 +142,23 @@ final class OfferedTest {
           .as("what %s of %s did without", offer, release.getFileName())
           .noneMatch(name -> then.contains(name.split(ApiNames.NEEDS, 2)[0]));
     }
+  }
+
+  /** The first four releases recorded no tables. */
+  static Stream<Path> tables() throws IOException {
+    return Releases.nodes().stream().map(it -> it.resolve(TABLES)).filter(Files::exists);
+  }
+
+  @ParameterizedTest
+  @MethodSource("tables")
+  void tablesKeepTheirColumnsAndNewOnesGoLast(Path recorded) throws IOException {
+    Set<String> now = Headings.of(Path.of(".."));
+
+    assertThat(Files.readAllLines(recorded))
+        .isNotEmpty()
+        .filteredOn(then -> now.stream().noneMatch(it -> it.startsWith(then)))
+        .as("changed tables of %s; if only their code moved, rename the method there", recorded)
+        .isEmpty();
   }
 
   private static boolean isNeed(String name) {
