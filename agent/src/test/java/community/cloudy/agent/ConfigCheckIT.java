@@ -1,12 +1,14 @@
 package community.cloudy.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import community.cloudy.agent.cli.Shell;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -77,5 +79,61 @@ services:
           .containsPattern("yaml:8:.*another program has");
       assertThat(shell.run("config", "check", "--for-restart", "--config", file)).isZero();
     }
+  }
+
+  @Test
+  void rootLeavesTheAgentsDropInsToTheAgentsUser() throws Exception {
+    assumeTrue("root".equals(System.getProperty("user.name")), "needs root");
+    Files.writeString(
+        folder.resolve("cloudy.yaml"),
+        "{node: {data: %s/state}, gossip: {bind: '127.0.0.1:0'}, api: {listen: , socket: }}"
+            .formatted(folder));
+    // Another user may be unable to read the build's class path.
+    Files.writeString(
+        folder.resolve("classpath"), System.getProperty("java.class.path").replace(':', '\n'));
+    new Bash(folder)
+        .said(
+            """
+        mkdir -p lib conf.d state/auth
+        n=0; while read -r entry || [ -n "$entry" ]; do cp -rL "$entry" lib/$((n++)).jar; done <classpath
+        printf '%s\\n' :salt::::former:::: maria:1:LDAP:ACTIVE:viewer:20260101T000000Z:maria:::true >state/auth/accounts
+        echo 'only root reads this' >secret
+        chmod -R a+rX .; chmod 600 secret; chown -R nobody conf.d state
+        """);
+    Path dropIn =
+        Files.writeString(
+            folder.resolve("conf.d/50.yaml"),
+            "{node: {data: %1$s/other}, auth: {admin_password_file: %1$s/secret}}"
+                .formatted(folder));
+    Files.setOwner(dropIn, Files.getOwner(folder.resolve("conf.d")));
+
+    assertThat(asRoot("config check")).contains("could not be read from", "exit 2");
+    assertThat(asRoot("doctor --api unix:" + folder + "/absent"))
+        .contains("could not be read from");
+
+    Files.delete(dropIn);
+    assertThat(asRoot("config check")).contains("valid.", "lock out: maria", "exit 0");
+
+    Files.setPosixFilePermissions(
+        folder.resolve("lib"), PosixFilePermissions.fromString("rwx------"));
+    assertThat(asRoot("config check")).contains("could not run as", "exit 2");
+  }
+
+  /** Fails if root's own process binds the files, which reads secrets and loads plugins. */
+  private String asRoot(String command) throws Exception {
+    String said =
+        new Bash(folder)
+            .said(
+                "'%s/bin/java' -XX:TieredStopAtLevel=1 -Xlog:class+load:file=loaded -cp '%s/lib/*' %s %s --config cloudy.yaml 2>&1 && echo exit 0 || echo exit $?"
+                    .formatted(
+                        System.getProperty("java.home"), folder, Main.class.getName(), command));
+    assertThat(
+            Files.readString(folder.resolve("loaded"))
+                .lines()
+                .map(it -> it.split(" ", -1)[1])
+                .filter(it -> it.endsWith(".ConfigFiles") || it.endsWith("config.Binding")))
+        .as(said)
+        .containsExactly("community.cloudy.agent.config.ConfigFiles");
+    return said;
   }
 }

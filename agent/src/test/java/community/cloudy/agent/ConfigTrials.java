@@ -167,7 +167,7 @@ final class ConfigTrials implements AutoCloseable {
   }
 
   private static String compare(ConfigFiles files) throws IOException {
-    List<ConfigFault> faults = AgentUserCheck.of(files);
+    List<ConfigFault> faults = AgentUserCheck.of(files).faults();
     boolean mayStart =
         faults.stream().noneMatch(it -> it.isAtLeast(ConfigFault.Severity.BLOCKS_START));
     assertThat(faults).allMatch(it -> it.origin().line() > 0, "has a line");
@@ -193,7 +193,7 @@ final class ConfigTrials implements AutoCloseable {
       assertThat(issues.contains("\"config-not-")).as(issues).isNotEqualTo(isServed);
       assertThat(issues).doesNotContain("next start would fail", "-needed");
       if (isServed) {
-        assertThat(AgentUserCheck.of(files)).as("beside its own agent").isEmpty();
+        assertThat(AgentUserCheck.of(files).faults()).as("beside its own agent").isEmpty();
       }
       return isServed ? "served" : "partial";
     }

@@ -1,12 +1,9 @@
 package community.cloudy.agent.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import community.cloudy.agent.config.AgentConfig;
 import community.cloudy.agent.config.ConfigException;
-import community.cloudy.agent.config.ConfigFiles;
 import community.cloudy.agent.validation.AgentUserCheck;
 import community.cloudy.agent.validation.ConfigFault;
-import community.cloudy.auth.AuthException;
 import community.cloudy.base.Message;
 import community.cloudy.base.Printable;
 import community.cloudy.services.spi.cli.Table;
@@ -59,22 +56,20 @@ final class ConfigCommand implements Runnable {
           boolean forRestart) {
     List<Problem> notes = new ArrayList<>();
     List<Problem> errors = new ArrayList<>();
+    Optional<String> warning = Optional.empty();
     if (syntaxOnly) {
       notes.addAll(config.files().checkSyntax());
     } else {
       ConfigFault.Severity fails =
           forRestart ? ConfigFault.Severity.DROPS_SETTING : ConfigFault.Severity.NOT_SERVED;
-      AgentUserCheck.of(config.files())
-          .forEach(it -> (it.isAtLeast(fails) ? errors : notes).add(it.problem()));
+      AgentUserCheck.Result found = AgentUserCheck.of(config.files());
+      warning = found.lockout().map(it -> it + " " + Message.of("doctor-lockout-fix"));
+      found.faults().forEach(it -> (it.isAtLeast(fails) ? errors : notes).add(it.problem()));
     }
     notes.forEach(note -> cloudy.err().println(Printable.of(note.toString())));
     if (!errors.isEmpty()) {
       throw new ConfigException(errors);
     }
-    Optional<String> warning =
-        syntaxOnly
-            ? Optional.empty()
-            : lockouts(config.files()).map(it -> it + " " + Message.of("doctor-lockout-fix"));
     Checked checked = new Checked(true, notes.stream().map(String::valueOf).toList(), warning);
     cloudy.print(
         RecordJson.of(checked),
@@ -84,19 +79,6 @@ final class ConfigCommand implements Runnable {
   }
 
   private record Checked(boolean valid, List<String> notes, Optional<String> warning) {}
-
-  private Optional<Message> lockouts(ConfigFiles files) {
-    AgentConfig config = files.glance();
-    try {
-      // The password for LDAP may be a credential that only the service can read.
-      return files.load().auth().lockouts(config.node().data().resolve("auth"));
-    } catch (AuthException | ConfigException e) {
-      if (config.auth().ldap().isPresent()) {
-        cloudy.err().println(Printable.of("Not checked for lockouts. " + e.getMessage()));
-      }
-      return Optional.empty();
-    }
-  }
 
   @Command(
       name = "show",

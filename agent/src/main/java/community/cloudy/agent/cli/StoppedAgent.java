@@ -51,8 +51,9 @@ final class StoppedAgent {
   }
 
   private void configuration(ConfigFiles files) {
+    AgentUserCheck.Result found = AgentUserCheck.of(files);
     List<ConfigFault> faults =
-        AgentUserCheck.of(files).stream()
+        found.faults().stream()
             .filter(it -> it.isAtLeast(ConfigFault.Severity.NOT_SERVED))
             .limit(MOST_PROBLEMS)
             .toList();
@@ -66,7 +67,7 @@ final class StoppedAgent {
     if (faults.isEmpty()) {
       add("configuration", "ok", Message.of("can-be-used", files.main()).toString(), "");
     }
-    disk(files.glance().node().data());
+    disk(found.state());
   }
 
   private void disk(Path data) {

@@ -3,9 +3,10 @@ package community.cloudy.agent.validation;
 import static community.cloudy.agent.validation.ConfigFault.Severity.BLOCKS_START;
 import static community.cloudy.agent.validation.ConfigFault.Severity.WARNING;
 
+import community.cloudy.agent.config.AgentConfig;
 import community.cloudy.agent.config.ConfigException;
 import community.cloudy.agent.config.ConfigFiles;
-import community.cloudy.agent.config.SystemdCredentials;
+import community.cloudy.auth.AuthException;
 import community.cloudy.base.Message;
 import community.cloudy.base.Printable;
 import community.cloudy.containers.process.Command;
@@ -20,11 +21,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Runs {@link ConfigCheck} for a command. Root can read everything, so for root it runs in a second
- * process with the agent's rights.
+ * Runs {@link ConfigCheck} for a command; for root, in a second process with the agent's rights.
+ * Root must not bind a {@code conf.d} that the agent can write: binding reads the secret files and
+ * loads the plugins that are named there.
  */
 public final class AgentUserCheck {
   private static final Path MAIN = Path.of("/etc/cloudy/cloudy.yaml");
@@ -33,39 +37,72 @@ public final class AgentUserCheck {
   /** From here on, exit codes are systemd's own: see systemd.exec(5). */
   private static final int SYSTEMD_FAILURES = 200;
 
+  private static final Pattern FAULT =
+      Pattern.compile(
+          "(BLOCKS_START|DROPS_SETTING|NOT_SERVED|WARNING)\t([^\t]*)\t(\\d{1,9})\t(\\d{1,9})\t(.*)");
+
   private AgentUserCheck() {}
 
-  /** Returns all faults, with errors of syntax and the keys that other files outrank. */
-  public static List<ConfigFault> of(ConfigFiles files) {
-    if (!"root".equals(System.getProperty("user.name"))
-        || (files.file().isPresent() && !Files.isRegularFile(files.main()))) {
-      return here(files);
-    }
+  /**
+   * What the agent's user finds.
+   *
+   * @param faults with errors of syntax and the keys that other files outrank
+   * @param lockout whom the LDAP settings would lock out
+   * @param state the node's state folder; the default one if the check could not run
+   */
+  public record Result(List<ConfigFault> faults, Optional<String> lockout, Path state) {}
+
+  /** Checks the files. Asks the LDAP directory if its settings have changed. */
+  public static Result of(ConfigFiles files) {
     try {
-      Path state = files.glance().node().data();
-      boolean isInstalled = files.main().toAbsolutePath().normalize().equals(MAIN);
-      boolean isDraft =
-          !isInstalled
-              && state.equals(STATE)
-              && Files.exists(MAIN)
-              && !Files.exists(files.main().resolveSibling("conf.d"));
-      List<String> unit = isInstalled || isDraft ? ServiceUnit.launcher() : List.of();
-      Optional<List<ConfigFault>> found =
-          unit.isEmpty()
-              ? Optional.empty()
-              : isDraft ? ofDraft(unit, files) : run(unit, files, files.main());
-      return found.isPresent() ? found.get() : asOwner(state, files);
+      return "root".equals(System.getProperty("user.name")) ? forRoot(files) : here(files);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  private static Result forRoot(ConfigFiles files) throws IOException {
+    Path dropIns = files.main().resolveSibling("conf.d");
+    boolean isInstalled = files.main().toAbsolutePath().normalize().equals(MAIN);
+    boolean isFile = files.file().isEmpty() || Files.isRegularFile(files.main());
+    boolean isDraft =
+        !isInstalled
+            && isFile
+            && Files.exists(MAIN)
+            && !Files.exists(dropIns)
+            && files.glance().node().data().equals(STATE);
+    List<String> unit = isInstalled || isDraft ? ServiceUnit.launcher() : List.of();
+    if (!unit.isEmpty()) {
+      Optional<Result> found = isDraft ? ofDraft(unit, files) : run(unit, files, files.main());
+      if (found.isPresent()) {
+        return found.get();
+      }
+    }
+    // Without systemd or D-Bus, the agent's user is known by its folders.
+    String user = owner(dropIns);
+    if (user.equals("root") && isFile) {
+      user = owner(files.glance().node().data());
+    }
+    return user.equals("root")
+        ? here(files)
+        : run(List.of("runuser", "-u", user), files, files.main())
+            .orElse(failed(files.main().toString(), Message.of("config-check-not-run", user)));
+  }
+
+  private static String owner(Path folder) throws IOException {
+    return Files.isDirectory(folder) ? Files.getOwner(folder).getName() : "root";
+  }
+
+  private static Result failed(String source, Message why) {
+    return new Result(
+        List.of(new ConfigFault(BLOCKS_START, Origin.whole(source), why)), Optional.empty(), STATE);
   }
 
   /**
    * The agent's user cannot read a draft such as Ansible's, so a copy is mounted over the main
    * file.
    */
-  private static Optional<List<ConfigFault>> ofDraft(List<String> unit, ConfigFiles files)
-      throws IOException {
+  private static Optional<Result> ofDraft(List<String> unit, ConfigFiles files) throws IOException {
     Path folder = Files.createTempDirectory(Path.of("/run"), "cloudy-check");
     Path copy = folder.resolve("cloudy.yaml");
     try {
@@ -80,29 +117,8 @@ public final class AgentUserCheck {
     }
   }
 
-  /** Without systemd or D-Bus, the agent's user is known by its state folder. */
-  private static List<ConfigFault> asOwner(Path state, ConfigFiles files) throws IOException {
-    String owner = Files.isDirectory(state) ? Files.getOwner(state).getName() : "root";
-    if (owner.equals("root")) {
-      return here(files);
-    }
-    boolean needsRoot = files.glance().secretFiles().anyMatch(SystemdCredentials::manages);
-    Optional<List<ConfigFault>> found =
-        needsRoot ? Optional.empty() : run(List.of("runuser", "-u", owner), files, files.main());
-    return found.orElseGet(
-        () ->
-            Stream.concat(
-                    here(files).stream(),
-                    Stream.of(
-                        new ConfigFault(
-                            WARNING,
-                            Origin.whole(files.main().toString()),
-                            Message.of("config-checked-as-root"))))
-                .toList());
-  }
-
-  private static Optional<List<ConfigFault>> run(
-      List<String> launcher, ConfigFiles files, Path shown) throws IOException {
+  private static Optional<Result> run(List<String> launcher, ConfigFiles files, Path shown)
+      throws IOException {
     List<String> argv = new ArrayList<>(launcher);
     String main = files.main().toAbsolutePath().toString();
     argv.addAll(
@@ -122,39 +138,51 @@ public final class AgentUserCheck {
         Command.run(argv, ServiceUnit.ENVIRONMENT, Path.of("/"), Duration.ofMinutes(5), 4 << 20);
     if (result.exit() >= SYSTEMD_FAILURES) {
       return Optional.of(
-          List.of(
-              new ConfigFault(
-                  BLOCKS_START,
-                  Origin.whole(ServiceUnit.NAME),
-                  Message.of("config-unit-unusable", result.exit()))));
+          failed(ServiceUnit.NAME, Message.of("config-unit-unusable", result.exit())));
     }
     return Optional.of(result)
         .filter(Command.Result::succeeded)
-        .map(
-            it ->
-                it.output()
-                    .lines()
-                    .map(line -> line.split("\t", 5))
-                    .filter(row -> row.length == 5)
-                    .map(
-                        row ->
-                            new ConfigFault(
-                                ConfigFault.Severity.valueOf(row[0]),
-                                new Origin(
-                                    row[1].equals(main) ? shown.toString() : row[1],
-                                    Integer.parseInt(row[2]),
-                                    Integer.parseInt(row[3])),
-                                Message.uncoded(row[4])))
-                    .toList());
+        .map(it -> parse(it.output(), main, shown));
   }
 
-  /** The second process: takes the file and the overrides, and prints a line for each fault. */
+  private static Result parse(String output, String main, Path shown) {
+    List<ConfigFault> faults =
+        output
+            .lines()
+            .map(FAULT::matcher)
+            .filter(Matcher::matches)
+            .map(
+                row ->
+                    new ConfigFault(
+                        ConfigFault.Severity.valueOf(row.group(1)),
+                        new Origin(
+                            row.group(2).equals(main) ? shown.toString() : row.group(2),
+                            Integer.parseInt(row.group(3)),
+                            Integer.parseInt(row.group(4))),
+                        Message.uncoded(row.group(5))))
+            .toList();
+    return new Result(
+        faults, value(output, "lockout="), value(output, "state=").map(Path::of).orElse(STATE));
+  }
+
+  private static Optional<String> value(String output, String prefix) {
+    return output
+        .lines()
+        .filter(it -> it.startsWith(prefix))
+        .map(it -> Printable.of(it.substring(prefix.length())))
+        .findFirst();
+  }
+
+  /** The second process: takes the file and the overrides, and prints the result in lines. */
   public static void main(String[] args) {
     ConfigFiles files =
         new ConfigFiles(
             Optional.of(args[0]).filter(it -> !it.isEmpty()).map(Path::of),
             List.of(args).subList(1, args.length));
-    for (ConfigFault fault : here(files)) {
+    Result result = here(files);
+    System.out.printf("state=%s%n", Printable.of(result.state().toString()));
+    result.lockout().ifPresent(it -> System.out.printf("lockout=%s%n", Printable.of(it)));
+    for (ConfigFault fault : result.faults()) {
       Origin at = fault.origin();
       System.out.printf(
           "%s\t%s\t%d\t%d\t%s%n",
@@ -166,14 +194,35 @@ public final class AgentUserCheck {
     }
   }
 
-  private static List<ConfigFault> here(ConfigFiles files) {
+  private static Result here(ConfigFiles files) {
     try {
-      ConfigReport report = ConfigCheck.of(files.next());
-      return Stream.concat(report.faults().stream(), faults(WARNING, report.loaded().notes()))
-          .toList();
+      return withLockout(ConfigCheck.of(files.next()));
     } catch (ConfigException e) {
-      return faults(BLOCKS_START, e.problems()).toList();
+      return new Result(
+          faults(BLOCKS_START, e.problems()).toList(),
+          Optional.empty(),
+          files.glance().node().data());
     }
+  }
+
+  private static Result withLockout(ConfigReport report) {
+    AgentConfig config = report.loaded().config();
+    Path state = config.node().data();
+    List<ConfigFault> faults = new ArrayList<>(report.faults());
+    faults(WARNING, report.loaded().notes()).forEach(faults::add);
+    Optional<Message> lockout = Optional.empty();
+    try {
+      if (report.blockers().isEmpty()) {
+        lockout = config.auth().lockouts(state.resolve("auth"));
+      }
+    } catch (AuthException e) {
+      Message why = Message.of("config-lockouts-unchecked", Message.from(e));
+      report
+          .loaded()
+          .written("auth.ldap")
+          .ifPresent(at -> faults.add(new ConfigFault(WARNING, at, why)));
+    }
+    return new Result(List.copyOf(faults), lockout.map(Message::toString), state);
   }
 
   private static Stream<ConfigFault> faults(ConfigFault.Severity severity, List<Problem> problems) {
