@@ -444,13 +444,7 @@ final class Agent implements AutoCloseable {
     } else if (status == MemberStatus.ALIVE && node.config().gossip().leaveOnStop()) {
       leave();
     }
-    try {
-      if (restartsToReload()) {
-        people().accounts().distrustRoles(node.running()::withdraws);
-      }
-    } finally {
-      parts.close();
-    }
+    parts.close();
     log.info("Stopped");
   }
 

@@ -28,14 +28,24 @@ final class AccountMarks {
   private final Set<String> marks = ConcurrentHashMap.newKeySet();
   private final Map<String, String> admittedUnder = new ConcurrentHashMap<>();
   private volatile String settings = "";
+  private volatile String grants = "";
 
   /** Returns the {@link Directory#settings} that the agent last started with; empty for none. */
   String settings() {
     return settings;
   }
 
-  void setSettings(String digest) {
+  void setSettings(String digest, Set<String> granted) {
     settings = digest;
+    grants = String.join("\n", granted);
+  }
+
+  /**
+   * Tells whether the last start had {@link Directory#grants} of a role that {@code next} lacks.
+   * Earlier releases noted none.
+   */
+  boolean isWithdrawn(Role role, Set<String> next) {
+    return grants.lines().anyMatch(it -> it.startsWith(role.word() + " ") && !next.contains(it));
   }
 
   /** Notes that the directory admits an account under the present settings. */
@@ -69,6 +79,7 @@ final class AccountMarks {
   void read(List<String> fields) {
     fields.get(0).lines().forEach(marks::add);
     settings = fields.get(1);
+    grants = fields.get(3);
     fields
         .get(2)
         .lines()
@@ -84,6 +95,11 @@ final class AccountMarks {
             .sorted()
             .toList();
     return List.of(
-        String.join("\n", new TreeSet<>(marks)), settings, String.join("\n", admitted), "", "", "");
+        String.join("\n", new TreeSet<>(marks)),
+        settings,
+        String.join("\n", admitted),
+        grants,
+        "",
+        "");
   }
 }

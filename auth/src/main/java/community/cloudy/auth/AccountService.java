@@ -79,7 +79,13 @@ public final class AccountService implements AutoCloseable {
 
   private void applySettings(Optional<Directory> directory) {
     AccountMarks marks = registry.marks();
-    marks.setSettings(directory.map(Directory::settings).orElse(""));
+    Set<String> grants = directory.map(Directory::grants).orElse(Set.of());
+    registry
+        .all()
+        .filter(it -> !it.isLocal() && it.exists() && marks.isWithdrawn(it.role(), grants))
+        .toList()
+        .forEach(this::distrustRole);
+    marks.setSettings(directory.map(Directory::settings).orElse(""), grants);
     if (directory.isEmpty()) {
       registry
           .all()
@@ -94,6 +100,23 @@ public final class AccountService implements AutoCloseable {
                 marks.has(issuer, Mark.EXCLUDED)
                     || (marks.has(issuer, Mark.LOWERED)
                         && registry.owner(issuer).filter(it -> it.role() == Role.ADMIN).isEmpty()));
+  }
+
+  /**
+   * Logs out an LDAP account, and makes it at most a guest until the directory confirms its role.
+   * That may be down, or show groups only at a login.
+   */
+  private void distrustRole(Account account) {
+    if (account.role().includes(Role.VIEWER)) {
+      registry.marks().set(account.login(), Mark.LOWERED, true);
+      registry.put(account.with(account.stored().state(), Role.GUEST));
+    }
+    try {
+      credentials.endShortLived(account);
+    } catch (AuthException e) {
+      // The agent must start on a full disk.
+      log.warn("Could not store a logout login={} reason={}", account.login(), e.getMessage());
+    }
   }
 
   /** Returns the logins of the excluded accounts for which credentials are kept. */
@@ -134,15 +157,6 @@ public final class AccountService implements AutoCloseable {
       // An exception would cancel all later runs.
       log.warn("Could not recheck the LDAP accounts", e);
     }
-  }
-
-  /**
-   * Logs out the LDAP accounts with these roles, and makes them at most guests until the directory
-   * confirms their role. It may be down, or show groups only at a login.
-   */
-  public void distrustRoles(Predicate<Role> withdrawn) {
-    ldap.ifPresent(it -> it.distrustRoles(withdrawn));
-    registry.saveIfPossible();
   }
 
   /** Asks at once about the account of a name for which a login has found no entry. */

@@ -10,6 +10,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,20 +28,17 @@ public final class Directory implements AutoCloseable {
   private final Accounts accounts;
   private final String base;
   private final String settings;
+  private final Set<String> grants;
   private final InstantSource clock;
   private final List<LdapServer> servers;
 
-  private Directory(
-      Accounts accounts,
-      String base,
-      String settings,
-      InstantSource clock,
-      List<LdapServer> servers) {
-    this.accounts = accounts;
-    this.base = base;
-    this.settings = settings;
+  private Directory(LdapConfig config, Roles roles, InstantSource clock) {
     this.clock = clock;
-    this.servers = servers;
+    servers = config.servers().stream().map(url -> new LdapServer(url, config, clock)).toList();
+    accounts = new Accounts(config, roles, clock);
+    base = config.base();
+    settings = config.digest(roles);
+    grants = config.grants(roles);
   }
 
   /**
@@ -49,10 +47,7 @@ public final class Directory implements AutoCloseable {
    * @throws AuthException {@link RefusedException.Code#STORAGE} if the CA file cannot be used
    */
   public static Directory open(LdapConfig config, Roles roles, InstantSource clock) {
-    List<LdapServer> servers =
-        config.servers().stream().map(url -> new LdapServer(url, config, clock)).toList();
-    return new Directory(
-        new Accounts(config, roles, clock), config.base(), config.digest(roles), clock, servers);
+    return new Directory(config, roles, clock);
   }
 
   /**
@@ -122,6 +117,11 @@ public final class Directory implements AutoCloseable {
   /** Returns a digest of the settings that decide who is admitted. */
   String settings() {
     return settings;
+  }
+
+  /** See {@link LdapConfig#grants}. */
+  Set<String> grants() {
+    return grants;
   }
 
   EntryLookup lookup() {

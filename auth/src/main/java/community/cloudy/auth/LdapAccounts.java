@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -115,20 +114,6 @@ final class LdapAccounts {
     } else if (!role.includes(before.role())) {
       marks.set(login, Mark.LOWERED, true);
       credentials.endShortLived(before);
-    }
-  }
-
-  synchronized void distrustRoles(Predicate<Role> withdrawn) {
-    for (Account account :
-        registry
-            .all()
-            .filter(it -> !it.isLocal() && it.exists() && withdrawn.test(it.role()))
-            .toList()) {
-      credentials.endShortLived(account);
-      if (account.role().includes(Role.VIEWER)) {
-        marks.set(account.login(), Mark.LOWERED, true);
-        registry.put(account.with(account.stored().state(), Role.GUEST));
-      }
     }
   }
 

@@ -6,6 +6,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -125,25 +126,36 @@ public record LdapConfig(
   String origin(Roles roles) {
     Map<Role, TreeSet<String>> ordered = new TreeMap<>();
     roles.groups().forEach((role, groups) -> ordered.put(role, new TreeSet<>(groups)));
-    String text =
-        String.join("\n", base, users.toString(), groupBase.orElse(""), ordered.toString());
-    return HexFormat.of().formatHex(Opaque.digest(Secret.of(text)), 0, 8);
+    return hash(base, users.toString(), groupBase.orElse(""), ordered.toString());
   }
 
   /** Returns what changes with any setting that decides who is admitted; it covers no password. */
   String digest(Roles roles) {
-    return HexFormat.of()
-        .formatHex(
-            Opaque.digest(
-                Secret.of(
-                    String.join(
-                        "\n",
-                        origin(roles),
-                        servers.toString(),
-                        account.map(Account::dn).orElse(""),
-                        security.toString()))),
-            0,
-            8);
+    return hash(
+        origin(roles),
+        servers.toString(),
+        account.map(Account::dn).orElse(""),
+        security.toString());
+  }
+
+  /** Returns the settings of which any change may take a role from anybody. */
+  public String admission() {
+    return List.of(servers, base, users, groupBase.orElse(""), offlineDays).toString();
+  }
+
+  /** Returns a line for each group that has a role: the role, a space and a digest. */
+  Set<String> grants(Roles roles) {
+    Set<String> lines = new TreeSet<>();
+    roles
+        .groups()
+        .forEach(
+            (role, groups) ->
+                groups.forEach(it -> lines.add(role.word() + " " + hash(admission(), it))));
+    return lines;
+  }
+
+  private static String hash(String... lines) {
+    return HexFormat.of().formatHex(Opaque.digest(Secret.of(String.join("\n", lines))), 0, 8);
   }
 
   /** Returns these settings with StartTLS required. */

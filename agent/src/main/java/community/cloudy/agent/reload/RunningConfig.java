@@ -13,7 +13,6 @@ import community.cloudy.agent.log.Logging;
 import community.cloudy.agent.modules.ModuleHost;
 import community.cloudy.agent.validation.ConfigCheck;
 import community.cloudy.agent.validation.ConfigReport;
-import community.cloudy.auth.Role;
 import community.cloudy.settings.Problem;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -47,7 +46,6 @@ public final class RunningConfig {
   private volatile LoadedConfig reloaded;
   private volatile BooleanSupplier endsSetup = () -> false;
   private volatile boolean mustRestart;
-  private volatile List<String> endedByRestart = List.of();
 
   /**
    * What a reload did.
@@ -103,12 +101,6 @@ public final class RunningConfig {
    */
   public boolean mustRestart() {
     return mustRestart;
-  }
-
-  /** Tells whether that restart may take a role away from people of the LDAP directory. */
-  public boolean withdraws(Role role) {
-    return endedByRestart.contains("auth.ldap")
-        || endedByRestart.contains("auth.roles." + role.word());
   }
 
   /**
@@ -190,7 +182,6 @@ public final class RunningConfig {
     log.info("Reloaded level={} restart_needed={}", config.log().level(), waiting);
     if (report.blockers().isEmpty() && (!withdrawn.isEmpty() || endsSetup.getAsBoolean())) {
       log.info("Restarting to apply the configuration withdrawn_rights={}", withdrawn);
-      endedByRestart = withdrawn;
       mustRestart = true;
     } else if (!withdrawn.isEmpty()) {
       log.error("Rights remain, because the agent would not start again keys={}", withdrawn);

@@ -1,6 +1,7 @@
 package community.cloudy.agent.reload;
 
 import community.cloudy.agent.config.AgentConfig;
+import community.cloudy.auth.LdapConfig;
 import community.cloudy.auth.Role;
 import java.util.Collection;
 import java.util.List;
@@ -51,10 +52,7 @@ final class WithdrawnRights {
     return !granted.apply(after).containsAll(granted.apply(before));
   }
 
-  private static Optional<List<Object>> admission(AgentConfig config) {
-    return config
-        .auth()
-        .ldap()
-        .map(it -> List.of(it.servers(), it.base(), it.users(), it.groupBase(), it.offlineDays()));
+  private static Optional<String> admission(AgentConfig config) {
+    return config.auth().ldap().map(LdapConfig::admission);
   }
 }

@@ -164,6 +164,23 @@ final class LdapSettingsTest {
     assertThat(node.door.device(issued)).isPresent();
   }
 
+  @Test
+  void aRestartEndsAWithdrawnRoleWithoutALoginAndLeavesOtherRoles() throws Exception {
+    String anonymous = settings("", "viewer: ['*'], admin: %s").replaceAll(", bind_dn[^}]*", "");
+    restart(anonymous.formatted(FRIENDS));
+    AccountsRig.Held maria = node.equip("maria");
+    AccountsRig.Held joan = node.equip("joan");
+
+    restart(anonymous.formatted("['cn=friends,o=valley', 'cn=board,o=valley']"));
+    assertThat(node.byToken(maria.token()).map(Person::role)).contains(Role.ADMIN);
+    assertThat(node.working(maria)).contains("session");
+
+    restart(anonymous.formatted("['cn=board,o=valley']"));
+    assertThat(node.byToken(maria.token()).map(Person::role)).contains(Role.GUEST);
+    assertThat(node.working(maria)).doesNotContain("session");
+    assertThat(node.working(joan)).contains("session");
+  }
+
   private String check(String settings) throws Exception {
     Path file = Files.writeString(folder.resolve("next.yaml"), "auth: {" + settings + "}");
     return node.people
