@@ -222,4 +222,21 @@ final class ReloadIT {
       agent.destroyForcibly().waitFor();
     }
   }
+
+  private String post(String path, String json) throws Exception {
+    return new Bash(folder)
+        .said(
+            "curl -s --unix-socket sock --json '%s' http://localhost/v1/%s".formatted(json, path));
+  }
+
+  @Test
+  void refusesARenameOrAJoinAfterWhichItWouldNotStart() throws Exception {
+    try (RunningAgent agent = RunningAgent.embedded(folder)) {
+      write("api: {tls: {certificate: /absent, key: /absent}}");
+
+      assertThat(post("agent/rename", "{\"name\": \"loft\"}")).contains("/absent does not exist");
+      assertThat(post("agent/join", "{\"invitation\": \"x\"}")).contains("/absent does not exist");
+      assertThat(agent.folder().resolve("conf.d/50-node.yaml")).doesNotExist();
+    }
+  }
 }

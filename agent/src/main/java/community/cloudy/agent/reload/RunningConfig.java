@@ -13,6 +13,7 @@ import community.cloudy.agent.log.Logging;
 import community.cloudy.agent.modules.ModuleHost;
 import community.cloudy.agent.validation.ConfigCheck;
 import community.cloudy.agent.validation.ConfigReport;
+import community.cloudy.settings.Origin;
 import community.cloudy.settings.Problem;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -113,6 +114,24 @@ public final class RunningConfig {
     Set<String> ofModules = modulesInUse(next.config().modules());
     return ConfigCheck.whileRunning(
         next, key -> key.startsWith("services.") ? ofModules.contains(key) : isInUse(key, next));
+  }
+
+  /**
+   * Refuses a restart after which the agent would stay down. A mistake that the API wrote does not
+   * count, because the start takes it back.
+   *
+   * @param fixed keys whose faults the caller removes before the restart
+   * @throws ConfigException with the reasons
+   */
+  public void requireRestartable(String... fixed) {
+    ConfigReport report = check();
+    List<Origin> ignored =
+        Stream.of(fixed).flatMap(key -> report.loaded().written(key).stream()).toList();
+    if (!report.blockers().stream()
+        .map(Problem::origin)
+        .allMatch(it -> files.node().has(it) || ignored.contains(it))) {
+      throw new ConfigException(report.blockers());
+    }
   }
 
   private Set<String> modulesInUse(ModulesConfig next) {

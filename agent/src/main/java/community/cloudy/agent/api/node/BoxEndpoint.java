@@ -247,6 +247,7 @@ public final class BoxEndpoint {
       if (node.dropIns().read().containers().engine().isEmpty()) {
         node.dropIns().node().set(Map.of("containers.engine", "unix://" + DOCKER));
       }
+      node.running().requireRestartable();
       CompletableFuture.delayedExecutor(3, TimeUnit.SECONDS).execute(node.again());
     }
   }

@@ -72,6 +72,7 @@ final class LoneBoxEndpoint {
 
   private Restarting join(JoinByInvitation asked) {
     requireAlone(others -> Message.of("join-has-neighbours", others));
+    node.running().requireRestartable("node.name");
     Optional<BoxName> other = asked.name().map(LoneBoxEndpoint::name);
     InviteCode code = Invited.code(asked.invitation());
     // Asking would make it good for this machine alone.
@@ -97,6 +98,7 @@ final class LoneBoxEndpoint {
 
   private Restarting rename(BoxName name) {
     requireAlone(others -> Message.of("rename-has-neighbours", others));
+    node.running().requireRestartable("node.name");
     node.dropIns().node().set(settings(name));
     return new Restarting(name.node(), node.config().node().community());
   }

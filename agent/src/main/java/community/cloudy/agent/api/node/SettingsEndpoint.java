@@ -7,11 +7,9 @@ import community.cloudy.agent.api.call.Node;
 import community.cloudy.agent.api.call.ProblemCode;
 import community.cloudy.agent.api.call.Reply;
 import community.cloudy.agent.community.Community;
-import community.cloudy.agent.config.ConfigException;
 import community.cloudy.agent.config.NodeDropIn;
 import community.cloudy.agent.invite.Invited;
 import community.cloudy.agent.pages.SelfSignedCertificate;
-import community.cloudy.agent.validation.ConfigReport;
 import community.cloudy.auth.LdapConfig;
 import community.cloudy.auth.Lockouts;
 import community.cloudy.base.Message;
@@ -128,12 +126,7 @@ final class SettingsEndpoint {
     call.body().end();
     return blocking.run(
         () -> {
-          // A mistake in the files would keep it from coming back.
-          // One that the API wrote is taken back at the start.
-          ConfigReport report = node.running().check();
-          if (!report.blockers().stream().allMatch(it -> node.dropIns().node().has(it.origin()))) {
-            throw new ConfigException(report.blockers());
-          }
+          node.running().requireRestartable();
           CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS).execute(node.again());
           return Reply.json(new Doc.Nothing());
         });
