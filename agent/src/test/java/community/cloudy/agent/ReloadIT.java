@@ -239,4 +239,20 @@ final class ReloadIT {
       assertThat(agent.folder().resolve("conf.d/50-node.yaml")).doesNotExist();
     }
   }
+
+  @Test
+  void forgetsFormerNeighboursAtARenameButNotAtAFailedJoin() throws Exception {
+    try (RunningAgent agent = RunningAgent.embedded(folder)) {
+      Path knownTo = Files.writeString(agent.folder().resolve("state/identity/known-to"), "roof");
+      Files.writeString(
+          Files.createDirectories(folder.resolve("conf.d")).resolve("10.yaml"),
+          "node: {name: loft}");
+
+      assertThat(post("agent/join", "{\"invitation\": \"x\"}")).contains("urn:cloudy:problem");
+      assertThat(knownTo).hasContent("roof");
+
+      assertThat(post("agent/rename", "{\"name\": \"loft\"}")).doesNotContain("urn:cloudy:problem");
+      assertThat(knownTo).isEmptyFile();
+    }
+  }
 }

@@ -58,13 +58,14 @@ public final class NameTracker implements AutoCloseable {
     }
   }
 
-  /**
-   * Forgets former neighbours because the owner asks for another name; returns some that remain.
-   */
-  public List<String> forgetFormerNeighbours() {
-    List<String> others = others(Stream.concat(members(), partners()));
-    name.setKnownTo(others);
-    return others;
+  /** Returns some of the present members and partners. */
+  public List<String> neighbours() {
+    return others(Stream.concat(members(), partners()));
+  }
+
+  /** Forgets all others, because the owner has chosen another name or community. */
+  public void forgetFormerNeighbours() {
+    name.setKnownTo(neighbours());
   }
 
   /** Notes that the node has left its community for good. */

@@ -65,7 +65,13 @@ final class LoneBoxEndpoint {
     return blocking.run(() -> restarting(rename(name(asked.name()))));
   }
 
+  private NameTracker tracker() {
+    return new NameTracker(
+        node.config().node().data(), node.community(), node.modules().agreements());
+  }
+
   private Reply restarting(Restarting answer) {
+    tracker().forgetFormerNeighbours();
     CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS).execute(node.again());
     return Reply.json(answer);
   }
@@ -124,9 +130,7 @@ final class LoneBoxEndpoint {
     if (new FirstConfig(node.dropIns().node().files().main()).isFirst()) {
       throw new ApiException(ProblemCode.CONFLICT, Message.of("setup-comes-first"));
     }
-    List<String> others =
-        new NameTracker(node.config().node().data(), node.community(), node.modules().agreements())
-            .forgetFormerNeighbours();
+    List<String> others = tracker().neighbours();
     if (!others.isEmpty()) {
       throw new ApiException(
           ProblemCode.CONFLICT, refusal.apply(Printable.of(String.join(", ", others))));
