@@ -255,4 +255,15 @@ final class ReloadIT {
       assertThat(knownTo).isEmptyFile();
     }
   }
+
+  @Test
+  void theDoctorNamesSeveralMistakesInOneLine() throws IOException {
+    try (RunningAgent agent = RunningAgent.embedded(folder)) {
+      write("{log: {level: loud}, gossip: {profile: fast}}");
+
+      assertThat(doctor(agent))
+          .contains("log.level", "gossip.profile")
+          .doesNotContain("\\n", "\ufffd");
+    }
+  }
 }

@@ -426,7 +426,7 @@ public final class Doctor {
       }
       return found;
     } catch (ConfigException e) {
-      return List.of(finding(Diagnosis.CONFIG_UNREADABLE, String.valueOf(e.getMessage())));
+      return List.of(finding(Diagnosis.CONFIG_UNREADABLE, e.inOneLine()));
     }
   }
 
