@@ -58,7 +58,7 @@ final class KeyFile {
   private static String remedy(Path file) {
     if (Files.isReadable(file)) {
       return "";
-    } else if (SystemdCredentials.manages(file)) {
+    } else if (SystemdCredentials.manages(file) || file.startsWith(SystemdCredentials.STORE)) {
       return ". Add it to the service with LoadCredential=";
     }
     return Files.exists(file)

@@ -7,6 +7,7 @@ import java.util.Map;
 
 /** Finds the files that systemd's {@code LoadCredential=} gives to the service. */
 public final class SystemdCredentials {
+  static final String STORE = "/etc/credstore";
   private static final String OF_SERVICE = "/run/credentials/cloudy.service";
   private static final String VARIABLE = "CREDENTIALS_DIRECTORY";
 
@@ -25,12 +26,12 @@ public final class SystemdCredentials {
   /** Commands such as {@code backup node} read the configuration outside the service. */
   private static Path find(String name, Map<String, String> environment) {
     Path loaded = Path.of(environment.getOrDefault(VARIABLE, OF_SERVICE), name);
-    Path stored = Path.of("/etc/credstore", name);
+    Path stored = Path.of(STORE, name);
     return Files.exists(loaded) || !Files.exists(stored) ? loaded : stored;
   }
 
   /** Tells whether systemd manages that file, and with it who may read it. */
   public static boolean manages(Path file) {
-    return file.startsWith("/run/credentials") || file.startsWith("/etc/credstore");
+    return file.startsWith("/run/credentials");
   }
 }

@@ -507,6 +507,12 @@ api: {trusted_proxies: [10.0.0.0/8]}
   }
 
   @Test
+  void leavesOnlyTheModesOfLoadedCredentialsToSystemd() {
+    assertThat(SystemdCredentials.manages(Path.of("/run/credentials/cloudy.service/a"))).isTrue();
+    assertThat(SystemdCredentials.manages(Path.of("/etc/credstore/a"))).isFalse();
+  }
+
+  @Test
   void findsSystemdsCredentials() {
     Map<String, String> environment = Map.of("CREDENTIALS_DIRECTORY", folder.toString());
     for (String prefix :
