@@ -266,4 +266,19 @@ final class ReloadIT {
           .doesNotContain("\\n", "\ufffd");
     }
   }
+
+  @Test
+  void asksForAReloadAfterAServiceOrAModuleIsRemoved() throws IOException {
+    try (RunningAgent agent = RunningAgent.embedded(folder)) {
+      reload(
+          agent,
+          "{announcements: {wiki: {type: web, port: 9, check: {kind: none}}}, services: {squid: {enabled: false}}}");
+      write("");
+      assertThat(doctor(agent))
+          .contains("config-reload-needed", "announcements.wiki", "services.squid");
+
+      reload(agent, "");
+      assertThat(doctor(agent)).doesNotContain("-needed");
+    }
+  }
 }

@@ -113,7 +113,9 @@ public final class RunningConfig {
     LoadedConfig next = files.next();
     Set<String> ofModules = modulesInUse(next.config().modules());
     return ConfigCheck.whileRunning(
-        next, key -> key.startsWith("services.") ? ofModules.contains(key) : isInUse(key, next));
+        next,
+        runningKeys(),
+        key -> key.startsWith("services.") ? ofModules.contains(key) : isInUse(key, next));
   }
 
   /**
@@ -132,6 +134,16 @@ public final class RunningConfig {
         .allMatch(it -> files.node().has(it) || ignored.contains(it))) {
       throw new ConfigException(report.blockers());
     }
+  }
+
+  private List<String> runningKeys() {
+    return Stream.concat(
+            reloaded.values().stream().filter(it -> !it.key().startsWith("services.")),
+            modules.plugins().modules().keySet().stream()
+                .flatMap(
+                    id -> modules.settings(id).map(it -> it.values(id)).orElse(List.of()).stream()))
+        .map(ConfigValue::key)
+        .toList();
   }
 
   private Set<String> modulesInUse(ModulesConfig next) {

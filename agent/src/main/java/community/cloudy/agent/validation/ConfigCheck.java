@@ -61,26 +61,28 @@ public final class ConfigCheck {
 
   /** Checks it from outside the agent, whether one runs or not. */
   public static ConfigReport of(LoadedConfig loaded) {
-    return new ConfigCheck(loaded, false, key -> false).run();
+    return new ConfigCheck(loaded, false, key -> false).run(List.of());
   }
 
   /**
    * Checks it for an agent that is about to start, and whose modules will then check themselves.
    */
   public static ConfigReport atStart(LoadedConfig loaded) {
-    return new ConfigCheck(loaded, false, key -> key.startsWith("services.")).run();
+    return new ConfigCheck(loaded, false, key -> key.startsWith("services.")).run(List.of());
   }
 
   /**
    * Checks it within the agent. A module that runs with its settings reports its own issues.
    *
+   * @param running the keys that it runs with, of which the files may have lost some
    * @param inUse tells whether the agent runs with a key, or with a module's whole section
    */
-  public static ConfigReport whileRunning(LoadedConfig loaded, Predicate<String> inUse) {
-    return new ConfigCheck(loaded, true, inUse).run();
+  public static ConfigReport whileRunning(
+      LoadedConfig loaded, List<String> running, Predicate<String> inUse) {
+    return new ConfigCheck(loaded, true, inUse).run(running);
   }
 
-  private ConfigReport run() {
+  private ConfigReport run(List<String> running) {
     state();
     gossip();
     api();
@@ -111,8 +113,8 @@ public final class ConfigCheck {
     return new ConfigReport(
         loaded,
         List.copyOf(faults),
-        loaded.values().stream()
-            .map(ConfigValue::key)
+        Stream.concat(loaded.values().stream().map(ConfigValue::key), running.stream())
+            .distinct()
             .filter(key -> isRunning && !inUse.test(key))
             .toList());
   }
