@@ -47,6 +47,7 @@ import community.cloudy.agent.setup.FirstConfig;
 import community.cloudy.agent.state.Inventory;
 import community.cloudy.agent.state.StateMonitor;
 import community.cloudy.agent.updates.Updates;
+import community.cloudy.base.Message;
 import community.cloudy.containers.apps.FrontDoor;
 import community.cloudy.containers.tenants.Tenancy;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
@@ -68,7 +69,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -153,12 +153,7 @@ final class Agent implements AutoCloseable {
         parts.add(
             People.open(
                 config.auth(), state.file("auth"), clock, clock.running(), new SecureRandom()));
-    Consumer<AgentConfig> setAdmin =
-        from ->
-            from.auth()
-                .adminPassword()
-                .ifPresent(it -> FirstAdmin.configure(people, it.password()));
-    setAdmin.accept(config);
+    Optional<Message> adminFailure = setAdmin(people, config);
     FirstAdmin.make(people, System.err, FirstAdmin.isRead(System.getenv()));
     Changes changes = new Changes();
     EventLog events = new EventLog(clock, new SecureRandom());
@@ -251,7 +246,8 @@ final class Agent implements AutoCloseable {
             stop::countDown,
             startAgain);
     node.running().announcements().apply(config.announcements());
-    node.running().onReload(setAdmin);
+    node.running().noteAdminFailure(adminFailure);
+    node.running().onReload(next -> node.running().noteAdminFailure(setAdmin(people, next)));
     ApiServer api = parts.add(ApiServer.start(node, new Issues(node, monitor::issues)));
     parts.add(node.peers().start());
     containers.ifPresent(host -> parts.add(new Hosting(node, host).start()));
@@ -322,6 +318,10 @@ final class Agent implements AutoCloseable {
         identity.fingerprint());
     monitor.keepCopies();
     return new Agent(node, parts, stop, again, name, api);
+  }
+
+  private static Optional<Message> setAdmin(People people, AgentConfig config) {
+    return config.auth().adminPassword().flatMap(it -> FirstAdmin.configure(people, it.password()));
   }
 
   private static void renewLostCertificate(ApiConfig api, Path folder, String node) {

@@ -281,4 +281,23 @@ final class ReloadIT {
       assertThat(doctor(agent)).doesNotContain("-needed");
     }
   }
+
+  @Test
+  void reportsAnAdminsPasswordThatItCouldNotSet() throws IOException {
+    Path file = Files.writeString(folder.resolve("password"), "from the first file");
+    String failure = "auth.admin_password_file cannot be used";
+    try (RunningAgent agent = RunningAgent.embedded(folder)) {
+      agent.run("user", "add", "maria", "--role", "admin", "--password-file", file.toString());
+      RunningAgent.Result removed = agent.run("user", "remove", "admin");
+      assertThat(removed.exit()).as(removed.output()).isZero();
+
+      assertThat(reload(agent, "auth: {admin_password_file: " + file + "}")).contains(failure);
+    }
+    try (RunningAgent agent = RunningAgent.embedded(folder)) {
+      assertThat(doctor(agent)).contains("config-not-served", failure);
+
+      reload(agent, "");
+      assertThat(doctor(agent)).doesNotContain(failure);
+    }
+  }
 }

@@ -3,6 +3,7 @@ package community.cloudy.agent.people;
 import community.cloudy.auth.AuthException;
 import community.cloudy.auth.PasswordHash;
 import community.cloudy.auth.Secret;
+import community.cloudy.base.Message;
 import community.cloudy.base.SafeFile;
 import community.cloudy.base.state.StateFile;
 import java.io.IOException;
@@ -39,8 +40,10 @@ public final class FirstAdmin {
   /**
    * Gives the admin the password of a configured file, once for each new content. A password that
    * somebody sets later therefore survives restarts.
+   *
+   * @return why it could not be set
    */
-  public static void configure(People people, Secret password) {
+  public static Optional<Message> configure(People people, Secret password) {
     StateFile<String> applied =
         StateFile.text(people.folder().resolve("configured-password"), 1024);
     PasswordHash hasher = people.login().hasher();
@@ -53,8 +56,10 @@ public final class FirstAdmin {
         applied.tryWrite(hasher.hash(password) + "\n");
         log.info("Password set from auth.admin_password_file login=admin");
       }
+      return Optional.empty();
     } catch (AuthException e) {
       log.error("Could not apply auth.admin_password_file: {}", e.getMessage());
+      return Optional.of(Message.from(e));
     }
   }
 

@@ -13,6 +13,7 @@ import community.cloudy.agent.log.Logging;
 import community.cloudy.agent.modules.ModuleHost;
 import community.cloudy.agent.validation.ConfigCheck;
 import community.cloudy.agent.validation.ConfigReport;
+import community.cloudy.base.Message;
 import community.cloudy.settings.Origin;
 import community.cloudy.settings.Problem;
 import java.util.ArrayList;
@@ -47,6 +48,7 @@ public final class RunningConfig {
   private volatile LoadedConfig reloaded;
   private volatile BooleanSupplier endsSetup = () -> false;
   private volatile boolean mustRestart;
+  private volatile Optional<Message> adminFailure = Optional.empty();
 
   /**
    * What a reload did.
@@ -92,6 +94,11 @@ public final class RunningConfig {
     listeners.add(listener);
   }
 
+  /** Notes why the admin did not get the configured password; empty once nothing fails. */
+  public void noteAdminFailure(Optional<Message> reason) {
+    adminFailure = reason;
+  }
+
   /** Has a reload restart the agent once files have set it up, which closes the setup page. */
   public void restartWhen(BooleanSupplier isSetUp) {
     endsSetup = isSetUp;
@@ -110,6 +117,16 @@ public final class RunningConfig {
    * @throws ConfigException if they are invalid
    */
   public ConfigReport check() {
+    return withAdminFailure(checkFiles());
+  }
+
+  private ConfigReport withAdminFailure(ConfigReport report) {
+    return adminFailure
+        .map(it -> report.withFailure("auth.admin_password_file", it))
+        .orElse(report);
+  }
+
+  private ConfigReport checkFiles() {
     LoadedConfig next = files.next();
     Set<String> ofModules = modulesInUse(next.config().modules());
     return ConfigCheck.whileRunning(
@@ -218,12 +235,12 @@ public final class RunningConfig {
       log.error("Rights remain, because the agent would not start again keys={}", withdrawn);
     }
     reloads.incrementAndGet();
-    return new Reload(report, refused, waiting, withdrawn);
+    return new Reload(withAdminFailure(report), refused, waiting, withdrawn);
   }
 
   private ConfigReport checkForReload() {
     try {
-      return check();
+      return checkFiles();
     } catch (ConfigException e) {
       log.error("Could not reload, going on as before: {}", e.inOneLine());
       reloads.incrementAndGet();
