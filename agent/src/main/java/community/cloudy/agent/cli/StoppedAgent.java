@@ -5,22 +5,18 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.agent.config.ConfigFiles;
 import community.cloudy.agent.validation.AgentUserCheck;
 import community.cloudy.agent.validation.ConfigFault;
+import community.cloudy.agent.validation.ServiceUnit;
 import community.cloudy.base.Message;
-import community.cloudy.containers.process.Command;
 import community.cloudy.services.spi.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 
 /** Looks for why an agent does not answer, without asking it. Changes nothing. */
 final class StoppedAgent {
   private static final long LEAST_SPACE = 64L << 20;
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
   private static final int MOST_PROBLEMS = 10;
-  private static final Map<String, String> PLAIN = Map.of("PATH", "/usr/bin:/bin", "LC_ALL", "C");
 
   private final ArrayNode checks = Json.array();
 
@@ -98,10 +94,11 @@ final class StoppedAgent {
   }
 
   private void unit() {
-    List<String> show =
-        List.of("systemctl", "show", "cloudy", "--property=ActiveState,SubState,Result", "--value");
-    String state = said(show).replaceAll("\\s+", " ");
-    if (state.isEmpty() || (state.startsWith("inactive dead success") && said(log(1)).isEmpty())) {
+    String state =
+        ServiceUnit.output(
+                "systemctl", "show", "cloudy", "--property=ActiveState,SubState,Result", "--value")
+            .replaceAll("\\s+", " ");
+    if (state.isEmpty() || (state.startsWith("inactive dead success") && log(1).isEmpty())) {
       return;
     }
     add(
@@ -109,19 +106,11 @@ final class StoppedAgent {
         state.startsWith("active") ? "ok" : "failing",
         "systemd says: " + state,
         state.startsWith("active") ? "" : "Start it: systemctl start cloudy");
-    said(log(5)).lines().forEach(line -> add("log", "", line, ""));
+    log(5).lines().forEach(line -> add("log", "", line, ""));
   }
 
-  private static List<String> log(int lines) {
-    return List.of("journalctl", "-u", "cloudy", "-o", "cat", "--no-pager", "-q", "-n", "" + lines);
-  }
-
-  private static String said(List<String> argv) {
-    try {
-      Command.Result result = Command.run(argv, PLAIN, Path.of("/"), PATIENCE, 8192);
-      return result.succeeded() ? result.output().strip() : "";
-    } catch (IOException e) {
-      return "";
-    }
+  private static String log(int lines) {
+    return ServiceUnit.output(
+        "journalctl", "-u", "cloudy", "-o", "cat", "--no-pager", "-q", "-n", "" + lines);
   }
 }

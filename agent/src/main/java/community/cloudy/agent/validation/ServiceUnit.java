@@ -28,8 +28,8 @@ public final class ServiceUnit {
    * Tells whether somebody has asked for this start: it is neither part of the boot nor automatic.
    */
   public static boolean isStartedByHand() {
-    return systemctl("show", "-P", "NRestarts", NAME).equals("0")
-        && Set.of("running", "degraded").contains(systemctl("show", "-P", "SystemState"));
+    return output("systemctl", "show", "-P", "NRestarts", NAME).equals("0")
+        && Set.of("running", "degraded").contains(output("systemctl", "show", "-P", "SystemState"));
   }
 
   /**
@@ -37,7 +37,7 @@ public final class ServiceUnit {
    * empty without the service.
    */
   static List<String> launcher() {
-    List<String> properties = properties(systemctl("cat", NAME));
+    List<String> properties = properties(output("systemctl", "cat", NAME));
     if (properties.isEmpty()) {
       return List.of();
     }
@@ -66,15 +66,11 @@ public final class ServiceUnit {
         .toList();
   }
 
-  private static String systemctl(String... arguments) {
+  /** Returns what a system tool prints; empty if it fails. */
+  public static String output(String... argv) {
     try {
       Command.Result result =
-          Command.run(
-              Stream.concat(Stream.of("systemctl"), Stream.of(arguments)).toList(),
-              ENVIRONMENT,
-              Path.of("/"),
-              Duration.ofSeconds(30),
-              1 << 20);
+          Command.run(List.of(argv), ENVIRONMENT, Path.of("/"), Duration.ofSeconds(30), 1 << 20);
       return result.succeeded() ? result.output().strip() : "";
     } catch (IOException e) {
       return "";
