@@ -157,17 +157,25 @@ final class SetupCommand implements Callable<Integer> {
     invited.ifPresent(this::take);
     Answers answers = ask(questions, around);
 
-    if (replacesKey || answers.keyFile().filter(Files::notExists).isPresent()) {
+    boolean makesKey = replacesKey || answers.keyFile().filter(Files::notExists).isPresent();
+    if (makesKey) {
       makeKey();
     }
-    write(
-        invitation.map(FirstConfig::invitationMark).orElse("")
-            + answers.yaml(shared)
-            + FirstConfig.inUse(file).browserSections());
-    say("Written: " + FirstConfig.inUse(file).path());
+    boolean differs =
+        write(
+            invitation.map(FirstConfig::invitationMark).orElse("")
+                + answers.yaml(shared)
+                + FirstConfig.inUse(file).browserSections());
+    Path written = FirstConfig.inUse(file).path();
     invited.ifPresent(guest -> guest.done(cloudy));
     SetupEnd end = new SetupEnd(cloudy);
-    return end.told(FirstConfig.inUse(file).path(), file.equals(FILE) ? end.start(answers) : 0);
+    if (!makesKey
+        && !differs
+        && (!file.equals(FILE) || end.isApplied(answers.engine().isPresent()))) {
+      return end.unchanged(written, file.equals(FILE));
+    }
+    say("Written: " + written);
+    return end.told(written, file.equals(FILE) ? end.start(answers) : 0);
   }
 
   private int repeat(Surroundings around) {
@@ -415,13 +423,14 @@ final class SetupCommand implements Callable<Integer> {
             + (invited.isPresent() ? "" : ". Let other nodes in with cloudy invite."));
   }
 
-  private void write(String yaml) {
+  /** Tells whether a file has changed. */
+  private boolean write(String yaml) {
     try {
-      FirstConfig.inUse(file).write(yaml);
+      boolean differs = FirstConfig.inUse(file).write(yaml);
       // What a later join or a rename has written would outrank the answers.
       NodeDropIn later = new NodeDropIn(new ConfigFiles(Optional.of(file), List.of()));
-      later.remove(invited.isPresent() ? Invited.KEYS : Set.of());
-      later.remove(Set.of("node.name"));
+      differs |= later.remove(invited.isPresent() ? Invited.KEYS : Set.of());
+      return later.remove(Set.of("node.name")) || differs;
     } catch (IOException e) {
       throw failed(e);
     }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.agent.config.ConfigFiles;
 import community.cloudy.agent.setup.Answers;
 import community.cloudy.agent.setup.EngineSetting;
+import community.cloudy.agent.validation.ServiceUnit;
 import community.cloudy.containers.FileTrouble;
 import community.cloudy.services.spi.cli.CliException;
 import community.cloudy.services.spi.json.Json;
@@ -61,6 +62,21 @@ final class SetupEnd {
     return told(config, 0);
   }
 
+  /** Tells whether the service runs with all that its files say, so that it needs no restart. */
+  boolean isApplied(boolean hasEngine) {
+    try {
+      return !(hasEngine && ServiceUnit.lacksGroup("docker"))
+          && cloudy
+              .client()
+              .get("/v1/config")
+              .path("values")
+              .valueStream()
+              .allMatch(it -> it.path("in_use").asBoolean());
+    } catch (CliException e) {
+      return false;
+    }
+  }
+
   private static void service(String verb) {
     if (run("systemctl", verb, "cloudy.service") != 0) {
       throw new CliException(Cloudy.FAILED, "The agent did not start. See why: cloudy doctor");
@@ -72,8 +88,13 @@ final class SetupEnd {
     if (socket.filter(Files::notExists).isPresent()) {
       throw new CliException(Cloudy.FAILED, NewBox.noEngine(socket.get()));
     }
+    ConfigFiles files = new ConfigFiles(Optional.of(main), List.of());
+    boolean isSet = files.load().containers().engine().equals(socket);
+    if (isSet && (!isService || isApplied(socket.isPresent()))) {
+      return unchanged(main, isService);
+    }
     try {
-      if (!new EngineSetting(new ConfigFiles(Optional.of(main), List.of())).set(socket)) {
+      if (!isSet && !new EngineSetting(files).set(socket)) {
         throw new CliException(
             Cloudy.FAILED,
             "The configuration was written by hand. Set containers.engine there, and run this again.");

@@ -77,14 +77,19 @@ public record NodeDropIn(ConfigFiles files) {
     }
   }
 
-  /** Lets the other files decide these keys again. Root may call it: the file keeps its owner. */
-  public void remove(Set<String> keys) throws IOException {
+  /**
+   * Lets the other files decide these keys again, and tells whether it had any. Root may call it:
+   * the file keeps its owner.
+   */
+  public boolean remove(Set<String> keys) throws IOException {
     Map<String, Object> rest = written();
-    if (rest.keySet().removeAll(keys)) {
+    boolean hadAny = rest.keySet().removeAll(keys);
+    if (hadAny) {
       UserPrincipal owner = Files.getOwner(file());
       SafeFile.write(file(), DropIns.text(tree(rest)), PERMISSIONS);
       Files.setOwner(file(), owner);
     }
+    return hadAny;
   }
 
   private Map<String, Object> written() {

@@ -31,9 +31,6 @@ public record EngineSetting(ConfigFiles files) {
    * @return whether the node is set so now; not if the setting has no line of its own
    */
   public boolean set(Optional<Path> socket) throws IOException {
-    if (files.load().containers().engine().equals(socket)) {
-      return true;
-    }
     Optional<Origin> at = origin(files.values());
     if (at.isEmpty()) {
       return false;

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -119,25 +120,28 @@ public record FirstConfig(Path path) {
   /**
    * Has {@code yaml} read as the agent would, then puts it in place; what was there is kept beside.
    *
+   * @return whether it differs from what was there
    * @throws community.cloudy.agent.config.ConfigException if it cannot be used; nothing has changed
    */
-  public void write(String yaml) throws IOException {
+  public boolean write(String yaml) throws IOException {
     Path checked = beside(".check");
     try {
       SafeFile.write(checked, utf8(yaml), PERMISSIONS);
       new ConfigFiles(Optional.of(checked), List.of()).load();
-      replace(yaml);
+      return replace(yaml);
     } finally {
       Files.deleteIfExists(checked);
     }
   }
 
   /** Puts {@code yaml} in place unchecked; what was there is kept beside. */
-  void replace(String yaml) throws IOException {
-    if (Files.exists(path)) {
+  boolean replace(String yaml) throws IOException {
+    boolean differs = !Files.exists(path) || !Arrays.equals(Files.readAllBytes(path), utf8(yaml));
+    if (differs && Files.exists(path)) {
       put(beside(".old"), Files.readAllBytes(path));
     }
     put(path, utf8(yaml));
+    return differs;
   }
 
   private void put(Path file, byte[] content) throws IOException {

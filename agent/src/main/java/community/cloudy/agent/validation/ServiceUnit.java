@@ -32,6 +32,14 @@ public final class ServiceUnit {
         && Set.of("running", "degraded").contains(output("systemctl", "show", "-P", "SystemState"));
   }
 
+  /** Tells whether there is such a group, and the service's process was started without it. */
+  public static boolean lacksGroup(String name) {
+    String[] group = output("getent", "group", name).split(":", -1);
+    String status = "/proc/" + output("systemctl", "show", "-P", "MainPID", NAME) + "/status";
+    return group.length > 2
+        && !List.of(output("grep", "^Groups:", status).split("\\s+")).contains(group[2]);
+  }
+
   /**
    * Returns the start of a command that runs with the service's user, sandbox and credentials;
    * empty without the service.

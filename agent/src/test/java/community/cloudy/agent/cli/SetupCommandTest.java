@@ -316,6 +316,19 @@ final class SetupCommandTest {
   }
 
   @Test
+  void changesNothingWhenForceOrEngineIsRepeated() {
+    assertThat(setup("--yes", "--name", "attic")).isZero();
+    assertThat(setup("--yes", "--force", "--name", "loft")).isZero();
+
+    for (String line : List.of("--yes --force --name loft", "--engine none")) {
+      shell = new Shell(folder.resolve("no-agent"));
+      assertThat(setup(line.split(" "))).as(shell.err()).isZero();
+      assertThat(shell.out()).contains("Already set up");
+    }
+    assertThat(folder.resolve("cloudy.yaml.old")).content().contains("attic");
+  }
+
+  @Test
   void canBeRepeatedAndNamesWhatDiffers() throws IOException {
     String line =
         "--yes --name attic --community poble --bind 127.0.0.1 --join 10.1.2.3,10.1.2.4 --no-mdns --profile MESH --key new --ldap ldaps://a.test --ldap-base dc=a --engine none";
