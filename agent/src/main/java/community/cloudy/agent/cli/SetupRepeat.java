@@ -8,13 +8,13 @@ import community.cloudy.agent.setup.FirstConfig;
 import community.cloudy.agent.setup.Surroundings;
 import community.cloudy.auth.LdapConfig;
 import community.cloudy.auth.LdapUrl;
+import community.cloudy.services.spi.cli.Questions;
 import community.cloudy.settings.HostPort;
 import community.cloudy.settings.TextFile;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Stream;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
@@ -32,6 +32,7 @@ record SetupRepeat(Path file, ParseResult given, Surroundings around) {
 
   private boolean holds(String option, List<String> values, AgentConfig now) {
     String value = values.isEmpty() ? "" : values.get(0).strip();
+    List<String> items = Questions.items(String.join(",", values));
     Optional<LdapConfig> ldap = now.auth().ldap();
     return switch (option) {
       case "--name" -> value.equals(now.node().name().orElseGet(around::usualName));
@@ -39,15 +40,13 @@ record SetupRepeat(Path file, ParseResult given, Surroundings around) {
       case "--bind" ->
           HostPort.parse(SetupReadings.place(value, around)).equals(now.gossip().bind());
       case "--join" ->
-          InviteCode.resembles(value)
-              ? wasInvitedBy(value)
-              : items(values).equals(now.gossip().join());
+          InviteCode.resembles(value) ? wasInvitedBy(value) : items.equals(now.gossip().join());
       case "--invitation" -> wasInvitedBy(value);
       case "--no-mdns" -> !now.discovery().mdns();
       case "--profile" -> value.equalsIgnoreCase(String.valueOf((Object) now.gossip().profile()));
       case "--key" -> hasKey(value, now.gossip());
       case "--ldap" ->
-          items(values).stream()
+          items.stream()
               .map(LdapUrl::parse)
               .toList()
               .equals(ldap.map(LdapConfig::servers).orElse(List.of()));
@@ -55,13 +54,6 @@ record SetupRepeat(Path file, ParseResult given, Surroundings around) {
       case "--engine" -> SetupReadings.engine(value).equals(now.containers().engine());
       default -> true;
     };
-  }
-
-  private static List<String> items(List<String> values) {
-    return values.stream()
-        .flatMap(it -> Stream.of(it.split("[,;\\s]+", -1)))
-        .filter(it -> !it.isEmpty() && !it.equalsIgnoreCase("none"))
-        .toList();
   }
 
   private static boolean hasKey(String answer, GossipConfig gossip) {

@@ -71,11 +71,14 @@ public final class Questions {
         said.isEmpty() ? Optional.empty() : Optional.of(String.join(",", said)),
         question,
         "",
-        text ->
-            reading.apply(
-                Stream.of(text.split("[\\s,;]+"))
-                    .filter(word -> !word.isEmpty() && !word.equalsIgnoreCase("none"))
-                    .toList()));
+        text -> reading.apply(items(text)));
+  }
+
+  /** Splits an answer that lists several; {@code none} lists nothing. */
+  public static List<String> items(String text) {
+    return Stream.of(text.split("[\\s,;]+"))
+        .filter(word -> !word.isEmpty() && !word.equalsIgnoreCase("none"))
+        .toList();
   }
 
   /** Asks for a yes or a no, for which {@code option} may stand. */
