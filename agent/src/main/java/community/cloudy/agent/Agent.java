@@ -63,7 +63,6 @@ import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -357,8 +356,7 @@ final class Agent implements AutoCloseable {
   }
 
   private static boolean isOpenToPhones(ApiConfig api) {
-    return api.tls().isPresent()
-        && api.listen().filter(at -> Set.of("0.0.0.0", "::").contains(at.host())).isPresent();
+    return api.tls().isPresent() && api.listen().filter(HostPort::isWildcard).isPresent();
   }
 
   private static boolean believesThisMachine(ApiConfig api) {
@@ -367,10 +365,9 @@ final class Agent implements AutoCloseable {
   }
 
   private static ServiceEndpoint dashboard(ApiConfig api, int port) {
-    String host = api.listen().map(HostPort::host).orElse("");
-    boolean everywhere = host.equals("0.0.0.0") || host.equals("::");
+    String host = api.listen().map(at -> at.isWildcard() ? "127.0.0.1" : at.host()).orElse("");
     String scheme = api.tls().isPresent() ? "https" : "http";
-    return new ServiceEndpoint(scheme, everywhere ? "127.0.0.1" : host, port, "");
+    return new ServiceEndpoint(scheme, host, port, "");
   }
 
   People people() {

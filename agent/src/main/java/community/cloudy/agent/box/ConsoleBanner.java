@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -110,9 +109,7 @@ public final class ConsoleBanner implements AutoCloseable {
     HostPort listen = api.listen().get();
     String scheme = api.tls().isPresent() ? "https://" : "http://";
     Collection<String> hosts =
-        Set.of("0.0.0.0", "::").contains(listen.host())
-            ? Surroundings.ownAddresses().values()
-            : List.of(listen.host());
+        listen.isWildcard() ? Surroundings.ownAddresses().values() : List.of(listen.host());
     return "Cloudy's dashboard:\n"
         + lines(
             hosts.stream().map(host -> scheme + new HostPort(host, listen.port()) + "/").toList());

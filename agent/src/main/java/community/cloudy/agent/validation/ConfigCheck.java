@@ -182,7 +182,7 @@ public final class ConfigCheck {
     GossipConfig gossip = config.gossip();
     listen(BLOCKS_START, "gossip.bind", gossip.bind());
     gossip.rpc().ifPresent(place -> listen(BLOCKS_START, "gossip.rpc", place));
-    gossip.advertise().map(HostPort::host).ifPresent(this::advertise);
+    gossip.advertise().ifPresent(this::advertise);
     if (!SerfCommunity.tagsFit(config)) {
       unusable(BLOCKS_START, "gossip.tags", Message.of("config-tags-too-long"));
     }
@@ -200,9 +200,10 @@ public final class ConfigCheck {
     }
   }
 
-  private void advertise(String host) {
+  private void advertise(HostPort place) {
+    String host = place.host();
     String key = "gossip.advertise";
-    if (ListenCheck.isWildcard(host)) {
+    if (place.isWildcard()) {
       unusable(NOT_SERVED, key, Message.of("config-advertise-wildcard", host));
     } else if (!inUse.test(key) && new InetSocketAddress(host, 0).isUnresolved()) {
       unusable(BLOCKS_START, key, Message.of("config-host-unknown", host));

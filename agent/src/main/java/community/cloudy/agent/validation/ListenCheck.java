@@ -38,10 +38,6 @@ public final class ListenCheck {
     return new ListenCheck(new PortOwners(state, false)).open(place, false);
   }
 
-  static boolean isWildcard(String host) {
-    return host.equals("0.0.0.0") || host.equals("::");
-  }
-
   /** Refuses a port that another key has claimed. */
   Optional<Message> claim(String key, HostPort place) {
     Optional<Message> twice =
@@ -56,8 +52,8 @@ public final class ListenCheck {
   private static boolean overlap(HostPort one, HostPort other) {
     return one.port() != 0
         && one.port() == other.port()
-        && (isWildcard(one.host())
-            || isWildcard(other.host())
+        && (one.isWildcard()
+            || other.isWildcard()
             || new InetSocketAddress(one.host(), 0).equals(new InetSocketAddress(other.host(), 0)));
   }
 

@@ -69,6 +69,11 @@ public record HostPort(String host, int port) {
     return host.chars().allMatch(c -> c < 0x80) ? host : Hosts.name(host);
   }
 
+  /** Tells whether it stands for all addresses of this machine. */
+  public boolean isWildcard() {
+    return host.equals("0.0.0.0") || host.equals("::");
+  }
+
   /** Tells whether only this machine can connect to it. */
   public boolean isLoopback() {
     return host.equalsIgnoreCase("localhost")
