@@ -77,7 +77,7 @@ public record ConfigFiles(Optional<Path> file, List<String> overrides) {
     List<Origin> absent =
         loaded.values().stream()
             .filter(it -> it.key().endsWith("_file") && !new File(it.value()).canRead())
-            .flatMap(it -> loaded.field(it.key()).stream())
+            .flatMap(it -> LoadedConfig.field(loaded.root(), it.key()).stream())
             .map(Yaml.Field::value)
             .filter(Yaml.Scalar.class::isInstance)
             .map(Yaml::origin)

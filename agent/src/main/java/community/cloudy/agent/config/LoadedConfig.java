@@ -27,10 +27,10 @@ public record LoadedConfig(
     List<Problem> notes) {
   /** Returns where a key or a section is written. */
   public Optional<Origin> written(String key) {
-    return field(key).map(Yaml.Field::key);
+    return field(root, key).map(Yaml.Field::key);
   }
 
-  Optional<Yaml.Field> field(String key) {
+  static Optional<Yaml.Field> field(Yaml.Fields root, String key) {
     Yaml.Field at = new Yaml.Field(root.origin(), root);
     for (String part : key.split("\\.", -1)) {
       Yaml.Field next = at.value() instanceof Yaml.Fields map ? map.fields().get(part) : null;

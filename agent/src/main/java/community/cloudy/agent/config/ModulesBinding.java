@@ -17,7 +17,6 @@ import community.cloudy.settings.Problems;
 import community.cloudy.settings.Section;
 import community.cloudy.settings.Spelling;
 import community.cloudy.settings.Yaml;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -169,17 +168,8 @@ final class ModulesBinding {
 
   /** Adds to a value of a module where it is written, if it is. */
   private static ConfigValue placed(ConfigValue value, Yaml.Fields written) {
-    String[] parts = value.key().split("\\.", -1);
-    Yaml at = written;
-    Optional<Origin> origin = Optional.empty();
-    for (String part : Arrays.asList(parts).subList(2, parts.length)) {
-      Yaml.Field field = at instanceof Yaml.Fields map ? map.fields().get(part) : null;
-      if (field == null) {
-        return value;
-      }
-      at = field.value();
-      origin = Optional.of(field.key());
-    }
+    String within = value.key().split("\\.", 3)[2];
+    Optional<Origin> origin = LoadedConfig.field(written, within).map(Yaml.Field::key);
     return new ConfigValue(value.key(), value.value(), origin);
   }
 

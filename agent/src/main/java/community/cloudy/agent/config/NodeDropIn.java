@@ -134,7 +134,7 @@ public record NodeDropIn(ConfigFiles files) {
 
   private void check(Set<String> keys) {
     for (ConfigValue value : files.values()) {
-      Optional<Origin> other = value.origin().filter(it -> !it.source().equals(file().toString()));
+      Optional<Origin> other = value.origin().filter(it -> !has(it));
       if (keys.contains(value.key()) && other.isPresent()) {
         throw new ConfigException(other.get(), "says otherwise. Remove " + value.key() + " there.");
       }
