@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import community.cloudy.services.spi.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,11 +32,7 @@ public final class Slapd implements AutoCloseable {
   /** Starts one with its state in {@code folder}, or skips the test where there is none. */
   public static Slapd start(Path folder) throws Exception {
     assumeTrue(Files.isExecutable(PROGRAM), "needs slapd at " + PROGRAM);
-    int port;
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = free.getLocalPort();
-    }
-    Slapd slapd = new Slapd(folder, port);
+    Slapd slapd = new Slapd(folder, Ports.free());
     slapd.load();
     slapd.start("ldap");
     return slapd;

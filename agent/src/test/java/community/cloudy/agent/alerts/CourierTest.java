@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import community.cloudy.agent.config.AlertsConfig;
 import community.cloudy.base.Message;
+import community.cloudy.services.spi.Ports;
 import community.cloudy.services.spi.json.Json;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -179,10 +180,7 @@ final class CourierTest {
 
   @Test
   void saysWhichMailServerIsNotThere() throws Exception {
-    int port;
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = free.getLocalPort();
-    }
+    int port = Ports.free();
     Courier courier = new Courier(config("127.0.0.1:" + port, Optional.empty()), Instant::now);
 
     assertThatThrownBy(() -> courier.send(URI.create("mailto:ana@example.org"), ALERT))

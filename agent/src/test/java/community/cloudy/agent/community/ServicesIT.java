@@ -9,6 +9,7 @@ import com.sun.net.httpserver.HttpServer;
 import community.cloudy.agent.cli.Cloudy;
 import community.cloudy.gossip.discovery.legacy.LegacyService;
 import community.cloudy.gossip.discovery.legacy.LegacyTag;
+import community.cloudy.services.spi.Ports;
 import community.cloudy.services.spi.json.Json;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -37,7 +38,7 @@ final class ServicesIT {
   void open() throws Exception {
     assumeTrue(Files.isExecutable(Site.STOCK), "needs the stock serf binary at " + Site.STOCK);
     site = new Site(folder);
-    web = HttpServer.create(new InetSocketAddress("127.0.15.1", 0), 0);
+    web = HttpServer.create(new InetSocketAddress("127.0.15.1", Ports.free()), 0);
     web.createContext(
         "/",
         exchange -> {

@@ -9,10 +9,10 @@ import com.sun.net.httpserver.HttpServer;
 import community.cloudy.base.Mappers;
 import community.cloudy.gossip.discovery.store.Sha256;
 import community.cloudy.gossip.serf.host.Exec;
+import community.cloudy.gossip.serf.host.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -133,10 +133,8 @@ final class AppScriptsIT {
     assertThat(startVaultwarden("relay", "https://attic.test")).hasSize(6).doesNotContain("domain");
   }
 
-  private static String freeAddress() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return "127.0.0.1:" + socket.getLocalPort();
-    }
+  private static String freeAddress() {
+    return "127.0.0.1:" + Ports.free();
   }
 
   /** Starts a registry by {@code command}, which gets the settings' file, and waits for it. */

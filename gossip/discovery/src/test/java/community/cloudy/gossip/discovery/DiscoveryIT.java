@@ -15,6 +15,7 @@ import community.cloudy.gossip.discovery.legacy.LegacyTag;
 import community.cloudy.gossip.serf.Profile;
 import community.cloudy.gossip.serf.Serf;
 import community.cloudy.gossip.serf.SerfConfig;
+import community.cloudy.gossip.serf.host.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -160,7 +161,7 @@ class DiscoveryIT {
 
   private HttpServer web() throws IOException {
     HttpServer web =
-        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), Ports.free()), 0);
     web.createContext(
         "/",
         exchange -> {

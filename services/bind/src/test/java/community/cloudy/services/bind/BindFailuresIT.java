@@ -9,6 +9,7 @@ import community.cloudy.containers.process.Command;
 import community.cloudy.gossip.discovery.Health.State;
 import community.cloudy.gossip.discovery.Service;
 import community.cloudy.gossip.serf.HostAddress;
+import community.cloudy.services.spi.Ports;
 import community.cloudy.services.spi.RunMode;
 import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.TestContext;
@@ -269,7 +270,7 @@ final class BindFailuresIT {
   void refusesAPortThatAnotherProgramHas() throws IOException {
     Bind bind = bed.start(bed.settings(ONE.formatted(1)));
     ready(bind);
-    try (ServerSocket tcp = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+    try (ServerSocket tcp = new ServerSocket(Ports.free(), 1, InetAddress.getLoopbackAddress());
         DatagramSocket udp =
             new DatagramSocket(tcp.getLocalPort(), InetAddress.getLoopbackAddress())) {
       String taken = "'port': %d, ".formatted(udp.getLocalPort());

@@ -3,6 +3,7 @@ package community.cloudy.services.squid;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import community.cloudy.services.spi.Ports;
 import community.cloudy.services.squid.conf.Surroundings.Parent;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -44,7 +45,7 @@ final class PacesTest {
   @Test
   void measuresWhateverSpeaksHttpAndCallsTheRestSilent() throws IOException {
     InetAddress loopback = InetAddress.getLoopbackAddress();
-    HttpServer server = HttpServer.create(new InetSocketAddress(loopback, 0), 0);
+    HttpServer server = HttpServer.create(new InetSocketAddress(loopback, Ports.free()), 0);
     server.start();
     Parent proxy = new Parent("mill", loopback.getHostAddress(), server.getAddress().getPort());
     Paces paces = Paces.ofNetwork();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
+import community.cloudy.services.spi.Ports;
 import community.cloudy.services.spi.settings.Settings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -19,8 +20,8 @@ import org.junit.jupiter.api.Test;
  */
 class GuiTest {
   private final AtomicInteger callsUntilOpen = new AtomicInteger();
-  private HttpServer server = listen(0);
-  private final int port = server.getAddress().getPort();
+  private final int port = Ports.free();
+  private HttpServer server = listen(port);
   private final SyncthingApi api = new SyncthingApi("http://127.0.0.1:" + port, this::key);
 
   private static HttpServer listen(int port) {

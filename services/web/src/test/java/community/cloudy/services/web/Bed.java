@@ -62,7 +62,7 @@ final class Bed implements AutoCloseable {
 
   private static HttpServer serve() throws IOException {
     HttpServer app =
-        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 50);
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), Ports.free()), 50);
     app.createContext("/", Bed::tellHeaders);
     app.createContext(
         "/set",

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
 import community.cloudy.gossip.discovery.Health.State;
+import community.cloudy.gossip.serf.host.Ports;
 import community.cloudy.gossip.serf.transport.EventLoop;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -26,7 +27,7 @@ final class HealthMonitorIT {
   @Test
   void seesAServerGo() throws Exception {
     HttpServer server =
-        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), Ports.free()), 0);
     server.start();
     try (EventLoop loop = EventLoop.start("owner")) {
       HealthMonitor monitor =

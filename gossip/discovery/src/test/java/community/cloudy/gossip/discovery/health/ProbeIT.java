@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import community.cloudy.gossip.discovery.Health;
 import community.cloudy.gossip.discovery.Health.State;
+import community.cloudy.gossip.serf.host.Ports;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -237,7 +238,7 @@ final class ProbeIT {
 
   @Test
   void saysThatNobodyListens() throws Exception {
-    Target nobody = Servers.local(Servers.freePort());
+    Target nobody = Servers.local(Ports.free());
     assertFailing(probed(WEB, nobody), "connection refused");
     assertFailing(probed(new Check.Tcp(), nobody), "connection refused");
     assertFailing(probed(new Check.Udp(), nobody), "connection refused");

@@ -137,12 +137,6 @@ final class Servers {
     return local(server.getAddress().getPort());
   }
 
-  static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, loopback())) {
-      return socket.getLocalPort();
-    }
-  }
-
   /** Answers each datagram with what {@code answer} makes of it. */
   Target udp(UdpScript answer) throws IOException {
     DatagramSocket socket = new DatagramSocket(0, loopback());

@@ -7,13 +7,12 @@ import community.cloudy.gossip.serf.Member;
 import community.cloudy.gossip.serf.Serf;
 import community.cloudy.gossip.serf.SerfConfig;
 import community.cloudy.gossip.serf.SerfEvent;
+import community.cloudy.gossip.serf.host.Ports;
 import community.cloudy.gossip.serf.wire.Bytes;
 import community.cloudy.gossip.serf.wire.PushPull;
 import community.cloudy.gossip.serf.wire.SerfPushPull;
 import community.cloudy.gossip.serf.wire.StreamCodec;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,10 +54,8 @@ class StockNeighboursIT {
   /** A stock agent: where it gossips, and where it is asked. */
   private record Stock(String gossip, String rpc) {}
 
-  private static String freeAddress(String host) throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName(host))) {
-      return host + ":" + socket.getLocalPort();
-    }
+  private static String freeAddress(String host) {
+    return host + ":" + Ports.free();
   }
 
   private Stock stock(String name, String host, Stock... join) throws IOException {

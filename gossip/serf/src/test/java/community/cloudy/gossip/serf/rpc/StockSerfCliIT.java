@@ -6,12 +6,12 @@ import static org.awaitility.Awaitility.await;
 import community.cloudy.gossip.serf.Serf;
 import community.cloudy.gossip.serf.SerfConfig;
 import community.cloudy.gossip.serf.SerfEvent;
+import community.cloudy.gossip.serf.host.Ports;
 import community.cloudy.gossip.serf.rpc.StockSerf.Outcome;
 import community.cloudy.gossip.serf.wire.Bytes;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -103,11 +103,8 @@ class StockSerfCliIT {
     return serf.localMember().endpoint().toString();
   }
 
-  /** A free address of which TCP and UDP ports hopefully both are free. */
-  private static String freeAddress() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.2"))) {
-      return "127.0.0.2:" + socket.getLocalPort();
-    }
+  private static String freeAddress() {
+    return "127.0.0.2:" + Ports.free();
   }
 
   /** The serf command pointed at one node. */

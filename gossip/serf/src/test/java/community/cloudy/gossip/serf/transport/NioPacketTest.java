@@ -3,6 +3,7 @@ package community.cloudy.gossip.serf.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import community.cloudy.gossip.serf.host.Ports;
 import community.cloudy.gossip.serf.wire.Bytes;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -146,8 +147,8 @@ class NioPacketTest {
 
   @Test
   void freesThePortWhenClosed() throws Exception {
-    Peer peer = Peer.on("127.0.0.1");
-    InetSocketAddress address = peer.address();
+    InetSocketAddress address = new InetSocketAddress("127.0.0.1", Ports.free());
+    Peer peer = new Peer(address, StreamLimits.defaults(1));
     // Often enough that losing a race against the loop once is all but certain.
     for (int i = 0; i < 200; i++) {
       try (Peer closing = peer) {

@@ -3,6 +3,7 @@ package community.cloudy.gossip.serf.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import community.cloudy.gossip.serf.host.Ports;
 import community.cloudy.gossip.serf.wire.Bytes;
 import java.io.IOException;
 import java.io.InputStream;
@@ -265,10 +266,7 @@ class NioStreamTest {
 
   @Test
   void aRefusedConnectionFailsOnce() throws Exception {
-    Endpoint nobody;
-    try (ServerSocket closedSoon = server()) {
-      nobody = endpoint(closedSoon);
-    }
+    Endpoint nobody = new Endpoint(Bytes.wrap(LOOPBACK.getAddress()), Ports.free());
     try (Peer a = Peer.on("127.0.0.1")) {
       assertThatThrownBy(a.request(nobody, LengthFramer.message(9, 9), Peer.TIMEOUT)::get)
           .hasMessageContaining("Could not reach " + nobody)
@@ -363,9 +361,8 @@ class NioStreamTest {
 
   @Test
   void closesAfterTheLoopToo() throws Exception {
-    InetSocketAddress address;
-    try (Peer a = Peer.on("127.0.0.1")) {
-      address = a.address();
+    InetSocketAddress address = new InetSocketAddress(LOOPBACK, Ports.free());
+    try (Peer a = new Peer(address, StreamLimits.defaults(Peer.TIMEOUT))) {
       a.loop.close();
     }
     try (ServerSocket again = new ServerSocket(address.getPort(), 1, LOOPBACK)) {

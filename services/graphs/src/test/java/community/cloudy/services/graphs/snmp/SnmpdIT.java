@@ -8,10 +8,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import community.cloudy.services.graphs.model.Sample;
 import community.cloudy.services.graphs.settings.CredentialSettings;
+import community.cloudy.services.spi.Ports;
 import community.cloudy.services.spi.settings.Settings;
 import java.io.IOException;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -41,9 +40,7 @@ final class SnmpdIT {
   @BeforeEach
   void open() throws IOException {
     Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxrwxrwx"));
-    try (DatagramSocket socket = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
-      port = socket.getLocalPort();
-    }
+    port = Ports.free();
     secret("right", "authpass1234");
     secret("wrong", "wrongpass1234");
     secret("private", "privpass1234");

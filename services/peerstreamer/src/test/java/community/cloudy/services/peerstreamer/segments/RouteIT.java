@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import community.cloudy.services.spi.Ports;
 import community.cloudy.services.spi.TestCatalogue;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -39,10 +39,7 @@ final class RouteIT {
   /** Opens the door of a node, where one other may get what lies on its shelf. */
   private Door.Offer node(String name, Signing by, long... numbers) throws IOException {
     catalogue.address(name, HERE);
-    int port;
-    try (ServerSocket free = new ServerSocket(0, 1, HERE)) {
-      port = free.getLocalPort();
-    }
+    int port = Ports.free();
     Neighbour self = new Neighbour(name, port);
     Door door = new Door(self, 1, 1, catalogue::address, InstantSource.system());
     doors.add(door);

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import community.cloudy.gossip.discovery.Health;
+import community.cloudy.services.spi.Ports;
 import community.cloudy.services.spi.ProcessSpec;
 import community.cloudy.services.spi.Readiness;
 import community.cloudy.services.spi.ServiceException;
@@ -47,11 +48,9 @@ final class ProcessIT {
   private int port;
 
   @BeforeEach
-  void find() throws IOException {
+  void find() {
     workloads = new Workloads("test", folder.resolve("run"), OFTEN, InstantSource.system());
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = free.getLocalPort();
-    }
+    port = Ports.free();
   }
 
   @AfterEach

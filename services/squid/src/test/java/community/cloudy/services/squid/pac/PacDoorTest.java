@@ -2,6 +2,7 @@ package community.cloudy.services.squid.pac;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import community.cloudy.services.spi.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -29,10 +30,8 @@ final class PacDoorTest {
             BodyHandlers.ofString());
   }
 
-  private InetSocketAddress free() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, loopback)) {
-      return new InetSocketAddress(loopback, socket.getLocalPort());
-    }
+  private InetSocketAddress free() {
+    return new InetSocketAddress(loopback, Ports.free());
   }
 
   @ParameterizedTest
@@ -55,7 +54,7 @@ final class PacDoorTest {
   void saysThatAPortIsTakenAndComesBackWhenItIsFree() throws Exception {
     try (PacDoor door = new PacDoor(here -> "script")) {
       List<InetSocketAddress> places;
-      try (ServerSocket other = new ServerSocket(0, 1, loopback)) {
+      try (ServerSocket other = new ServerSocket(Ports.free(), 1, loopback)) {
         places = List.of(new InetSocketAddress(loopback, other.getLocalPort()));
         door.open(places);
         assertThat(door.problem()).startsWith("Could not use port " + other.getLocalPort());
