@@ -20,7 +20,7 @@ public final class Chromium implements AutoCloseable {
   /** Where Debian has it. */
   public static final Path PROGRAM = Path.of("/usr/bin/chromium-headless-shell");
 
-  private static final long SECONDS = 30;
+  private static final long SECONDS = 60;
 
   private final Process process;
   private final Remote remote;
@@ -141,7 +141,7 @@ public final class Chromium implements AutoCloseable {
     // asked to end goes on tidying its profile while the test removes that.
     process.descendants().toList().forEach(ProcessHandle::destroyForcibly);
     process.destroy();
-    process.onExit().completeOnTimeout(process, 10, TimeUnit.SECONDS).join();
+    process.onExit().completeOnTimeout(process, 60, TimeUnit.SECONDS).join();
     process.destroyForcibly();
   }
 }

@@ -45,7 +45,7 @@ final class FirstStartIT {
   void end() throws Exception {
     for (Process agent : agents) {
       agent.destroy();
-      agent.waitFor(20, TimeUnit.SECONDS);
+      agent.waitFor(60, TimeUnit.SECONDS);
       agent.destroyForcibly().waitFor();
     }
     namespaces.close();

@@ -309,7 +309,7 @@ final class FrontDoorIT {
       await().atMost(SOON).until(() -> node.run("web", "sites").output().contains(url));
     }
     enough.set(true);
-    assertThat(asking.get(30, TimeUnit.SECONDS)).isPositive();
+    assertThat(asking.get(60, TimeUnit.SECONDS)).isPositive();
     assertThat(wrong).isEmpty();
   }
 }

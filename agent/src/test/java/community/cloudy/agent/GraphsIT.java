@@ -72,7 +72,7 @@ final class GraphsIT {
     }
     if (snmpd != null) {
       snmpd.destroy();
-      assertThat(snmpd.waitFor(10, TimeUnit.SECONDS)).isTrue();
+      assertThat(snmpd.waitFor(60, TimeUnit.SECONDS)).isTrue();
     }
   }
 

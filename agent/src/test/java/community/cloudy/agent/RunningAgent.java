@@ -286,7 +286,7 @@ public final class RunningAgent implements AutoCloseable {
 
   private static void end(Process process) {
     process.destroy();
-    process.onExit().completeOnTimeout(process, 20, TimeUnit.SECONDS).join();
+    process.onExit().completeOnTimeout(process, 60, TimeUnit.SECONDS).join();
     process.destroyForcibly();
   }
 }

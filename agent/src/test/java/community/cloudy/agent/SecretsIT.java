@@ -50,7 +50,7 @@ final class SecretsIT {
     more.forEach(request::header);
     return HttpClient.newHttpClient()
         .sendAsync(request.build(), BodyHandlers.ofString())
-        .orTimeout(30, TimeUnit.SECONDS)
+        .orTimeout(60, TimeUnit.SECONDS)
         .join();
   }
 

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -20,23 +21,28 @@ final class TestRulesTest {
   /** Returns those in which a word occurs: to read all takes half a minute. */
   private static JavaClasses testsWith(String word) throws IOException {
     List<Path> found = new ArrayList<>();
-    try (Stream<Path> folders = Files.find(Path.of("..").toRealPath(), 5, (p, a) -> isTests(p))) {
-      for (Path folder : folders.toList()) {
-        try (Stream<Path> files = Files.walk(folder)) {
-          for (Path file : files.filter(it -> it.toString().endsWith(".class")).toList()) {
-            if (Files.readString(file, StandardCharsets.ISO_8859_1).contains(word)) {
-              found.add(file);
-            }
-          }
-        }
+    for (Path file : files("target/test-classes", ".class")) {
+      if (Files.readString(file, StandardCharsets.ISO_8859_1).contains(word)) {
+        found.add(file);
       }
     }
     assertThat(found).as("this class has the word").isNotEmpty();
     return new ClassFileImporter().importPaths(found);
   }
 
-  private static boolean isTests(Path path) {
-    return path.endsWith(Path.of("target", "test-classes"));
+  /** Returns the files below that folder of every module. */
+  private static List<Path> files(String below, String suffix) throws IOException {
+    List<Path> found = new ArrayList<>();
+    Path root = Path.of("..").toRealPath();
+    try (Stream<Path> poms = Files.find(root, 3, (path, a) -> path.endsWith("pom.xml"))) {
+      for (Path folder : poms.map(it -> it.resolveSibling(below)).filter(Files::exists).toList()) {
+        try (Stream<Path> files = Files.walk(folder)) {
+          files.filter(it -> it.toString().endsWith(suffix)).forEach(found::add);
+        }
+      }
+    }
+    assertThat(found).as(below).isNotEmpty();
+    return found;
   }
 
   @Test
@@ -54,5 +60,38 @@ final class TestRulesTest {
         .orShould()
         .callMethod(TimeUnit.class, "sleep", long.class)
         .check(testsWith("sleep"));
+  }
+
+  /** Returns the matches in the tests' sources: ArchUnit does not see a call's arguments. */
+  private static List<String> written(String... patterns) throws IOException {
+    List<Pattern> wanted = Stream.of(patterns).map(Pattern::compile).toList();
+    List<String> found = new ArrayList<>();
+    for (Path file : files("src/test/java", ".java")) {
+      String source = Files.readString(file);
+      wanted.stream()
+          .flatMap(pattern -> pattern.matcher(source).results())
+          .forEach(match -> found.add(file + ": " + match.group()));
+    }
+    return found;
+  }
+
+  @Test
+  void testsWaitAtLeastAMinute() throws IOException {
+    String seconds = "\\s*[1-5]?\\d";
+    String millis = "\\s*([1-5]?\\d_?)?\\d{1,3}";
+    String duration =
+        "\\s*(Duration\\.)?of(Seconds\\(%s|Millis\\(%s)\\)".formatted(seconds, millis);
+    String waits = "\\.(atMost|await|awaitReady|get|orTimeout|poll|timeout|tryAcquire|waitFor)\\(";
+    String unit = ",\\s*(TimeUnit\\.)?";
+    assertThat(
+            written(
+                waits + "(" + seconds + unit + "|" + millis + unit + "MILLI)SECONDS",
+                waits + duration,
+                "\\.(succeeds|fails)Within\\(" + duration,
+                "\\.(join|setSoTimeout)\\(" + millis + "\\)",
+                "Duration (SOON|LONG|PATIENCE) =" + duration,
+                "@Timeout\\(" + seconds + "\\)"))
+        .as("deadlines that a busy machine misses; give them a minute or more")
+        .isEmpty();
   }
 }

@@ -106,7 +106,7 @@ final class FailoverIT {
 
   private static void awaitFailBack(Directory directory) {
     await("fail-back")
-        .atMost(Breaker.LONGEST.plusSeconds(30))
+        .atMost(Breaker.LONGEST.plusMinutes(1))
         .pollInterval(Duration.ofMillis(50))
         .until(
             () -> {

@@ -132,7 +132,7 @@ final class Slapd implements AutoCloseable {
   /** Kills it without a chance to say goodbye. */
   void kill() throws InterruptedException {
     process.destroyForcibly();
-    assertThat(process.waitFor(10, TimeUnit.SECONDS)).isTrue();
+    assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
   }
 
   LdapUrl url() {

@@ -232,13 +232,13 @@ public final class Dockerd implements AutoCloseable {
     end(engine);
     // Its containerd dies with it, but later: the next engine would take that for a living one.
     for (ProcessHandle child : children) {
-      child.onExit().orTimeout(30, TimeUnit.SECONDS).join();
+      child.onExit().orTimeout(60, TimeUnit.SECONDS).join();
     }
   }
 
   private static void end(Process process) throws InterruptedException {
     process.destroyForcibly();
-    assertThat(process.waitFor(30, TimeUnit.SECONDS)).isTrue();
+    assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
   }
 
   private Process spawn(String log, List<String> command) throws IOException {

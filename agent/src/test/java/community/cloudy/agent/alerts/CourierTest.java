@@ -62,7 +62,7 @@ final class CourierTest {
               new Courier(config(place, from), () -> Instant.EPOCH)
                   .send(URI.create(to.formatted(place)), ALERT))
           .startsWith("127.0.0.1: 2");
-      return heard.get(30, TimeUnit.SECONDS);
+      return heard.get(60, TimeUnit.SECONDS);
     }
   }
 

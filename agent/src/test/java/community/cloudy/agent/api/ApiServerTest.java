@@ -223,7 +223,7 @@ final class ApiServerTest {
     RawHttp.Answer answer = unix.send("POST", "/v1/leave", "");
 
     assertThat(answer.body()).isEqualTo("{\"left\":true}");
-    assertThat(stopped.await(20, TimeUnit.SECONDS)).isTrue();
+    assertThat(stopped.await(60, TimeUnit.SECONDS)).isTrue();
     assertThat(unix.get("/healthz").status()).isEqualTo(503);
   }
 

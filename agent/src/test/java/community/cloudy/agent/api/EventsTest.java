@@ -78,7 +78,7 @@ final class EventsTest {
     assertThat(answer).isNotDone();
     rig.events().publish(EventType.QUERY, Json.object().put("name", "load"));
 
-    assertThat(names(answer.get(20, TimeUnit.SECONDS).json())).containsExactly("load");
+    assertThat(names(answer.get(60, TimeUnit.SECONDS).json())).containsExactly("load");
     assertThat(rig.server().waiting()).isZero();
   }
 

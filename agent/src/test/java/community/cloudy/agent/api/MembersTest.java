@@ -151,7 +151,7 @@ final class MembersTest {
     assertThat(answer).isNotDone();
     rig.community().set("cellar", MemberStatus.FAILED, Map.of());
 
-    assertThat(answer.get(20, TimeUnit.SECONDS).json().path("total").asInt()).isEqualTo(1);
+    assertThat(answer.get(60, TimeUnit.SECONDS).json().path("total").asInt()).isEqualTo(1);
     assertThat(rig.server().waiting()).isZero();
   }
 

@@ -56,7 +56,7 @@ final class PeerCredentialsIT {
         new ArrayList<>(
             List.of(
                 "setpriv", "--reuid", NOBODY, "--regid", group, "--clear-groups", "curl", "-s"));
-    command.addAll(List.of("-o", "/dev/null", "-w", "%{http_code}", "--max-time", "20"));
+    command.addAll(List.of("-o", "/dev/null", "-w", "%{http_code}", "--max-time", "60"));
     command.addAll(List.of("--unix-socket", folder + "/sock"));
     command.addAll(List.of(curl));
     Process process = new ProcessBuilder(command).start();

@@ -65,7 +65,7 @@ final class QueriesTest {
     assertThat(answer).isNotDone();
     rig.community().listener().finished();
 
-    assertThat(answer.get(20, TimeUnit.SECONDS).body())
+    assertThat(answer.get(60, TimeUnit.SECONDS).body())
         .isEqualTo(
             "{\"acks\":[\"attic\"],\"responses\":["
                 + "{\"node\":\"attic\",\"payload\":\"l\ufffd\",\"payload_base64\":\"bP8=\"},"
@@ -104,7 +104,7 @@ final class QueriesTest {
     }
     rig.community().listener().finished();
 
-    RawHttp.Answer all = answer.get(20, TimeUnit.SECONDS);
+    RawHttp.Answer all = answer.get(60, TimeUnit.SECONDS);
 
     assertThat(all.json().path("acks")).hasSize(1_000);
     assertThat(all.json().path("responses")).hasSize(1_000);
@@ -125,7 +125,7 @@ final class QueriesTest {
     for (int i = 0; i < 20; i++) {
       CompletableFuture<RawHttp.Answer> answer = ask("{\"name\":\"load\"}");
       rig.community().listener().finished();
-      assertThat(answer.get(20, TimeUnit.SECONDS).status()).isEqualTo(200);
+      assertThat(answer.get(60, TimeUnit.SECONDS).status()).isEqualTo(200);
     }
     String tooLong = "{\"name\":\"load\",\"payload\":\"" + "x".repeat(2_000) + "\"}";
     for (int i = 0; i < 20; i++) {

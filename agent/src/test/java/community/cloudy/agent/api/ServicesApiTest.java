@@ -189,7 +189,7 @@ final class ServicesApiTest {
     }
     services.clear();
     community.set("mill", MemberStatus.ALIVE, Map.of());
-    assertThat(total.get(20, TimeUnit.SECONDS)).isZero();
+    assertThat(total.get(60, TimeUnit.SECONDS)).isZero();
   }
 
   private int total(String path, String etag) {

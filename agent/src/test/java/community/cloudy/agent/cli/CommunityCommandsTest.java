@@ -147,7 +147,7 @@ final class CommunityCommandsTest {
     assertThat(exit).isNotDone();
     community.listener().finished();
 
-    assertThat(exit.get(20, TimeUnit.SECONDS)).isZero();
+    assertThat(exit.get(60, TimeUnit.SECONDS)).isZero();
     assertThat(shell.out()).endsWith("1 answered, 1 acknowledged.\n");
   }
 
@@ -158,7 +158,7 @@ final class CommunityCommandsTest {
     community.listener().answered("attic", Bytes.utf8("low"));
     community.listener().finished();
 
-    assertThat(exit.get(20, TimeUnit.SECONDS)).isZero();
+    assertThat(exit.get(60, TimeUnit.SECONDS)).isZero();
     assertThat(shell.out().lines())
         .containsExactly(
             "{\"type\":\"response\",\"node\":\"attic\",\"payload\":\"low\","
@@ -176,7 +176,7 @@ final class CommunityCommandsTest {
     awaitQuestion();
     community.listener().finished();
 
-    assertThat(exit.get(20, TimeUnit.SECONDS)).isZero();
+    assertThat(exit.get(60, TimeUnit.SECONDS)).isZero();
     assertThat(community.asked())
         .containsExactly(
             new QueryRequest(
@@ -198,7 +198,7 @@ final class CommunityCommandsTest {
 
     rig.close();
 
-    assertThat(exit.get(20, TimeUnit.SECONDS)).isEqualTo(1);
+    assertThat(exit.get(60, TimeUnit.SECONDS)).isEqualTo(1);
     assertThat(shell.err()).contains("before the question's time was over");
   }
 

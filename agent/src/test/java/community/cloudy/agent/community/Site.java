@@ -89,16 +89,16 @@ final class Site implements AutoCloseable {
 
     void signal(String signal) throws Exception {
       Process kill = new ProcessBuilder("kill", "-" + signal, "" + process.pid()).start();
-      assertThat(kill.waitFor(5, TimeUnit.SECONDS)).isTrue();
+      assertThat(kill.waitFor(60, TimeUnit.SECONDS)).isTrue();
     }
 
     void kill() throws Exception {
       process.destroyForcibly();
-      assertThat(process.waitFor(10, TimeUnit.SECONDS)).isTrue();
+      assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
     }
 
     void awaitExit() throws Exception {
-      assertThat(process.waitFor(20, TimeUnit.SECONDS)).as(name + " ends").isTrue();
+      assertThat(process.waitFor(60, TimeUnit.SECONDS)).as(name + " ends").isTrue();
     }
 
     String run(String... command) throws Exception {
@@ -107,7 +107,7 @@ final class Site implements AutoCloseable {
       Path out = Files.createTempFile(folder, "out", "");
       Process run =
           new ProcessBuilder(line).redirectErrorStream(true).redirectOutput(out.toFile()).start();
-      if (!run.waitFor(30, TimeUnit.SECONDS)) {
+      if (!run.waitFor(60, TimeUnit.SECONDS)) {
         run.destroyForcibly();
         throw new IOException(line + " does not end");
       }

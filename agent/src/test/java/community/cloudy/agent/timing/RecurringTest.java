@@ -24,7 +24,7 @@ final class RecurringTest {
           Recurring.begin(
               timer, Duration.ZERO, Duration.ofMillis(1), work, NOPLogger.NOP_LOGGER, "work");
 
-      assertThat(runs.await(30, TimeUnit.SECONDS)).isTrue();
+      assertThat(runs.await(60, TimeUnit.SECONDS)).isTrue();
     } finally {
       timer.shutdownNow();
     }

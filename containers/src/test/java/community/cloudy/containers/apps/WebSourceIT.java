@@ -184,7 +184,7 @@ final class WebSourceIT {
       serving.start();
       WebSource source = WebSource.at("http://127.0.0.1:" + odd.getLocalPort() + "/", LOCAL, CLOCK);
       assertThatThrownBy(() -> source.read("index.json", 4096)).isInstanceOf(IOException.class);
-      serving.join(10_000);
+      serving.join(60_000);
     }
   }
 
@@ -209,7 +209,7 @@ final class WebSourceIT {
       WebSource source =
           WebSource.at("http://127.0.0.1:" + server.getLocalPort() + "/", LOCAL, CLOCK);
       assertThat(source.read("index.json", 4096)).asString().isEqualTo("hello, world");
-      serving.join(10_000);
+      serving.join(60_000);
     }
   }
 

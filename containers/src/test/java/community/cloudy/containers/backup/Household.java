@@ -162,7 +162,7 @@ final class Household implements AutoCloseable {
             new Policy(Settings.of(Settings.LIMITS, "127.0.0.1", dockerd.socket())),
             dockerd.compose(),
             InstantSource.system(),
-            new Times(Duration.ofSeconds(30), Duration.ofMillis(300)));
+            new Times(Duration.ofMinutes(1), Duration.ofMillis(300)));
     // Both forms in turn: what one of them saved is restored beside the other.
     Path restic = Path.of(System.getProperty("cloudy.restic", Keeping.RESTIC.toString()));
     form = form == Form.REPOSITORY ? Form.ARCHIVE : Form.REPOSITORY;

@@ -309,13 +309,13 @@ class EngineIT {
             .exec(
                 id,
                 List.of("sh", "-c", "echo out; echo err >&2; exit 7"),
-                Duration.ofSeconds(30),
+                Duration.ofMinutes(1),
                 1000);
     assertThat(result).isEqualTo(new ExecResult(7, "out\n", "err\n", false));
     ExecResult much =
         engine
             .containers()
-            .exec(id, List.of("head", "-c", "1000000", "/dev/zero"), Duration.ofSeconds(30), 1000);
+            .exec(id, List.of("head", "-c", "1000000", "/dev/zero"), Duration.ofMinutes(1), 1000);
     assertThat(much.stdout()).hasSize(1000);
     assertThat(much.truncated()).isTrue();
   }

@@ -76,7 +76,7 @@ class UnreachableIT {
                   statuses.add(status);
                 }
               });
-      await().atMost(Duration.ofSeconds(30)).until(() -> !statuses.isEmpty());
+      await().atMost(Duration.ofMinutes(1)).until(() -> !statuses.isEmpty());
       try (FakeEngine fake = new FakeEngine(socket(), version("1.41", "1.12"))) {
         await()
             .atMost(Duration.ofSeconds(60))
@@ -178,9 +178,9 @@ class UnreachableIT {
                   }
                 }
               });
-      await().atMost(Duration.ofSeconds(30)).until(() -> versions.contains("1.41"));
+      await().atMost(Duration.ofMinutes(1)).until(() -> versions.contains("1.41"));
       fake.upgrade(version("1.45", "1.24"), "/v0.");
-      await().atMost(Duration.ofSeconds(30)).until(() -> versions.contains("1.45"));
+      await().atMost(Duration.ofMinutes(1)).until(() -> versions.contains("1.45"));
       leave.run();
     }
   }

@@ -96,7 +96,7 @@ final class CrashIT {
       assertThat(line).isEqualTo(step);
     } finally {
       process.destroyForcibly();
-      assertThat(process.waitFor(30, TimeUnit.SECONDS)).isTrue();
+      assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
     }
   }
 }

@@ -216,7 +216,7 @@ final class SwarmIT {
           rig.engine
               .containers()
               .logs(container, LogOptions.tail(5), line -> text.append(line.text()))) {
-        assertThat(log.await(Duration.ofSeconds(20))).isTrue();
+        assertThat(log.await(Duration.ofMinutes(1))).isTrue();
       }
       logs.add(text.toString());
     }

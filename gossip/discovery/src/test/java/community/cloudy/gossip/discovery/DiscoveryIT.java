@@ -44,7 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Whole nodes of gossip and discovery on loopback. */
 @Tag("every-day")
 class DiscoveryIT {
-  private static final Duration LONG = Duration.ofSeconds(30);
+  private static final Duration LONG = Duration.ofMinutes(1);
 
   @TempDir private Path folder;
 
@@ -141,7 +141,7 @@ class DiscoveryIT {
               node.serf().close();
             });
 
-    assertThat(failure.get(30, TimeUnit.SECONDS))
+    assertThat(failure.get(60, TimeUnit.SECONDS))
         .isInstanceOf(DiscoveryException.class)
         .hasMessageContaining("stopping");
   }

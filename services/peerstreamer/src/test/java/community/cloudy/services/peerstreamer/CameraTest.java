@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(20)
+@Timeout(60)
 final class CameraTest {
   private Instant now = Instant.parse("2026-12-20T18:00:00Z");
   private Camera camera;

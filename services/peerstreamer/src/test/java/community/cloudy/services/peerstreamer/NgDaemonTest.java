@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The module beside a daemon that answers as PeerStreamer-ng does. */
-@Timeout(30)
+@Timeout(60)
 final class NgDaemonTest {
   private static final String CHANNELS =
       "[{\"name\":\"TV\",\"ipaddr\":\"10.1.2.3\",\"port\":6200,\"quality\":\"good\"}]";

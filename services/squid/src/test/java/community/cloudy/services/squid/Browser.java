@@ -52,8 +52,8 @@ record Browser(int port, String login, String password, Charset charset) {
 
   private Socket ask(String target) throws IOException {
     Socket socket = new Socket();
-    socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 5000);
-    socket.setSoTimeout(20_000);
+    socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 60_000);
+    socket.setSoTimeout(60_000);
     String coded = Base64.getEncoder().encodeToString((login + ":" + password).getBytes(charset));
     String header = login.isEmpty() ? "" : "Proxy-Authorization: Basic " + coded + "\r\n";
     String request = target + " HTTP/1.0\r\n" + header + "\r\n";

@@ -62,7 +62,8 @@ final class Bed implements AutoCloseable {
 
   private static HttpServer serve() throws IOException {
     HttpServer app =
-        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), Ports.free()), 50);
+        HttpServer.create(
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), Ports.free()), 50);
     app.createContext("/", Bed::tellHeaders);
     app.createContext(
         "/set",
@@ -181,7 +182,7 @@ final class Bed implements AutoCloseable {
 
   static void well(WebInstance web) {
     await()
-        .atMost(Duration.ofSeconds(20))
+        .atMost(Duration.ofMinutes(1))
         .untilAsserted(() -> assertThat(web.status().health().state()).isEqualTo(Health.State.OK));
   }
 

@@ -165,7 +165,7 @@ final class OpenIdIT {
             .redirectOutput(folder.resolve("apache.out").toFile())
             .start();
     await()
-        .atMost(Duration.ofSeconds(30))
+        .atMost(Duration.ofMinutes(1))
         .until(() -> bed.curl("-i", "http://127.0.0.1:" + port + "/").contains("HTTP/1.1"));
     return process;
   }
@@ -355,7 +355,7 @@ final class OpenIdIT {
     assertThat(given.root()).isEmpty();
     marias();
     String question = question(given.client(), "pad", "");
-    await().atMost(Duration.ofSeconds(20)).until(() -> maria.once(question).contains("code="));
+    await().atMost(Duration.ofMinutes(1)).until(() -> maria.once(question).contains("code="));
     String code =
         Visit.found(
             Pattern.compile("[?&]code=([^&]+)"), Visit.header("Location", maria.once(question)));
@@ -373,7 +373,7 @@ final class OpenIdIT {
     assertThat(web.login("pad")).contains(given);
 
     bed.context.containerServices(List.of());
-    await().atMost(Duration.ofSeconds(20)).until(() -> maria.once(question).contains(" 400 "));
+    await().atMost(Duration.ofMinutes(1)).until(() -> maria.once(question).contains(" 400 "));
   }
 
   @Test

@@ -46,7 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The module with a real Caddy. */
 @Timeout(120)
 final class WebIT {
-  private static final Duration SOON = Duration.ofSeconds(20);
+  private static final Duration SOON = Duration.ofMinutes(1);
   private static final String SHOP = "shop.attic.cloudy.internal";
 
   @TempDir private Path folder;

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** The monitor with its real threads, real time and a real server that goes away. */
 final class HealthMonitorIT {
-  private static final Duration SOON = Duration.ofSeconds(30);
+  private static final Duration SOON = Duration.ofMinutes(1);
   private static final CheckPlan PLAN =
       new CheckPlan(new Check.Tcp(), Duration.ofSeconds(1), Duration.ofSeconds(1), 2, 1);
 

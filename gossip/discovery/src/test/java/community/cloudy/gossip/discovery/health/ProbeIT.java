@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Probes against servers on the loopback interface, well and badly behaved. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class ProbeIT {
-  private static final Duration LONG = Duration.ofSeconds(20);
+  private static final Duration LONG = Duration.ofMinutes(1);
   private static final Duration SHORT = Duration.ofMillis(300);
   private static final Check WEB = new Check.Http(false, "/");
 

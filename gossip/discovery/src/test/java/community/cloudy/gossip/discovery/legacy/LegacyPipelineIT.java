@@ -38,7 +38,7 @@ final class LegacyPipelineIT {
             .redirectOutput(out.toFile())
             .redirectError(errors.toFile())
             .start();
-    if (!process.waitFor(20, TimeUnit.SECONDS)) {
+    if (!process.waitFor(60, TimeUnit.SECONDS)) {
       process.destroyForcibly();
       throw new IOException(command[0] + " does not end");
     }

@@ -37,7 +37,7 @@ public final class MountNamespace implements AutoCloseable {
   public void close() throws IOException {
     keeper.getOutputStream().close();
     try {
-      if (!keeper.waitFor(10, TimeUnit.SECONDS)) {
+      if (!keeper.waitFor(60, TimeUnit.SECONDS)) {
         keeper.destroyForcibly();
       }
     } catch (InterruptedException e) {

@@ -19,7 +19,7 @@ import java.util.TreeMap;
 
 /** Speaks raw RPC to a server; values are Java's own, byte strings are text. */
 final class RpcClient implements AutoCloseable {
-  private static final int PATIENCE_MILLIS = 20_000;
+  private static final int PATIENCE_MILLIS = 60_000;
 
   private final Socket socket = new Socket();
   private final MsgpackReader reader = new MsgpackReader();

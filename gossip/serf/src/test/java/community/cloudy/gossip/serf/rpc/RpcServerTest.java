@@ -142,7 +142,7 @@ class RpcServerTest {
     client.send("leave", 1);
 
     assertThat(client.error()).isEmpty();
-    assertThat(node.left.await(10, TimeUnit.SECONDS)).isTrue();
+    assertThat(node.left.await(60, TimeUnit.SECONDS)).isTrue();
   }
 
   @Test

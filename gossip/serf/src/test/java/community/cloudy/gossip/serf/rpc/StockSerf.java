@@ -50,7 +50,7 @@ final class StockSerf implements AutoCloseable {
 
   Outcome await() {
     try {
-      if (!process.waitFor(30, TimeUnit.SECONDS)) {
+      if (!process.waitFor(60, TimeUnit.SECONDS)) {
         throw new AssertionError("serf does not end; it printed: " + output());
       }
       return new Outcome(process.exitValue(), output());

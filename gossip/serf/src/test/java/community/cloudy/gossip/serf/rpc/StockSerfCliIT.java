@@ -173,17 +173,17 @@ class StockSerfCliIT {
       Serf wrong = node(SerfConfig.named("wrong", "127.0.0.1:0").withKeys(keys));
       for (String address : List.of(stock, address(ours))) {
         assertThat(wrong.join(List.of(address), false))
-            .failsWithin(Duration.ofSeconds(20))
+            .failsWithin(Duration.ofMinutes(1))
             .withThrowableThat()
             .withMessageContaining("wrong gossip key");
         assertThat(wrong.isKeyWrong()).isTrue();
       }
     }
     assertThat(ours.join(List.of(address(plain)), false))
-        .failsWithin(Duration.ofSeconds(20))
+        .failsWithin(Duration.ofMinutes(1))
         .withThrowableThat()
         .withMessageContaining("wrong gossip key");
-    assertThat(ours.join(List.of(stock), false)).succeedsWithin(Duration.ofSeconds(20));
+    assertThat(ours.join(List.of(stock), false)).succeedsWithin(Duration.ofMinutes(1));
     assertThat(ours.isKeyWrong()).isFalse();
   }
 

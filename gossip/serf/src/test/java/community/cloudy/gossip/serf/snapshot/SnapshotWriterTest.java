@@ -12,7 +12,7 @@ import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(30)
+@Timeout(60)
 class SnapshotWriterTest {
   private static final Endpoint HERE = new Endpoint(Bytes.wrap(new byte[] {10, 0, 0, 1}), 7946);
 

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 
 /** A transport on a loop of its own, that keeps the packets it gets and echoes streams. */
 final class Peer implements Transport.Inbound, AutoCloseable {
-  static final long TIMEOUT = 10_000_000_000L;
+  static final long TIMEOUT = 60_000_000_000L;
 
   final EventLoop loop;
   final NioTransport transport;
@@ -58,7 +58,7 @@ final class Peer implements Transport.Inbound, AutoCloseable {
   }
 
   Packet take() throws InterruptedException {
-    Packet packet = packets.poll(10, TimeUnit.SECONDS);
+    Packet packet = packets.poll(60, TimeUnit.SECONDS);
     if (packet == null) {
       throw new AssertionError("no packet came");
     }

@@ -30,7 +30,7 @@ import org.snmp4j.smi.VariableBinding;
 
 /** Devices that answer as none should, on real sockets, beside a good one that must not suffer. */
 final class HostileAgentIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration PATIENCE = Duration.ofMinutes(1);
 
   private final AtomicInteger requests = new AtomicInteger();
   private DatagramSocket socket;

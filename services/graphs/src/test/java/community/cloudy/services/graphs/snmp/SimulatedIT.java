@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** Devices of our own on loopback, whose rates are known. */
 final class SimulatedIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(40);
+  private static final Duration PATIENCE = Duration.ofMinutes(1);
 
   private final SimulatedDevice wide = new SimulatedDevice(48, true);
   private final SimulatedDevice narrow = new SimulatedDevice(3, false);

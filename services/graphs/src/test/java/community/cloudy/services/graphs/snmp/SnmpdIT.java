@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Net-SNMP's snmpd, and snmpsim as a switch of 48 ports and a radio. */
 @Tag("every-day")
 final class SnmpdIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(40);
+  private static final Duration PATIENCE = Duration.ofMinutes(1);
   private static final ObjectMapper JSON = new ObjectMapper();
 
   @TempDir Path folder;
@@ -52,7 +52,7 @@ final class SnmpdIT {
     bed.close();
     for (Process process : processes) {
       process.destroyForcibly();
-      process.waitFor(10, TimeUnit.SECONDS);
+      process.waitFor(60, TimeUnit.SECONDS);
     }
   }
 

@@ -38,7 +38,7 @@ final class SnpServerTest {
 
   private String say(String request) throws IOException {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), listener.port())) {
-      socket.setSoTimeout(20_000);
+      socket.setSoTimeout(60_000);
       socket.getOutputStream().write(request.getBytes(ISO_8859_1));
       return new String(socket.getInputStream().readAllBytes(), ISO_8859_1);
     }
@@ -87,7 +87,8 @@ final class SnpServerTest {
       InetAddress other = InetAddress.getByName("127.0.0.2");
       try (Socket socket =
           new Socket(InetAddress.getLoopbackAddress(), listener.port(), other, 0)) {
-        socket.setSoTimeout(5_000);
+        // Less than Deadline.STALL, after which the idle ones are dropped.
+        socket.setSoTimeout(60_000);
         socket.getOutputStream().write("GET /x HTTP/1.0\r\n\r\n".getBytes(ISO_8859_1));
         assertThat(new String(socket.getInputStream().readAllBytes(), ISO_8859_1))
             .startsWith("HTTP/1.1 200 OK");

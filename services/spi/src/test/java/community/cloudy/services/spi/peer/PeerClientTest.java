@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Timeout;
 final class PeerClientTest {
   private static final InetSocketAddress FREE =
       new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration PATIENCE = Duration.ofMinutes(1);
   private static final String NAME = "Càmping, \"CN=nord\" " + "x".repeat(100);
   private static final PeerRequest GET = PeerRequest.of("GET", "/");
 

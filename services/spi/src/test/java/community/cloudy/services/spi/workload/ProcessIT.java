@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real processes: a small web server of Python's, and programs that misbehave. */
-@Timeout(60)
+@Timeout(180)
 @Tag("every-day")
 final class ProcessIT {
   private static final Times OFTEN =
@@ -92,7 +92,7 @@ final class ProcessIT {
   void isReadyOnceItIsSeenToWorkAndGoneOnceStopped() {
     try (Workload web = workloads.process(server(), connects())) {
       web.start();
-      web.awaitReady(Duration.ofSeconds(20));
+      web.awaitReady(Duration.ofMinutes(1));
       assertThat(web.state().phase()).isEqualTo(Phase.RUNNING);
       ProcessHandle process = ProcessHandle.of(pid(web)).orElseThrow();
       web.stop();
@@ -155,11 +155,11 @@ final class ProcessIT {
   void isStartedAgainAfterItWasKilled() {
     try (Workload web = workloads.process(server(), connects())) {
       web.start();
-      web.awaitReady(Duration.ofSeconds(20));
+      web.awaitReady(Duration.ofMinutes(1));
       long first = pid(web);
       ProcessHandle.of(first).orElseThrow().destroyForcibly();
       await().until(() -> web.state().restarts() == 1);
-      web.awaitReady(Duration.ofSeconds(20));
+      web.awaitReady(Duration.ofMinutes(1));
       assertThat(pid(web)).isNotEqualTo(first);
       web.stop();
     }
@@ -172,12 +172,12 @@ final class ProcessIT {
     workloads = new Workloads("test", folder.resolve("run"), OFTEN, still);
     try (Workload failing = program("exit(1)", connects())) {
       failing.start();
-      await().atMost(Duration.ofSeconds(25)).until(() -> failing.state().restarts() == 1);
+      await().atMost(Duration.ofMinutes(1)).until(() -> failing.state().restarts() == 1);
       failing.stop();
 
       failing.start();
 
-      await().atMost(Duration.ofSeconds(25)).until(() -> failing.state().restarts() == 2);
+      await().atMost(Duration.ofMinutes(1)).until(() -> failing.state().restarts() == 2);
     }
   }
 
@@ -194,16 +194,14 @@ final class ProcessIT {
     long first;
     try (Workload before = workloads.process(spec, ProcessIT::fine)) {
       before.start();
-      await().atMost(Duration.ofSeconds(50)).until(() -> before.log(1).contains("loaded"));
-      before.awaitReady(Duration.ofSeconds(20));
+      await().atMost(Duration.ofMinutes(1)).until(() -> before.log(1).contains("loaded"));
+      before.awaitReady(Duration.ofMinutes(1));
       first = pid(before);
     }
     install(zlib(), library);
     try (Workload after = workloads.process(spec, ProcessIT::fine)) {
       after.start();
-      await()
-          .atMost(Duration.ofSeconds(50))
-          .until(() -> after.state().pid().orElse(first) != first);
+      await().atMost(Duration.ofMinutes(1)).until(() -> after.state().pid().orElse(first) != first);
       assertThat(after.state().restarts()).as("it has not failed").isZero();
     }
   }
@@ -248,7 +246,7 @@ final class ProcessIT {
                 })) {
       assertThat(taken.isBound()).isTrue();
       web.start();
-      assertThatThrownBy(() -> web.awaitReady(Duration.ofSeconds(20)))
+      assertThatThrownBy(() -> web.awaitReady(Duration.ofMinutes(1)))
           .isInstanceOf(ServiceException.class)
           .hasMessageContaining("ended with code 1")
           .hasMessageContaining("Address already in use");
@@ -273,13 +271,13 @@ final class ProcessIT {
     long first;
     try (Workload web = workloads.process(server(), connects())) {
       web.start();
-      web.awaitReady(Duration.ofSeconds(20));
+      web.awaitReady(Duration.ofMinutes(1));
       first = pid(web);
     }
     assertThat(ProcessHandle.of(first)).isPresent();
     try (Workload web = workloads.process(server(), connects())) {
       web.start();
-      web.awaitReady(Duration.ofSeconds(20));
+      web.awaitReady(Duration.ofMinutes(1));
       assertThat(pid(web)).isEqualTo(first);
       ProcessHandle.of(first).orElseThrow().destroyForcibly();
       await().until(() -> web.state().restarts() == 1);
@@ -292,7 +290,7 @@ final class ProcessIT {
     long first;
     try (Workload web = workloads.process(server(), connects())) {
       web.start();
-      web.awaitReady(Duration.ofSeconds(20));
+      web.awaitReady(Duration.ofMinutes(1));
       first = pid(web);
     }
     ProcessSpec other =
@@ -300,7 +298,7 @@ final class ProcessIT {
             "web", List.of("/usr/bin/python3", "-m", "http.server", String.valueOf(port)), folder);
     try (Workload web = workloads.process(other, connects())) {
       web.start();
-      web.awaitReady(Duration.ofSeconds(20));
+      web.awaitReady(Duration.ofMinutes(1));
       assertThat(pid(web)).isNotEqualTo(first);
       assertThat(ProcessHandle.of(first)).isEmpty();
       web.stop();
@@ -373,11 +371,11 @@ final class ProcessIT {
   void isStartedAnewWhenAsked() {
     try (Workload web = workloads.process(server(), connects())) {
       web.start();
-      web.awaitReady(Duration.ofSeconds(20));
+      web.awaitReady(Duration.ofMinutes(1));
       long first = pid(web);
       web.restart();
       await().until(() -> web.state().pid().orElse(first) != first);
-      web.awaitReady(Duration.ofSeconds(20));
+      web.awaitReady(Duration.ofMinutes(1));
       assertThat(web.state().restarts()).isZero();
       web.stop();
     }

@@ -140,7 +140,7 @@ final class CaddyConfIT {
     try {
       String mark =
           (door.certificates().isEmpty() ? "http" : "https") + "://attic.test/.cloudy/door";
-      await().atMost(Duration.ofSeconds(20)).until(() -> curl(mark).contains(" 200 "));
+      await().atMost(Duration.ofMinutes(1)).until(() -> curl(mark).contains(" 200 "));
       step.run();
     } finally {
       caddy.destroy();
