@@ -94,4 +94,14 @@ final class TestRulesTest {
         .as("deadlines that a busy machine misses; give them a minute or more")
         .isEmpty();
   }
+
+  @Test
+  void testsKeepNoEphemeralPortBeyondItsSocket() throws IOException {
+    // The block of a socket on port 0 begins by handing its port out.
+    assertThat(written("Socket\\(\\s*0\\b[^;{]*\\{\\s*(return|\\w+ =)[^;]*\\.getLocal"))
+        .as("ports that the system may give to another; take Ports.free()")
+        // That module does not have the fixture's jar.
+        .filteredOn(it -> !it.contains("/auth/Slapd.java"))
+        .isEmpty();
+  }
 }
