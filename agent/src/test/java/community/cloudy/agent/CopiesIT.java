@@ -46,7 +46,7 @@ final class CopiesIT {
     Dockerd.needed();
     assumeTrue(Files.isExecutable(Path.of("/usr/bin/docker-compose")), "needs docker-compose");
     assumeTrue(Files.isExecutable(Path.of("/usr/bin/restic")), "needs restic");
-    dockerd = Dockerd.start(Files.createDirectories(folder.resolve("engine")));
+    dockerd = Dockerd.shared();
     cellarPort = Ports.free();
   }
 

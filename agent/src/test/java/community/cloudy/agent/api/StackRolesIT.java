@@ -13,7 +13,6 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -35,7 +34,7 @@ final class StackRolesIT {
 
   @BeforeAll
   static void start() throws Exception {
-    dockerd = Dockerd.start(Files.createDirectory(folder.resolve("engine")));
+    dockerd = Dockerd.shared();
     rig = new ApiRig(folder, "", "containers: {engine: '" + dockerd.host() + "'}");
   }
 

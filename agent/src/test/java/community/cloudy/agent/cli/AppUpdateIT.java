@@ -46,7 +46,7 @@ final class AppUpdateIT {
   static void start() throws Exception {
     Dockerd.needed();
     assumeTrue(Files.isExecutable(Path.of("/usr/bin/docker-compose")), "needs docker-compose");
-    dockerd = Dockerd.start(Files.createDirectory(folder.resolve("engine")));
+    dockerd = Dockerd.shared();
     Shell signer = new Shell(folder.resolve("none"));
     assertThat(signer.run("catalogue", "key", key())).isZero();
     rig =

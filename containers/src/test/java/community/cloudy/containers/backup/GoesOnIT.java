@@ -42,7 +42,7 @@ final class GoesOnIT {
     // A disk that can be filled.
     Path stacks = Files.createDirectories(temp.resolve("stacks"));
     Exec.run("mount", "-t", "tmpfs", "-o", "size=4m", "tmpfs", stacks.toString());
-    node = SavingNode.start(temp, List.of());
+    node = SavingNode.withArchives(temp);
     node.stacks().create("small", files("one"), "anna", Progress.NONE);
   }
 

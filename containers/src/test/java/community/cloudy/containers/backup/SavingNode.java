@@ -60,8 +60,8 @@ record SavingNode(Dockerd dockerd, Engine engine, Stacks stacks, Backups backups
   }
 
   /** Starts one that keeps archives, on the shared engine. */
-  static SavingNode withArchives(Path folder) throws Exception {
-    return on(Dockerd.shared(), folder, List.of(), Keeping.archives(folder));
+  static SavingNode withArchives(Path folder, String... images) throws Exception {
+    return on(Dockerd.shared(), folder, List.of(images), Keeping.archives(folder));
   }
 
   static SavingNode start(Path folder, List<String> images) throws Exception {

@@ -12,7 +12,6 @@ import community.cloudy.containers.stores.Imported;
 import community.cloudy.containers.stores.StoreReading;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
@@ -52,9 +51,10 @@ final class StoreAppsIT {
     Imported imported = StoreReading.one(app);
     Map<String, byte[]> files =
         Form.fill(imported.folder(), Map.of(), port -> true, new Random(1)).content(Map.of());
-    List<String> images = List.of("example/pads:2", "example/db:1", "busybox:1.37");
 
-    try (SavingNode node = SavingNode.start(temp.resolve("node"), images)) {
+    try (SavingNode node =
+        SavingNode.withArchives(
+            temp.resolve("node"), "example/pads:2", "example/db:1", "busybox:1.37")) {
       node.stacks().create("pads", new StackFiles(new TreeMap<>(files)), "anna", Progress.NONE);
 
       assertThat(node.stacks().get("pads").services().orElseThrow())

@@ -34,7 +34,7 @@ class EngineIT {
 
   @BeforeAll
   static void start() throws Exception {
-    dockerd = Dockerd.start(folder);
+    dockerd = Dockerd.shared();
     engine = Engine.at(EngineConfig.of(dockerd.host()), InstantSource.system(), new Random(1));
   }
 
@@ -78,7 +78,7 @@ class EngineIT {
   void tellsHowTheEngineIsSetUp() {
     assertThat(engine.status()).isInstanceOf(EngineStatus.Ok.class);
     EngineInfo info = engine.info();
-    assertThat(info.root()).isEqualTo(folder.resolve("data").toString());
+    assertThat(info.root()).isEqualTo(dockerd.socket().resolveSibling("data").toString());
     assertThat(info.limitsMemory()).isTrue();
     assertThat(info.version().api()).startsWith("1.");
   }

@@ -20,11 +20,10 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** What is opened and closed a hundred times leaves nothing behind. */
 class LeakIT {
-  private static final String IMAGE = "127.0.0.1:5000/cloudy/small:1";
+  private static final String IMAGE = "127.0.0.1:5000/leak/small:1";
   private static final int CYCLES = 100;
 
   /**
@@ -58,8 +57,8 @@ class LeakIT {
   }
 
   @Test
-  void logsStatisticsAndPullsLeaveNothingBehind(@TempDir Path folder) throws Exception {
-    try (Dockerd dockerd = Dockerd.start(folder);
+  void logsStatisticsAndPullsLeaveNothingBehind() throws Exception {
+    try (Dockerd dockerd = Dockerd.shared();
         Engine engine =
             Engine.at(EngineConfig.of(dockerd.host()), InstantSource.system(), new Random(1))) {
       dockerd.push(IMAGE, 1);

@@ -69,7 +69,7 @@ final class MovesIT {
     Path big = disk("big disk", "8m");
     Path bigger = disk("bigger", "16m");
     String look = "stat -c '%u %a %h %s' /data/roof.jpg";
-    try (Dockerd dockerd = Dockerd.start(Files.createDirectories(temp.resolve("engine")));
+    try (Dockerd dockerd = Dockerd.shared();
         StacksRig rig = new StacksRig(dockerd.socket(), temp.resolve("stacks"))) {
       rig.stacks.create("album", files("one"), "ana", Progress.NONE);
       in(

@@ -19,7 +19,6 @@ import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.spi.Workload;
 import community.cloudy.services.spi.Workload.Phase;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -54,7 +53,7 @@ final class ContainerIT {
   @BeforeAll
   static void start() throws Exception {
     Dockerd.needed();
-    dockerd = Dockerd.start(Files.createDirectory(temp.resolve("engine")));
+    dockerd = Dockerd.shared();
     engine = Engine.at(EngineConfig.of(dockerd.host()), InstantSource.system(), new Random(1));
     Policy policy = new Policy(Settings.of(Settings.LIMITS, "10.1.2.3", dockerd.socket()));
     containers = new Containers(engine, policy);
