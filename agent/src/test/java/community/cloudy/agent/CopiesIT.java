@@ -10,9 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -20,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node with a stack, its copies at a neighbour, and a new box in its place: all of it real. */
+/** A node with a stack, its copies at a neighbour, and an export from those: all of it real. */
 @Timeout(900)
 @Tag("copies")
 @Tag("every-day")
@@ -73,16 +71,13 @@ final class CopiesIT {
   }
 
   /** Starts the attic, whose state lies beside its configuration as on a real box. */
-  private RunningAgent attic(boolean embedded) throws Exception {
+  private RunningAgent attic() throws Exception {
     Files.writeString(
         Files.createDirectories(etc().resolve("conf.d")).resolve("10-places.yaml"),
         "node: {data: '%s'}\ncontainers: {engine: '%s'}\n"
             .formatted(folder.resolve("attic/state"), dockerd.host()));
     String gossip = ", join: ['127.0.0.1:%d'], profile: local".formatted(cellarPort) + key(etc());
-    String copies = "services: {copies: {enabled: true}}";
-    return embedded
-        ? RunningAgent.embedded(etc(), gossip, copies)
-        : RunningAgent.start(etc(), gossip, copies);
+    return RunningAgent.embedded(etc(), gossip, "services: {copies: {enabled: true}}");
   }
 
   /** Returns the setting that names the community's key, which lies beside it, as on a real box. */
@@ -104,16 +99,11 @@ final class CopiesIT {
     await().atMost(Duration.ofMinutes(3)).pollInterval(Duration.ofMillis(500)).until(condition);
   }
 
-  private String diary() throws Exception {
-    String app = dockerd.docker("ps", "-q", "--filter", "label=com.docker.compose.project=garden");
-    return dockerd.docker("exec", app, "cat", "/data/diary");
-  }
-
   @Test
-  void aNewBoxBecomesTheOldOneWithTheSheetAndANeighbour() throws Exception {
+  void aNeighbourKeepsCopiesAndRecoversOneAppWithTheSheet() throws Exception {
     Path sheet = folder.resolve("sheet.txt");
     try (RunningAgent cellar = cellar()) {
-      try (RunningAgent attic = attic(true)) {
+      try (RunningAgent attic = attic()) {
         Path compose = Files.writeString(folder.resolve("compose.yaml"), COMPOSE);
         Thread writer = new Thread(this::write);
         writer.start();
@@ -143,8 +133,6 @@ final class CopiesIT {
         Files.writeString(sheet, run(attic, "copies", "sheet"));
         run(attic, "stack", "rm", "garden", "--data", "--no-backup");
       }
-      Files.move(folder.resolve("attic"), folder.resolve("burnt"));
-      Files.createDirectories(etc());
 
       Path export = folder.resolve("garden.zip");
       run(
@@ -157,17 +145,7 @@ final class CopiesIT {
           "--sheet=" + sheet,
           "--engine=" + dockerd.socket());
 
-      Process restore = restore(sheet);
-      until(() -> Files.exists(folder.resolve("attic/state/identity/node.key")));
-      until(() -> Files.readString(folder.resolve("restore.log")).contains("Start the agent now"));
-      // The restore and the new box are processes, with the memory that the launcher gives them.
-      try (RunningAgent attic = attic(false)) {
-        assertThat(restore.waitFor(5, TimeUnit.MINUTES)).isTrue();
-        assertThat(Files.readString(folder.resolve("restore.log")))
-            .contains("the node attic", "is back", "stack and data of garden", "are back");
-        assertThat(restore.exitValue()).isZero();
-        assertThat(diary()).isEqualTo("dear diary");
-        assertThat(run(attic, "copies", "now")).contains("cellar: has copies of all backups");
+      try (RunningAgent attic = attic()) {
         // It becomes healthy only with its data.
         run(attic, "hosting", "import", export.toString(), "recovered");
       }
@@ -185,22 +163,5 @@ final class CopiesIT {
                   .docker("exec", app, "sh", "-c", "printf 'dear diary' > /data/diary; echo done")
                   .contains("done");
         });
-  }
-
-  private Process restore(Path sheet) throws IOException {
-    List<String> command =
-        List.of(
-            Path.of("target/cloudy/bin/cloudy").toAbsolutePath().toString(),
-            "restore",
-            "--from=cellar",
-            "--sheet=" + sheet,
-            "--yes",
-            "--config=" + etc().resolve("cloudy.yaml"),
-            "--data=" + folder.resolve("attic/state"),
-            "--api=unix:" + etc().resolve("sock"));
-    return new ProcessBuilder(command)
-        .redirectErrorStream(true)
-        .redirectOutput(folder.resolve("restore.log").toFile())
-        .start();
   }
 }

@@ -59,7 +59,7 @@ final class Documented {
           new Untyped(
               "copies.md",
               "cloudy (copies|restore) .*|cloudy (copies|services --type copies)",
-              "takes two nodes and a new box; CopiesIT does it"),
+              "takes two nodes and a new box; CopiesIT and RecoveryDrillIT do it"),
           new Untyped(
               "relay.md", "cloudy .*", "takes a door, a relay and an issuer; RelayIT does it"),
           new Untyped("standin.md", "cloudy .*", "takes four nodes; StandInIT types each"),

@@ -22,6 +22,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.FutureTask;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -229,7 +230,8 @@ final class RecoveryDrillIT {
         .contains(APPS);
   }
 
-  private String restoreFrom(String place, Map<String, String> expected) throws Exception {
+  private String restoreFrom(
+      String place, Map<String, String> expected, Consumer<RunningAgent> then) throws Exception {
     Shell shell = new Shell(box("etc/sock"));
     FutureTask<Integer> restore =
         new FutureTask<>(
@@ -250,6 +252,7 @@ final class RecoveryDrillIT {
       try (RunningAgent attic = attic()) {
         assertThat(restore.get()).as(said).isZero();
         assertThat(content(APPS)).as(run(attic, "stack ls")).isEqualTo(expected);
+        then.accept(attic);
         return said.get();
       }
     } finally {
@@ -257,10 +260,13 @@ final class RecoveryDrillIT {
     }
   }
 
+  private static void copiesGoOn(RunningAgent attic) {
+    assertThat(run(attic, "copies now")).contains("cellar: has copies of all backups");
+  }
+
   @Test
   void everyKindOfAppComesBackWithTheSheetAlone() throws Exception {
     Map<String, String> saved;
-    Map<String, String> newer;
     String offer =
         "services: {copies: {enabled: true, offer: {room: 1g, port: %d}}}".formatted(Ports.free());
     try (RunningAgent cellar =
@@ -270,6 +276,7 @@ final class RecoveryDrillIT {
             Files.createDirectory(folder.resolve("cellar")),
             ", profile: local",
             offer)) {
+      Map<String, String> newer;
       try (RunningAgent attic = attic()) {
         assertThat(box("state/identity/backups.key")).as("before any backup").exists();
         install(attic);
@@ -281,14 +288,15 @@ final class RecoveryDrillIT {
       }
       Files.move(box("state/backups"), folder.resolve("survivor"));
       newBox();
-      assertThat(restoreFrom("cellar", newer)).contains("was found here");
-    }
+      assertThat(restoreFrom("cellar", newer, attic -> {}))
+          .contains("the node attic", "stack and data of plain", "are back", "was found here");
 
-    newBox();
-    Exec.run("umount", "--lazy", mounted.remove(1).toString());
-    assertThat(restoreFrom("usb", saved))
-        .as("without the big disk")
-        .doesNotContain("was found here");
+      newBox();
+      Exec.run("umount", "--lazy", mounted.remove(1).toString());
+      assertThat(restoreFrom("usb", saved, RecoveryDrillIT::copiesGoOn))
+          .as("without the big disk")
+          .doesNotContain("was found here");
+    }
 
     plainResticOpens(
         folder.resolve("usb/cloudy-copies").toFile().listFiles(File::isDirectory)[0].toPath(),
