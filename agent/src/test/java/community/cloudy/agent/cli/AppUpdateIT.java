@@ -194,17 +194,6 @@ final class AppUpdateIT {
     assertThat(app("notes").has("newest")).isFalse();
     assertThat(done("backup", "ls").lines().filter(line -> line.startsWith("notes_"))).hasSize(1);
 
-    publish("near", "notes", "1.2", mail, ILL);
-    String answer = refused("app", "update", "notes");
-    assertThat(answer).contains("Version 2 is back");
-    String left = answer.replaceFirst("(?s).*is in the backup (\\w+).*", "$1");
-    assertThat(doctor()).contains("is only in " + left);
-    done("backup", "rm", left);
-    assertThat(doctor()).doesNotContain("is only in notes_");
-    assertThat(said("notes")).contains("1.1 of Anna's", secret);
-    assertThat(app("notes").path("version").asText()).isEqualTo("1.1");
-    assertThat(app("notes").path("newest").asText()).isEqualTo("1.2");
-
     done("stack", "rollback", "--no-backup", "notes", "1");
     assertThat(app("notes").path("version").asText()).isEqualTo("1.0");
     done("catalogue", "rm", "near");
@@ -314,6 +303,7 @@ final class AppUpdateIT {
     assertThat(said("lists")).contains("1.1 of Anna", "sown by 1.0");
     assertThat(done("backup", "ls")).contains("lists_");
 
+    String before = said("lists").replaceAll("(?s).*(1\\.1 of Anna)", "$1");
     done("updates", "set", "lists", "now");
     publish("own", "lists", "1.2", "", ILL);
     rig.updates().look();
@@ -322,7 +312,11 @@ final class AppUpdateIT {
     assertThat(done("stack", "versions", "lists"))
         .as("it is not tried again")
         .hasLineCount((int) versions.lines().count());
-    assertThat(said("lists")).contains("1.1 of Anna");
+    assertThat(said("lists")).as("with its data and its secret").contains(before);
+    assertThat(app("lists").path("version").asText()).isEqualTo("1.1");
+    assertThat(app("lists").path("newest").asText()).isEqualTo("1.2");
+    done("backup", "rm", doctor().replaceFirst("(?s).*is only in (lists_\\w+).*", "$1"));
+    assertThat(doctor()).doesNotContain("is only in lists_");
     assertThat(neighbours.told.toString())
         .contains(
             mark + ":0",
