@@ -142,6 +142,7 @@ def back_up_to_a_neighbour(lan: Lan, home: Household, relative: Host) -> None:
 
 
 def restore(lan: Lan, home: Household, relative: Host) -> None:
+    """Only this restore goes through the setup page and box care, and must keep the phones' trust."""
     spare = new_box(lan, home, "spare")
     home.does("restore")
     home.does("relativeAgain", on=relative)

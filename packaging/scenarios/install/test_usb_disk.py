@@ -56,6 +56,7 @@ def test_usb_disk(lan: Lan) -> None:
     keys = barn.sh(NODE_KEYS)
     pull_out(barn, drive)
 
+    # Only here must a fresh package mount the disk where the sheet says, and its agent write there again.
     barn.sh("dpkg --purge cloudy; rm -rf /var/lib/cloudy /etc/cloudy")
     lan.lend_class_archives(barn)
     barn.sh(f"dpkg --install {PACKAGE}")

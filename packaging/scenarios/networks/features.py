@@ -141,6 +141,7 @@ def copies(street: Street) -> None:
     attic.sh("cloudy module config copies own.trials=false; cloudy backup create garden")
     until("cellar has the backups", lambda: "has copies of all" in attic.sh("cloudy copies now"))
     street.visitor.sh("cat >sheet", attic.sh("cloudy copies sheet"))
+    # The sheet's addresses must work from outside, on each kind of network.
     # It fetches the node's state, and then waits for an agent that nobody starts.
     street.visitor.start("restore", "cloudy restore --from cellar --sheet sheet --yes")
     identity = "grep attic /var/lib/cloudy/identity/node.name || { cat restore.log; false; }"

@@ -63,6 +63,7 @@ def dead_disk(village: Village, chance: random.Random) -> Iterator[str]:
         attic.told("backup", "create", stack["name"], seconds=300)
     attic.told("copies", "now", seconds=600)
     sheet.write_text(attic.told("backup", "sheet"))
+    # Unlike in other restores, the synced photos must come back too, after whatever troubles came before.
     within(300, lambda: not any(people.photos(village)))
     attic.cut_power()
     disk.create(attic.image, SIZE)
