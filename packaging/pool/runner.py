@@ -6,8 +6,8 @@
 The longest begin first, and as many run at once as keep the cores busy, or N. Each process
 has, for root, a network of its own (packaging/test-alone), and with it all ports of loopback. The units of
 a module share one; where there are many other classes, some of a module follow each other in one. The
-linters and the install test run beside them. Only what packaging/pool/test-retries lists is run again when
-it fails. A PATTERN chooses by name, as in 'containers/*' or '*/SyncIT'.
+linters and the install test run beside them.
+A PATTERN chooses by name, as in 'containers/*' or '*/SyncIT'.
 With --change, all tests of what differs from when they last passed are run; also those of every day, unless
 only the Java of service modules differs.
 With --quick, the unit tests and `./run --check` are run, which is all that an unchanged clone needs.
@@ -20,7 +20,6 @@ from __future__ import annotations
 
 import argparse
 import os
-import re
 import shlex
 import shutil
 import subprocess
@@ -37,7 +36,7 @@ from changes import CORE, Changes
 from pacing import Cores, paced
 from tags import Tag
 from tasks import MAY_UNSHARE, ROOT, tasks
-from verdict import CANNOT, Verdict, listed, may_retry
+from verdict import CANNOT, Verdict, listed
 
 QUICK = ["*/units", "packaging/*_test.py", "packaging/run"]
 EVERY_DAY = [*QUICK, "packaging/pool/lint*"]
@@ -45,7 +44,6 @@ EVERY_DAY = [*QUICK, "packaging/pool/lint*"]
 ALWAYS = ["agent/units", "packaging/deb/units", "packaging/pool/lint-java"]
 # The engine starts itself anew for each archive and network, and collects its garbage for half of that time.
 GO = {"GOGC": "400", "GOMAXPROCS": "1"}
-RETRIES = listed(ROOT / "packaging/pool/test-retries")
 SKIPS = listed(ROOT / "packaging/pool/test-skips")
 OWN_MOUNTS = [str(ROOT / "packaging/lab/own-mounts")] if MAY_UNSHARE else []
 REAPER = [sys.executable, str(ROOT / "packaging/pool/reaper.py")]
@@ -67,8 +65,8 @@ class Run:
         return self.exit not in (0, CANNOT)
 
 
-def run(task: Task, attempt: int = 1) -> Run:
-    folder = ROOT / "target/pool" / f"{task.name.replace('/', '.')}.{attempt}"
+def run(task: Task) -> Run:
+    folder = ROOT / "target/pool" / task.name.replace("/", ".")
     shutil.rmtree(folder, ignore_errors=True)
     folder.mkdir(parents=True)
     command = task.command + ([f"--reports-dir={folder}"] if "execute" in task.command else [])
@@ -95,22 +93,11 @@ def run(task: Task, attempt: int = 1) -> Run:
     return done
 
 
-def with_retries(task: Task) -> list[Run]:
-    """Returns the first run, and a second of each class that failed in it, if all of those may have one."""
-    first = run(task)
-    blamed = to_blame(task, first.folder) if first.failed else []
-    again = blamed if all(may_retry(each.name, RETRIES) for each in blamed) else []
-    return [first, *(run(each, 2) for each in again)]
-
-
-def judge(runs: list[list[Run]], strict: bool) -> Verdict:
+def judge(runs: list[Run], strict: bool) -> Verdict:
     """Counts the tests, and prints why some were skipped or failed."""
     verdict = Verdict()
-    for first, *agains in runs:
-        retried = tuple(re.split("[#-]", each.task.name.rpartition("/")[2])[0] for each in agains)
-        verdict.add(first.task.name, first.exit, first.folder, retried)
-        for each in agains:
-            verdict.add(each.task.name, each.exit, each.folder)
+    for each in runs:
+        verdict.add(each.task.name, each.exit, each.folder)
     for name, reason in verdict.forbid_skips(SKIPS) if strict else []:
         print(f"FAILED, skipped and not in packaging/pool/test-skips: {name}: {reason}")
     for name, reason in verdict.skipped:
@@ -195,16 +182,14 @@ def main() -> int:
     batches = batched(wanted, max(1, len(wanted) // (5 * least)))
     if chosen.change:  # After a small change, the agent's units take longer than all the rest.
         batches = [part for it in batches for part in (halves(it) if it.name == "agent/units" else [it])]
-    runs = paced(with_retries, times.longest_first(batches, recorded), least, most, Cores().idle)
-    measured = (times.measured(first.task, first.seconds, first.folder) for first, *_ in runs)
+    runs = paced(run, times.longest_first(batches, recorded), least, most, Cores().idle)
+    measured = (times.measured(first.task, first.seconds, first.folder) for first in runs)
     times.write({name: it for each in measured for name, it in each.items()}, ROOT / "target/pool/times.tsv")
-    failed = [last for first, *agains in runs for last in agains or [first] if last.failed]
+    failed = [each for each in runs if each.failed]
     blamed = {task.name for each in failed for task in to_blame(each.task, each.folder)}
     note_passed(changes, all_tasks, covered - blamed, hashes)
-    unsteady = [first for first, *agains in runs if any(again.exit == 0 for again in agains)]
-    table([run for each in runs for run in each])
-    tail("Not run", [run for each in runs for run in each if run.exit == CANNOT])
-    tail("Failed once, passed the second time", unsteady)
+    table(runs)
+    tail("Not run", [each for each in runs if each.exit == CANNOT])
     tail("Failed", failed)
     verdict = judge(runs, strict=not (chosen.change or chosen.quick))
     print(verdict)

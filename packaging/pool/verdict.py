@@ -1,4 +1,4 @@
-"""Decides whether a run of the tests is green: what may be retried, what may be skipped, and the totals."""
+"""Decides whether a run of the tests is green: what may be skipped, and the totals."""
 from __future__ import annotations
 
 from dataclasses import dataclass, field
@@ -23,10 +23,6 @@ def last_line(file: Path) -> str:
     return file.read_text(errors="replace").strip().rpartition("\n")[2] if file.exists() else ""
 
 
-def may_retry(task: str, retries: dict[str, str]) -> bool:
-    return task in retries and not task.endswith(("/units", "Simulation", "_test.py"))
-
-
 @dataclass
 class Verdict:
     """Counts tests. A script, or a process that fails without a failed test, counts as one."""
@@ -36,13 +32,10 @@ class Verdict:
     skipped: list[tuple[str, str]] = field(default_factory=list)
     failures: list[str] = field(default_factory=list)
 
-    def add(self, task: str, code: int, reports: Path, retried: tuple[str, ...] = ()) -> None:
-        """Counts a process, except for the classes in it whose second run counts instead."""
+    def add(self, task: str, code: int, reports: Path) -> None:
         cases, before = cases_in(reports), self.failed
         for case in cases:
             owner = case.owner.rpartition(".")[2]
-            if owner in retried:
-                continue
             if case.skip is not None:
                 self.skipped.append((f"{owner}#{case.name.partition('(')[0]}", case.skip))
             elif case.failure is None:
@@ -52,7 +45,7 @@ class Verdict:
                 self.failures.append(f"{owner}#{case.name}: {case.failure[:MOST_SAID]}")
         if code == CANNOT:
             self.skipped.append((task, last_line(reports / "output") or "it cannot run here"))
-        elif code != 0 and self.failed == before and not retried:
+        elif code != 0 and self.failed == before:
             self.failed += 1
             self.failures.append(f"{task}: {last_line(reports / 'output')[:MOST_SAID]}")
         elif code == 0 and not cases:

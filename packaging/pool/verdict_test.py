@@ -6,7 +6,7 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from verdict import CANNOT, Verdict, listed, may_retry
+from verdict import CANNOT, Verdict, listed
 
 
 class VerdictTest(unittest.TestCase):
@@ -19,11 +19,6 @@ class VerdictTest(unittest.TestCase):
         cases = "".join(case.format(*each) for each in classes.items())
         (self.folder / "TEST-all.xml").write_text(f"<testsuite>{cases}</testsuite>")
         return self.folder
-
-    def test_units_are_not_retried_even_when_listed(self) -> None:
-        retries = {"agent/units": "flaky", "agent/SyncIT": "flaky"}
-        tasks = ["agent/units", "agent/SyncIT", "agent/OtherIT"]
-        self.assertEqual([task for task in tasks if may_retry(task, retries)], ["agent/SyncIT"])
 
     def test_a_missing_program_fails_even_a_test_that_may_skip_for_another_reason(self) -> None:
         old, missing = "<skipped>old engine</skipped>", "<skipped>needs restic</skipped>"
@@ -43,11 +38,6 @@ class VerdictTest(unittest.TestCase):
 
     def test_a_crash_fails_though_all_reported_tests_passed(self) -> None:
         self.verdict.add("batch", 137, self.report(A=""))
-        self.assertEqual(str(self.verdict), "1 passed, 1 failed, 0 skipped")
-
-    def test_a_retry_excuses_only_its_own_class(self) -> None:
-        self.verdict.add("batch", 1, self.report(A="<failure/>", B="<error/>"), retried=("A",))
-        self.verdict.add("A", 0, self.report(A=""))
         self.assertEqual(str(self.verdict), "1 passed, 1 failed, 0 skipped")
 
     def test_each_failure_is_named_with_its_reason(self) -> None:
