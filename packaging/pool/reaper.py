@@ -1,25 +1,66 @@
-"""Runs a command and waits for its orphans too, so that their CPU time counts as its own.
+"""Runs a command with a deadline, and reaps its orphans: reaper.py SECONDS COMMAND...
 
-Docker's shims detach from the engine. Otherwise init would reap them, with the time of all containers.
+Docker's shims detach from the engine. Otherwise init would reap them, and the CPU time of all containers
+would not count as the command's.
 """
 from __future__ import annotations
 
 import ctypes
 import os
+import signal
 import subprocess
 import sys
+from contextlib import suppress
+from pathlib import Path
 
 PR_SET_CHILD_SUBREAPER = 36
+TIMED_OUT = 124  # As timeout(1) has it.
+CLEAN_UP_SECONDS = 60
 
 
-def main(command: list[str]) -> int:
-    ctypes.CDLL(None).prctl(PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0)
-    child = subprocess.Popen(command)
-    while (ended := os.wait())[0] != child.pid:
+def descendants() -> set[int]:
+    parents = {}
+    for name in filter(str.isdigit, os.listdir("/proc")):
+        with suppress(OSError):
+            parents[int(name)] = int(Path("/proc", name, "stat").read_bytes().rpartition(b")")[2].split()[1])
+    found = {os.getpid()}
+    while more := {pid for pid, parent in parents.items() if parent in found} - found:
+        found |= more
+    return found - {os.getpid()}
+
+
+def signal_all(number: int) -> None:
+    for pid in descendants():
+        with suppress(ProcessLookupError):
+            os.kill(pid, number)
+
+
+def expire(*_: object) -> None:
+    raise TimeoutError
+
+
+def wait_for(pid: int, seconds: int) -> int:
+    signal.alarm(seconds)
+    while (ended := os.wait())[0] != pid:
         pass
+    signal.alarm(0)
     code = os.waitstatus_to_exitcode(ended[1])
     return code if code >= 0 else 128 - code
 
 
+def main(seconds: int, command: list[str]) -> int:
+    ctypes.CDLL(None).prctl(PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0)
+    signal.signal(signal.SIGALRM, expire)
+    child = subprocess.Popen(command)
+    with suppress(TimeoutError):
+        return wait_for(child.pid, seconds)
+    signal_all(signal.SIGTERM)
+    with suppress(TimeoutError):
+        wait_for(child.pid, min(seconds, CLEAN_UP_SECONDS))
+    signal_all(signal.SIGKILL)
+    print(f"\nStopped, because it did not end within {seconds} seconds.")
+    return TIMED_OUT
+
+
 if __name__ == "__main__":
-    sys.exit(main(sys.argv[1:]))
+    sys.exit(main(int(sys.argv[1]), sys.argv[2:]))

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Tests that the pool counts the CPU time of what a test detaches."""
+"""Tests that the pool counts the CPU time of what a test detaches, and ends a test that hangs."""
 from __future__ import annotations
 
 import os
@@ -18,7 +18,7 @@ class ReaperTest(unittest.TestCase):
     def test_counts_the_time_of_an_orphan(self) -> None:
         before = os.times()
 
-        subprocess.run([*REAPER, "sh", "-c", DETACHED, sys.executable, WORK], check=True, timeout=600)
+        subprocess.run([*REAPER, "600", "sh", "-c", DETACHED, sys.executable, WORK], check=True)
 
         after = os.times()
         used = after.children_user + after.children_system - before.children_user - before.children_system
@@ -26,7 +26,14 @@ class ReaperTest(unittest.TestCase):
 
     def test_ends_as_its_command_does(self) -> None:
         for script, code in (("true", 0), ("exit 77", 77), ("kill -9 $$", 137)):
-            self.assertEqual(subprocess.run([*REAPER, "sh", "-c", script]).returncode, code)
+            self.assertEqual(subprocess.run([*REAPER, "600", "sh", "-c", script]).returncode, code)
+
+    def test_the_deadline_ends_detached_processes_and_those_that_ignore_the_request(self) -> None:
+        hangs = "trap '' TERM; (setsid sleep 600 &); sleep 600"
+        # The output ends only when every process that holds it has ended.
+        done = subprocess.run([*REAPER, "1", "sh", "-c", hangs], capture_output=True, text=True, timeout=120)
+        self.assertEqual(done.returncode, 124)
+        self.assertIn("did not end within 1 seconds", done.stdout)
 
 
 if __name__ == "__main__":

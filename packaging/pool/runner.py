@@ -46,7 +46,8 @@ ALWAYS = ["agent/units", "packaging/deb/units", "packaging/pool/lint-java"]
 GO = {"GOGC": "400", "GOMAXPROCS": "1"}
 SKIPS = listed(ROOT / "packaging/pool/test-skips")
 OWN_MOUNTS = [str(ROOT / "packaging/lab/own-mounts")] if MAY_UNSHARE else []
-REAPER = [sys.executable, str(ROOT / "packaging/pool/reaper.py")]
+DEADLINE_SECONDS = 1800
+REAPER = [sys.executable, str(ROOT / "packaging/pool/reaper.py"), str(DEADLINE_SECONDS)]
 
 
 @dataclass(frozen=True)
