@@ -3,11 +3,11 @@ from __future__ import annotations
 
 from collections import defaultdict
 from dataclasses import dataclass, replace
-from math import ceil
 from pathlib import Path
 
 from reports import cases_in
 from tags import Tag
+from tiers import INSTALLED, ROWS, Row, row_of
 
 CLASS = "--select-class="
 
@@ -25,6 +25,11 @@ class Task:
     modules: tuple[str, ...] = ()
     uses: tuple[str, ...] = ()
     tags: frozenset[Tag] = frozenset()
+    programs: str = INSTALLED
+
+    @property
+    def title(self) -> str:
+        return self.name if self.programs == INSTALLED else f"{self.name}@{self.programs}"
 
     @property
     def tested(self) -> set[str]:
@@ -32,19 +37,17 @@ class Task:
         return {self.sources, *self.uses, *(f"services/{each}/src" for each in self.modules)}
 
 
-def batched(tasks: list[Task], most: int) -> list[Task]:
-    """Joins those that differ in their class alone, at most so many in one.
+def batched(tasks: list[Task], programs: str = "", rows: list[Row] = ROWS) -> list[Task]:
+    """Joins the classes of a row that have the same options, once for each of its programs or for those.
 
-    They are dealt out in turn, so that the longest, which come first, are in different batches.
+    The result is in the order of the table.
     """
-    alike: dict[tuple[str, ...], list[Task]] = defaultdict(list)
-    for task in tasks:
-        alike[(task.name,) if task.alone else tuple(task.command[:-1])].append(task)
-    hands = []
-    for kind in alike.values():
-        count = ceil(len(kind) / most)
-        hands += [kind[at::count] for at in range(count)]
-    return [batch(hand) for hand in sorted(hands, key=lambda hand: tasks.index(hand[0]))]
+    alike: dict[tuple[object, ...], list[Task]] = defaultdict(list)
+    for row, task in sorted(((row_of(it.name, rows), it) for it in tasks), key=lambda it: it[0].number):
+        for each in [programs] if programs else row.programs:
+            options = [task.name] if task.alone else task.command[:-1]
+            alike[(row, each, *options)].append(replace(task, programs=each))
+    return [batch(members) for members in alike.values()]
 
 
 def batch(members: list[Task]) -> Task:
@@ -53,16 +56,6 @@ def batch(members: list[Task]) -> Task:
         return first
     command = first.command + [each.command[-1] for each in others]
     return replace(first, name=f"{first.name}+{len(others)}", command=command, members=tuple(members))
-
-
-def halves(units: Task) -> list[Task]:
-    """Splits the units of a module by the first letter of their classes, for two cores."""
-    others = {"A-I": "[^A-I.]", "J-Z": "[A-I]"}
-    return [
-        replace(units, name=f"{units.name}-{name}", members=(units,),
-                command=[*units.command, rf"--exclude-classname=.*\.{letter}[^.]*"])
-        for name, letter in others.items()
-    ]
 
 
 def to_blame(failed: Task, reports: Path) -> list[Task]:

@@ -12,7 +12,6 @@ class Case:
 
     owner: str
     name: str
-    seconds: float
     skip: str | None
     failure: str | None
 
@@ -22,7 +21,6 @@ def parse(case: ElementTree.Element) -> Case:
     has_failed = case.find("failure") is not None or case.find("error") is not None
     return Case(
         case.attrib["classname"].partition("$")[0], case.get("name", ""),
-        float(case.get("time", "0").replace(",", "")),
         None if skip is None else (skip or "disabled").strip().partition("\n")[0],
         " ".join(word for part in case for word in part.get("message", "").split()) if has_failed else None,
     )

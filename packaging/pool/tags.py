@@ -13,20 +13,14 @@ METHOD = re.compile(r"((?:^  @.*\n)+)  void (\w+)\(\)", re.M)
 class Tag(Enum):
     # Each change must pass it: one test with the real parts of each area.
     EVERY_DAY = "every-day"
-    # A class that is too long for a batch, or a method that needs nothing of the others and runs beside them.
+    # A method that needs nothing of the others in its class, and runs beside them.
     OWN_JVM = "own-jvm"
-    # Restic fails, waits and writes differently from version to version; what reads that runs with two.
-    BOTH_RESTICS = "both-restics"
-    # Only with Debian 13's, because other tests show the same with this Debian's.
-    OTHER_RESTIC = "other-restic"
-    # With Compose 2, which Debian 13 has and which starts sooner.
-    OTHER_COMPOSE = "other-compose"
     # Its agents work for minutes: they compile as soon as Java would, not late to spare memory.
     LONG_LIVED = "long-lived"
-    # It uses the processor for as long as it lasts, so it gets a higher priority.
-    FAST_CLOCK = "fast-clock"
     # A change of the dashboard selects it, and not one of its module's Java.
     OF_DASHBOARD = "of-dashboard"
+    # It needs what packaging/test-app-roots builds.
+    APP_ROOTS = "app-roots"
     # packaging/test-apps runs it with more apps.
     REAL_APPS = "real-apps"
 

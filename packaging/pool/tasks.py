@@ -1,6 +1,7 @@
 """Finds the tests of a built tree, and the command that runs each."""
 from __future__ import annotations
 
+import platform
 import re
 import subprocess
 import sys
@@ -17,7 +18,6 @@ sys.path.insert(1, str(ROOT / "packaging"))
 
 from lab.commands import may_unshare  # noqa: E402
 
-FAST_CLOCK = frozenset({Tag.FAST_CLOCK})
 LARGE_PAGES = "-XX:+UseTransparentHugePages"
 # Agents begin with a large heap, and so collect seldom; its limit stays. Not so in the village and on boxes
 # with the package.
@@ -46,6 +46,8 @@ INSTALL_PARTS = {
 }
 # Root in a container may not be allowed to make namespaces.
 MAY_UNSHARE = may_unshare()
+# The programs of a newer Debian bring their C library, which also serves older ones; not so the reverse.
+HAS_NEWER_DEBIAN = MAY_UNSHARE and platform.freedesktop_os_release().get("VERSION_CODENAME") == "bookworm"
 ALONE_IN_NETWORK = [str(ROOT / "packaging/test-alone")] if MAY_UNSHARE else []
 
 
@@ -57,16 +59,14 @@ def newer_java_options() -> list[str]:
 
 
 def script(name: str, sources: str, *options: str) -> Task:
-    # Linters take what the others leave: those poll and burn for as long as they last.
-    gently = ["nice"] if name.startswith("pool/lint") else []
-    return Task(f"packaging/{name}", ROOT, [*gently, f"packaging/{name}", *options], sources)
+    return Task(f"packaging/{name}", ROOT, [f"packaging/{name}", *options], sources)
 
 
 def village() -> Task:
     """Some days in it; the same each time, since a change is to be judged by them."""
-    command = ["python3", "packaging/village", "--days", "3", "--seed", "1", "--patience", "600"]
-    return Task("packaging/village", ROOT, command, "packaging/scenarios/village",
-                uses=(*SCENARIO, "packaging/village"), tags=FAST_CLOCK)
+    command = ["pytest-3", "-sv", "packaging/scenarios/village/test_village.py",
+               "--days=3", "--seed=1", "--patience=600"]
+    return Task("packaging/village", ROOT, command, "packaging/scenarios/village", uses=SCENARIO)
 
 
 def install(name: str) -> Task:
@@ -80,6 +80,11 @@ def life() -> Task:
     files = [f"packaging/scenarios/test_{name}.py" for name in ("plans", "options", "life")]
     command = ["pytest-3", "-q", *files, "--steps", "upgrade", "fail-update", "reboot", "lose-box"]
     return Task("packaging/life", ROOT, command, "packaging/scenarios", uses=LAB)
+
+
+def scenario(name: str) -> Task:
+    file = f"packaging/scenarios/test_{name}.py"
+    return Task(f"packaging/{name}", ROOT, ["pytest-3", "-q", file], file, uses=SCENARIO)
 
 
 def collection() -> Task:
@@ -100,18 +105,16 @@ def networks() -> list[Task]:
     command = ["env", HEAP, "packaging/networks/matrix.py", "--networks"]
     return [
         Task(f"packaging/networks-{name}", ROOT, command + options, "packaging/scenarios/networks",
-             uses=(*SCENARIO, "packaging/networks"), tags=FAST_CLOCK if name == "both" else frozenset())
+             uses=(*SCENARIO, "packaging/networks"))
         for name, options in runs.items()
     ]
 
 
 @dataclass(frozen=True)
 class Module:
-    """A Maven module; restic and compose are the Java options that choose the other one, or empty."""
+    """A Maven module."""
 
     folder: Path
-    restic: str
-    compose: str
 
     def tasks(self) -> Iterator[Task]:
         classes = self.folder / "target/test-classes"
@@ -126,11 +129,8 @@ class Module:
         source = self.folder / f"src/test/java/{file}.java"
         text, name = source.read_text() if source.exists() else "", ".".join(file.parts)
         tags, methods, modules = of_class(text), of_separate_methods(text), modules_of(text)
-        if not self.restic or Tag.OTHER_RESTIC not in tags:
-            others = [f"--exclude-methodname=.*#{method}" for method in methods]
-            yield self.task(file.name, [CLASS + name, *others], tags, modules)
-        if self.restic and tags & {Tag.BOTH_RESTICS, Tag.OTHER_RESTIC}:
-            yield self.task(f"{file.name}-other-restic", [CLASS + name], tags, modules)
+        others = [f"--exclude-methodname=.*#{method}" for method in methods]
+        yield self.task(file.name, [CLASS + name, *others], tags, modules)
         for method, own in methods.items():
             yield self.task(f"{file.name}#{method}", [f"--select-method={name}#{method}"], own, modules)
 
@@ -138,7 +138,7 @@ class Module:
              modules: tuple[str, ...] = ()) -> Task:
         place = self.folder.relative_to(ROOT)
         sources = "agent/dashboard" if Tag.OF_DASHBOARD in tags else f"{place}/src"
-        alone = Tag.OWN_JVM in tags or not chosen[-1].startswith(CLASS)
+        alone = not chosen[-1].startswith(CLASS)
         command = self.java(name, tags) + chosen
         return Task(f"{place}/{name}", self.folder, command, sources, alone, modules=modules, tags=tags)
 
@@ -146,13 +146,8 @@ class Module:
         """Starts JUnit as Maven would."""
         target = self.folder / "target"
         agents = AGENTS + (COMPILE_SOON if Tag.LONG_LIVED in tags else "")
-        options = [self.restic] if name.endswith("-other-restic") else []
-        if self.compose and Tag.OTHER_COMPOSE in tags:
-            home = "-Duser.home=" + self.compose.partition("=")[2]
-            agents += f" {home}"
-            options += [self.compose, home]
         # Java would wake twenty times a second to update counters that nobody reads.
-        options += ["-ea", "-XX:+UseSerialGC", LARGE_PAGES, "-XX:-UsePerfData", *newer_java_options()]
+        options = ["-ea", "-XX:+UseSerialGC", LARGE_PAGES, "-XX:-UsePerfData", *newer_java_options()]
         # All but a thousand simulated nodes are over before much is worth compiling well.
         options += [] if name.endswith("Simulation") else ["-XX:TieredStopAtLevel=1"]
         options += [] if "IT" in name else ["-Xmx4g"]
@@ -163,13 +158,14 @@ class Module:
                 "org.junit.platform.console.ConsoleLauncher", "execute", "--disable-banner", "--details=none"]
 
 
-def tasks(restic: str, compose: str, change: bool) -> list[Task]:
+def tasks(change: bool) -> list[Task]:
     found = [install(it) for it in INSTALL_PARTS]
     found += [village(), *networks(), example(change), life(), collection()]
+    found += [scenario("updates"), scenario("purge"), script("pool/check_programs.py", "packaging")]
     found += [script("pool/lint", "packaging"), script("pool/lint-api", "packaging")]
     found.append(script("pool/lint-java", "packaging", *(["--change"] if change else [])))
     for file in sorted(ROOT.glob("packaging/*/*_test.py")):
         found.append(script(f"{file.parent.name}/{file.name}", "packaging"))
     for listing in sorted([*ROOT.glob("*/target/classpath"), *ROOT.glob("*/*/target/classpath")]):
-        found += Module(listing.parents[1], restic, compose).tasks()
+        found += Module(listing.parents[1]).tasks()
     return found

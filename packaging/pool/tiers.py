@@ -1,18 +1,42 @@
-"""Which tests every CI run has (the gate), and which belong to one of the shards that take turns."""
+"""Reads tiers.tsv: when each test runs, with which Debian's programs, and beside which others in its JVM."""
 from __future__ import annotations
 
-import re
+from dataclasses import dataclass
 from fnmatch import fnmatch
 from pathlib import Path
 
 GATE = "gate"
-SHARDS = ("1", "2", "3", "4")
-ROWS = [line.split() for line in Path(__file__).with_name("tiers.tsv").read_text().splitlines()]
+TIERS = (GATE, "1", "2", "3", "4")
+INSTALLED = "installed"
+PROGRAMS = {"12": (INSTALLED,), "13": ("trixie",), "both": (INSTALLED, "trixie")}
 
 
-def of(task: str) -> str:
-    """A method that runs by itself, or a run with another restic, has the tier of its class."""
-    found = [tier for pattern, tier in ROWS if fnmatch(re.sub("#.*|-other-restic", "", task), pattern)]
-    if len(found) != 1 or found[0] not in (GATE, *SHARDS):
-        raise SystemExit(f"{task} needs one line in packaging/pool/tiers.tsv: gate, or a shard from 1 to 4.")
+@dataclass(frozen=True)
+class Row:
+    number: int
+    tier: str
+    programs: tuple[str, ...]
+    patterns: tuple[str, ...]
+
+
+def parse(table: str) -> list[Row]:
+    rows = []
+    for number, line in enumerate(table.splitlines(), 1):
+        if not (words := line.split()) or line.startswith("#"):
+            continue
+        if len(words) < 4 or words[0] not in TIERS or words[1] not in PROGRAMS:
+            raise SystemExit(f"packaging/pool/tiers.tsv:{number} needs a tier ({', '.join(TIERS)}),"
+                             f" programs ({', '.join(PROGRAMS)}), a folder and tests.")
+        tier, programs, folder, *tests = words
+        rows.append(Row(number, tier, PROGRAMS[programs], tuple(f"{folder}/{it}" for it in tests)))
+    return rows
+
+
+ROWS = parse(Path(__file__).with_name("tiers.tsv").read_text())
+
+
+def row_of(test: str, rows: list[Row] = ROWS) -> Row:
+    found = [row for row in rows for pattern in row.patterns if fnmatch(test, pattern)]
+    if len(found) != 1:
+        raise SystemExit(f"{test} must be in one row of packaging/pool/tiers.tsv, and is in {len(found)}.")
     return found[0]

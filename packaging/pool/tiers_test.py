@@ -1,18 +1,45 @@
 #!/usr/bin/env python3
-"""No test drops out of CI for want of a tier."""
+"""No test is left without a command that runs it."""
+import re
 import unittest
+from fnmatch import filter as matching
 
 import tiers
-from tasks import tasks
+from changes import git
+from tasks import ROOT, tasks
+
+from publish.on_demand import SCENARIOS
+
+TASKS = tasks(False)
 
 
 class TiersTest(unittest.TestCase):
     def test_every_test_has_one_tier_and_no_tier_is_empty(self) -> None:
-        found = {tiers.of(it.name) for it in tasks("other", "", False)}
-        self.assertEqual(found, {tiers.GATE, *tiers.SHARDS})
+        self.assertEqual({tiers.row_of(it.name).tier for it in TASKS}, set(tiers.TIERS))
 
-    def test_a_new_class_is_named(self) -> None:
-        self.assertRaisesRegex(SystemExit, "agent/NewIT needs one line", tiers.of, "agent/NewIT")
+    def test_the_table_names_only_tests_that_exist(self) -> None:
+        names = [it.name for it in TASKS]
+        self.assertEqual([it for row in tiers.ROWS for it in row.patterns if not matching(names, it)], [])
+
+    def test_every_scenario_is_in_a_tier_or_in_the_release(self) -> None:
+        commands = " ".join([*SCENARIOS.values(), *(word for it in TASKS for word in it.command)])
+        files = [str(it.relative_to(ROOT)) for it in ROOT.glob("packaging/scenarios/**/test_*.py")]
+        self.assertEqual([it for it in files if it not in commands], [])
+
+    def test_every_java_test_has_a_name_by_which_it_is_found(self) -> None:
+        files = git(ROOT, "grep", "-lE", "--untracked", "^ *@(Parameterized)?Test", "--", "*.java").split()
+        others = [it for it in files if not re.search(r"(Test|IT|Simulation|Benchmark)\.java", it)]
+        # packaging/test-apps finds its tests by that tag.
+        inherited_or_tagged = re.compile(r'^(public )?abstract class|^@Tag\("released-apps"\)', re.M)
+        self.assertEqual([it for it in others if not inherited_or_tagged.search((ROOT / it).read_text())], [])
+
+    def test_a_class_in_no_row_or_in_two_is_named(self) -> None:
+        rows = tiers.parse("1 12 agent OldIT\n2 13 agent OldIT")
+        self.assertRaisesRegex(SystemExit, "agent/NewIT .* in 0", tiers.row_of, "agent/NewIT", rows)
+        self.assertRaisesRegex(SystemExit, "agent/OldIT .* in 2", tiers.row_of, "agent/OldIT", rows)
+
+    def test_a_fifth_shard_is_refused_with_its_line(self) -> None:
+        self.assertRaisesRegex(SystemExit, "tiers.tsv:2 needs", tiers.parse, "# A comment\n5 12 agent NewIT")
 
 
 if __name__ == "__main__":

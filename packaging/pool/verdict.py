@@ -28,12 +28,11 @@ class Verdict:
     """Counts tests. A script, or a process that fails without a failed test, counts as one."""
 
     passed: int = 0
-    failed: int = 0
     skipped: list[tuple[str, str]] = field(default_factory=list)
     failures: list[str] = field(default_factory=list)
 
     def add(self, task: str, code: int, reports: Path) -> None:
-        cases, before = cases_in(reports), self.failed
+        cases, before = cases_in(reports), len(self.failures)
         for case in cases:
             owner = case.owner.rpartition(".")[2]
             if case.skip is not None:
@@ -41,12 +40,10 @@ class Verdict:
             elif case.failure is None:
                 self.passed += 1
             else:
-                self.failed += 1
                 self.failures.append(f"{owner}#{case.name}: {case.failure[:MOST_SAID]}")
         if code == CANNOT:
             self.skipped.append((task, last_line(reports / "output") or "it cannot run here"))
-        elif code != 0 and self.failed == before:
-            self.failed += 1
+        elif code != 0 and len(self.failures) == before:
             self.failures.append(f"{task}: {last_line(reports / 'output')[:MOST_SAID]}")
         elif code == 0 and not cases:
             self.passed += 1
@@ -55,9 +52,10 @@ class Verdict:
         """Counts as failed, and returns, the skips that are not listed with their very reason."""
         kept = [(name, why) for name, why in self.skipped if name in allowed and allowed[name] in why]
         forbidden = [each for each in self.skipped if each not in kept]
-        self.failed += len(forbidden)
+        self.failures += [f"{name} was skipped, and is not in packaging/pool/test-skips: {why}"
+                          for name, why in forbidden]
         self.skipped = kept
         return forbidden
 
     def __str__(self) -> str:
-        return f"{self.passed} passed, {self.failed} failed, {len(self.skipped)} skipped"
+        return f"{self.passed} passed, {len(self.failures)} failed, {len(self.skipped)} skipped"

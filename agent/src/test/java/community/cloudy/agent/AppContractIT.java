@@ -26,7 +26,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** What the node does for any app, shown with one of busybox that can be made to misbehave. */
 @Tag("web")
 @Timeout(900)
-@Tag("other-compose")
 final class AppContractIT {
   private static final String METADATA =
       AppMetadata.REQUIRED

@@ -36,7 +36,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,7 +45,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** An agent in this process, on a release's accounts and stacks with one damaged file. */
 @Timeout(900)
-@Tag("other-compose")
 final class DamagedStateIT {
   private static final Path RELEASE = Path.of("src/test/resources/released/3d1c8d1");
   private static final Secret PASSWORD = Secret.of("only for this record");

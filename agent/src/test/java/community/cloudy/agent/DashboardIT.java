@@ -54,14 +54,12 @@ final class DashboardIT {
 
   @Test
   @Tag("own-jvm")
-  @Tag("other-compose")
   void foldersAndVideoAreSharedWithAnotherNode() throws Exception {
     run("sharing");
   }
 
   @Test
   @Tag("own-jvm")
-  @Tag("other-compose")
   void stacksAndAppsAreMadeUpdatedAndBroughtBack() throws Exception {
     run("apps");
   }
@@ -75,7 +73,6 @@ final class DashboardIT {
 
   @Test
   @Tag("own-jvm")
-  @Tag("other-compose")
   void everyPageFitsAndIsSafeAndRarerTasksTakeFewPresses() throws Exception {
     run("pages");
   }

@@ -22,14 +22,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Types what documents say of containers to an agent with a real engine and a registry. */
 @Timeout(600)
-@Tag("other-compose")
 final class DocumentedContainersIT {
   private static final Path SHIPPED =
       Path.of("../containers/src/main/resources/community/cloudy/containers/apps/shipped");

@@ -58,9 +58,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag("own-jvm")
-@Tag("other-compose")
 @Tag("long-lived")
+@Tag("app-roots")
 final class HostingIT {
   private static final String OFFER =
       "hosting offer --memory 384m --cpus 1 --disk 96m --total-memory 768m --total-cpus 2 --total-disk 256m";

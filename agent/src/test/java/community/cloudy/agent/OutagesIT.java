@@ -20,7 +20,6 @@ import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -29,7 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Takes Docker, the network and a data disk from a node, and reads what its owner is told. */
 @Timeout(600)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("other-compose")
 final class OutagesIT {
   private static final String ADDRESS = "10.9.8.7";
 

@@ -29,7 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** A private stack behind a real Caddy, through what happens to stacks. */
 @Timeout(900)
 @Tag("web")
-@Tag("other-compose")
 final class PrivateStackIT {
   private static final Duration SOON = Duration.ofMinutes(2);
   private static final String OUTSIDE = "10.9.8.7";

@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("web")
 @Tag("real-apps")
+@Tag("app-roots")
 @Timeout(value = 4, unit = TimeUnit.HOURS)
 final class RealAppsIT {
   static final List<String> PACKAGED =

@@ -27,7 +27,6 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,7 +37,6 @@ import org.junit.jupiter.api.io.TempDir;
  * disk, and from the disk of its backups.
  */
 @Timeout(1200)
-@Tag("other-compose")
 final class RecoveryDrillIT {
   private static final List<String> APPS = List.of("plain", "bound", "moved", "shop", "local");
   private static final String COMPOSE =

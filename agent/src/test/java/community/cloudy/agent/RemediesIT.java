@@ -24,7 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** A node with many troubles, whose owner types each command that the doctor advises. */
 @Timeout(1800)
 @Tag("relay")
-@Tag("other-compose")
 final class RemediesIT {
   private static final Duration SOON = Duration.ofMinutes(3);
   private static final Pattern COMMAND =

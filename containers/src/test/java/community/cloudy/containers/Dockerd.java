@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import community.cloudy.base.SafeFile;
 import community.cloudy.containers.stacks.Compose;
 import community.cloudy.gossip.serf.host.Exec;
-import community.cloudy.gossip.serf.host.MountNamespace;
 import community.cloudy.gossip.serf.host.Namespaces;
 import community.cloudy.gossip.serf.host.Namespaces.Namespace;
 import java.io.IOException;
@@ -31,16 +30,13 @@ import java.util.stream.Stream;
  * temporary folder, beside a registry at {@code 127.0.0.1:5000} of that namespace. Ends with the
  * test. Nothing outside reaches its ports: use {@link #inside}.
  *
- * <p>It is this Debian's, or that of the tree in the property {@code cloudy.engine}, then with the
- * image store of containerd. The property {@code compose.home} names a home whose Compose plugin is
- * used. {@code packaging/test-engines} makes both.
+ * <p>It is the installed one, or that of {@code packaging/test-programs}. The newest of those gets
+ * the image store of containerd.
  */
 public final class Dockerd implements AutoCloseable {
   /** The image that {@link #start} imports: busybox, with all its names in {@code /bin}. */
   public static final String BUSYBOX = "127.0.0.1:5000/cloudy/busybox:1";
 
-  private static final Optional<Path> TREE =
-      Optional.ofNullable(System.getProperty("cloudy.engine")).map(Path::of);
   private static final Path DOCKERD = Path.of("/usr/sbin/dockerd");
   private static final Path CLIENT = Path.of("/usr/bin/docker");
   private static final Path REGISTRY = Path.of("/usr/bin/docker-registry");
@@ -57,29 +53,22 @@ public final class Dockerd implements AutoCloseable {
   private final Namespaces namespaces = new Namespaces();
   private final Namespace namespace;
   private final List<String> options;
-  private final Optional<MountNamespace> other;
   private final Supplier<Optional<Compose>> compose;
   private Process registry;
   private Process engine;
 
-  private Dockerd(Path folder, List<String> options, Optional<MountNamespace> other)
-      throws IOException, InterruptedException {
+  private Dockerd(Path folder, List<String> options) throws IOException, InterruptedException {
     this.folder = folder;
     namespace = namespaces.add();
     this.options = options;
-    this.other = other;
-    compose = Compose.finder(socket(), Path.of(System.getProperty("compose.home", "" + folder)));
+    compose = Compose.finder(socket(), folder);
   }
 
   /** Skips the test where no engine can be started. */
   public static void needed() {
     Namespaces.needed();
-    for (Path program : List.of(REGISTRY, BUSYBOX_PROGRAM)) {
+    for (Path program : List.of(DOCKERD, CLIENT, REGISTRY, BUSYBOX_PROGRAM)) {
       assumeTrue(Files.isExecutable(program), "needs " + program);
-    }
-    for (Path program : List.of(DOCKERD, CLIENT)) {
-      Path real = TREE.map(tree -> Path.of(tree + program.toString())).orElse(program);
-      assumeTrue(Files.isExecutable(real), "needs " + real);
     }
     assumeTrue(
         Files.isWritable(Path.of("/sys/fs/cgroup/memory"))
@@ -96,13 +85,7 @@ public final class Dockerd implements AutoCloseable {
    */
   public static Dockerd start(Path folder, String... options) throws Exception {
     needed();
-    // Only /usr is the other Debian's, so that its engine finds the folders that a test names.
-    Optional<MountNamespace> other =
-        TREE.isPresent()
-            ? Optional.of(
-                MountNamespace.after("mount --bind \"$0/usr\" /usr", TREE.get().toString()))
-            : Optional.empty();
-    Dockerd dockerd = new Dockerd(folder, List.of(options), other);
+    Dockerd dockerd = new Dockerd(folder, List.of(options));
     try {
       Files.writeString(
           folder.resolve("registry.yml"), REGISTRY_CONFIG.replace("FOLDER", folder.toString()));
@@ -176,7 +159,6 @@ public final class Dockerd implements AutoCloseable {
     List<String> command =
         new ArrayList<>(
             List.of("unshare", "--uts", "sh", "-c", "hostname $0; exec \"$@\"", name()));
-    command.addAll(enter());
     command.addAll(
         List.of(
             DOCKERD.toString(),
@@ -188,7 +170,7 @@ public final class Dockerd implements AutoCloseable {
             "--containerd-namespace=" + name(),
             "--containerd-plugins-namespace=" + name() + "-p",
             "--log-level=warn"));
-    if (other.isPresent()) {
+    if ("forky".equals(System.getenv("TEST_PROGRAMS"))) {
       command.add("--feature=containerd-snapshotter=true");
     }
     // Compiling the usual filter takes a tenth of a container's start. The village has it.
@@ -201,11 +183,6 @@ public final class Dockerd implements AutoCloseable {
         .atMost(Duration.ofMinutes(2))
         .pollInterval(Duration.ofMillis(100))
         .until(this::answers);
-  }
-
-  /** Returns what stands before a command to run it where the engine's programs are. */
-  private List<String> enter() {
-    return other.map(MountNamespace::enter).orElse(List.of());
   }
 
   private boolean answers() {
@@ -310,8 +287,7 @@ public final class Dockerd implements AutoCloseable {
 
   /** Runs the engine's own client against it. */
   public String docker(String... arguments) throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>(enter());
-    command.addAll(List.of(CLIENT.toString(), "-H", "unix://" + socket()));
+    List<String> command = new ArrayList<>(List.of(CLIENT.toString(), "-H", "unix://" + socket()));
     command.addAll(List.of(arguments));
     return Exec.run(command);
   }
@@ -412,9 +388,6 @@ public final class Dockerd implements AutoCloseable {
       end(registry);
     }
     unmount();
-    if (other.isPresent()) {
-      other.get().close();
-    }
     namespaces.close();
   }
 

@@ -21,14 +21,12 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Apps through the versions of their catalogues, on a real engine and from the shell. */
 @Timeout(600)
-@Tag("other-compose")
 final class AppUpdateIT {
   /** The node itself checks a container that starts, and each later check is a process. */
   private static final String WELL = "test: [CMD, 'true'], interval: 20s";

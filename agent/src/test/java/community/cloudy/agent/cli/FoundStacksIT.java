@@ -12,12 +12,10 @@ import java.nio.file.Path;
 import java.util.Random;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A folder that somebody published becomes a stack, from the shell, with one decision. */
-@Tag("other-compose")
 final class FoundStacksIT {
   private static final String COMPOSE =
       """

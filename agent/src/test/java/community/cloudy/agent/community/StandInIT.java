@@ -40,10 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("bind")
 @Tag("standin")
 @Tag("web")
-@Tag("own-jvm")
-@Tag("other-compose")
 @Tag("long-lived")
-@Tag("fast-clock")
 final class StandInIT {
   private static final Path MANUAL = Path.of("../services/standin/README.md");
   private static final String COMPOSE =

@@ -33,7 +33,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,7 +40,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Shipped apps on real engines: from the form to a healthy stack, saved, destroyed, and restored on
  * an engine that never saw them.
  */
-@Tag("other-compose")
 final class AppLifecycleIT {
   private static final List<String> IMAGES =
       Stream.of("nextcloud", "mosquitto", "dokuwiki")

@@ -17,12 +17,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Backups on a disk of their own, which goes and comes back. */
-@Tag("other-compose")
 final class BackupDiskIT {
   private static final StackFiles FILES = SavingNode.standIn("'data:/data'", "data: {}");
 

@@ -33,12 +33,10 @@ import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Backups of a small stack on a real engine, and what happens at the same time. */
-@Tag("other-compose")
 final class BackupsIT {
   @TempDir static Path temp;
   private static SavingNode node;

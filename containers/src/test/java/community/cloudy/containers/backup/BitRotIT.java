@@ -30,15 +30,12 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A bit flips in each kind of file of the repository. {@code -Drot.seed=…} chooses other bits. */
-@Tag("other-compose")
-@Tag("both-restics")
 final class BitRotIT {
   private static final Random RANDOM = new Random(Long.getLong("rot.seed", 1));
   @TempDir static Path temp;

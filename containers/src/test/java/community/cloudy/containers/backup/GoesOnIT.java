@@ -25,12 +25,10 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A stack that was stopped for a step that came to nothing runs as it did before. */
-@Tag("other-compose")
 final class GoesOnIT {
   @TempDir static Path temp;
   private static SavingNode node;

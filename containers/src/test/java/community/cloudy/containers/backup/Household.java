@@ -164,9 +164,8 @@ final class Household implements AutoCloseable {
             InstantSource.system(),
             new Times(Duration.ofMinutes(1), Duration.ofMillis(300)));
     // Both forms in turn: what one of them saved is restored beside the other.
-    Path restic = Path.of(System.getProperty("cloudy.restic", Keeping.RESTIC.toString()));
     form = form == Form.REPOSITORY ? Form.ARCHIVE : Form.REPOSITORY;
-    Keeping keeping = new Keeping(Optional.of(form), folder.resolve("backups.key"), restic);
+    Keeping keeping = new Keeping(Optional.of(form), folder.resolve("backups.key"), Keeping.RESTIC);
     backups =
         new Backups(folder.resolve("backups"), keeping, engine, stacks, new DiskFloor(1), clock);
   }

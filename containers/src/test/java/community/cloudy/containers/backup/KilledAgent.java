@@ -77,8 +77,7 @@ final class KilledAgent {
     Engine engine =
         Engine.at(EngineConfig.of("unix://" + arguments[1]), InstantSource.system(), new Random(1));
     Path socket = Path.of(arguments[1]);
-    Path home = Path.of(System.getProperty("compose.home", arguments[0]));
-    Stacks stacks = stacks(folder, socket, engine, Compose.finder(socket, home));
+    Stacks stacks = stacks(folder, socket, engine, Compose.finder(socket, folder));
     Backups backups = backups(folder, engine, stacks);
     Progress dying =
         (step, done, total) -> {

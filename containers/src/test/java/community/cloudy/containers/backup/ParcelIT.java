@@ -31,14 +31,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Copies go from one parcel to another beside a real engine, and stacks wait for word. */
 @Timeout(600)
-@Tag("other-compose")
 final class ParcelIT {
   private static final String PASSWORD = "p".repeat(43);
   private static final String APP =

@@ -22,12 +22,10 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Data outside plain volumes: host folders, bound volumes and volumes on another disk. */
-@Tag("other-compose")
 final class PlacesIT {
   @TempDir static Path temp;
   private static SavingNode node;

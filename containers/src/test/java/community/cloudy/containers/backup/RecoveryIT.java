@@ -33,7 +33,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,7 +43,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * What a killed agent leaves is finished or undone by the next, on real Docker and restic. With
  * {@code -Dcloudy.killed=CLASSPATH} the killed one is another build.
  */
-@Tag("other-compose")
 final class RecoveryIT {
   private static final Duration SOON = Duration.ofMinutes(3);
   @TempDir static Path engineFolder;
@@ -124,7 +122,6 @@ final class RecoveryIT {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
-                "-Dcompose.home=" + System.getProperty("compose.home", folder.toString()),
                 "-cp",
                 classes,
                 KilledAgent.class.getName(),

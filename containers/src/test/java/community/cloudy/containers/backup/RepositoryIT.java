@@ -31,12 +31,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Backups in the repository, of a small stack on a real engine. */
-@Tag("other-compose")
 final class RepositoryIT {
   private static final String FIRST_PASS = "save what is there";
   private static final String SECOND_PASS = "save what changed";

@@ -2,7 +2,6 @@ package community.cloudy.containers.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import community.cloudy.base.SafeFile;
 import community.cloudy.containers.Progress;
@@ -21,14 +20,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Backups that restic copies from the node's repository to another, and back. */
-@Tag("other-compose")
-@Tag("both-restics")
 final class ResticBackupsIT {
   @TempDir static Path temp;
   private static SavingNode node;
@@ -188,7 +184,6 @@ final class ResticBackupsIT {
 
   @Test
   void backupsComeBeforeTheBoxIsTheNode() throws Exception {
-    assumeTrue(keeping.restic().equals(Keeping.RESTIC), "uses Debian's restic");
     Path folder = Files.createDirectories(temp.resolve("box/backups"));
     Path identity = Files.createDirectories(temp.resolve("box/identity"));
     // This box has made a backup of its own, by another key.

@@ -31,12 +31,10 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Going back on a full disk and in host folders, with real Docker and restic. */
-@Tag("other-compose")
 final class RollbackIT {
   @TempDir static Path temp;
   private static SavingNode node;

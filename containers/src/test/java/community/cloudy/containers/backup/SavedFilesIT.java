@@ -28,12 +28,10 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Files are found, taken out and put back from backups of both forms, whatever they are called. */
-@Tag("other-compose")
 final class SavedFilesIT {
   private static final int MANY = 20_500;
 

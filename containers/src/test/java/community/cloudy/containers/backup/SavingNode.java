@@ -37,8 +37,7 @@ record SavingNode(Dockerd dockerd, Engine engine, Stacks stacks, Backups backups
 
   /** Returns how a node keeps its backups in the repository. */
   static Keeping repository(Path folder) {
-    Path restic = Path.of(System.getProperty("cloudy.restic", Keeping.RESTIC.toString()));
-    return new Keeping(Optional.of(Form.REPOSITORY), folder.resolve("backups.key"), restic);
+    return new Keeping(Optional.of(Form.REPOSITORY), folder.resolve("backups.key"), Keeping.RESTIC);
   }
 
   /**

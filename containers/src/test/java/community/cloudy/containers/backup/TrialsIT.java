@@ -21,12 +21,10 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Backups that are tried on a real engine, beside the stacks they are of. */
-@Tag("other-compose")
 final class TrialsIT {
   @TempDir static Path temp;
   private static SavingNode node;

@@ -3,6 +3,7 @@ package community.cloudy.containers.compose;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import community.cloudy.containers.stacks.Compose;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,13 +13,11 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Seeded projects merge as Compose 2 merges them. {@code -Dmerge.seeds=200} tries more. */
-@Tag("other-compose")
 final class MergeIT {
   private static final int SERVICES = 24;
 
@@ -106,7 +105,9 @@ final class MergeIT {
 
   @BeforeEach
   void needsCompose2() {
-    assumeTrue(System.getProperty("compose.home") != null, "needs Compose 2");
+    assumeTrue(
+        Compose.find(folder.resolve("no.sock"), folder).filter(it -> !it.isClassic()).isPresent(),
+        "needs Compose 2");
   }
 
   private void write(String file, String text) throws IOException {
@@ -148,8 +149,7 @@ final class MergeIT {
   }
 
   private void modelsAreEqual() throws IOException {
-    assertThat(BothModels.differences(Path.of(System.getProperty("compose.home")), folder))
-        .isEmpty();
+    assertThat(BothModels.differences(folder, folder)).isEmpty();
   }
 
   @ParameterizedTest

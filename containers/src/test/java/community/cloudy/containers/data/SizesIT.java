@@ -16,11 +16,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Counting is in nobody's way, and leaves nothing behind. */
-@Tag("other-compose")
 final class SizesIT {
 
   private static Dockerd dockerd;

@@ -78,7 +78,6 @@ final class CrashIT {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
-                "-Dcompose.home=" + System.getProperty("compose.home", root.toString()),
                 "-cp",
                 System.getProperty("java.class.path"),
                 InterruptedUpdate.class.getName(),

@@ -19,12 +19,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A stack whose folder is on a disk of its own, which goes and comes back. */
-@Tag("other-compose")
 final class MissingDiskIT {
   @TempDir static Path temp;
 

@@ -23,14 +23,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A stack whose volume moves from disk to disk. */
 @Timeout(400)
-@Tag("other-compose")
 final class MovesIT {
   @TempDir static Path temp;
 

@@ -14,12 +14,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A version that was kept under Compose 2 is started after that has given way to Compose 1. */
-@Tag("other-compose")
 final class OlderComposeIT {
   private static final String FILE =
       """
@@ -45,7 +43,7 @@ final class OlderComposeIT {
   @Test
   void compose1ReadsWhatCompose2HasPrinted() throws IOException {
     Path socket = folder.resolve("no.sock");
-    Optional<Compose> classic = Compose.find(socket, folder).filter(Compose::isClassic);
+    Optional<Compose> classic = classic();
     assumeTrue(classic.isPresent() && !RealCompose.of(socket).isClassic(), "needs both Composes");
     Map<String, String> files = Map.of("compose.yaml", FILE, "word", "figs");
     Yaml.Fields kept =
@@ -58,8 +56,7 @@ final class OlderComposeIT {
 
   @Test
   void whatCompose1HasPrintedStaysAsItIs() throws IOException {
-    Optional<Compose> classic =
-        Compose.find(folder.resolve("no.sock"), folder).filter(Compose::isClassic);
+    Optional<Compose> classic = classic();
     assumeTrue(classic.isPresent(), "needs Compose 1");
     Files.writeString(folder.resolve("word"), "figs");
     String file =
@@ -68,6 +65,14 @@ final class OlderComposeIT {
     Yaml.Fields kept = Deployment.model(read(classic.get(), Deployment.model(file)));
 
     assertThat(YamlWriter.write(CommonForm.forClassic(kept))).isEqualTo(YamlWriter.write(kept));
+  }
+
+  /** A broken plugin in the home folder hides Compose 2, which would be preferred. */
+  private Optional<Compose> classic() throws IOException {
+    Path home = folder.resolve("classic");
+    Path plugins = Files.createDirectories(home.resolve(".docker/cli-plugins"));
+    Files.createSymbolicLink(plugins.resolve("docker-compose"), Path.of("/bin/false"));
+    return Compose.find(folder.resolve("no.sock"), home).filter(Compose::isClassic);
   }
 
   private String read(Compose compose, Yaml.Fields model) throws IOException {

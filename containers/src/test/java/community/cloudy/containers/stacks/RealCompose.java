@@ -44,13 +44,9 @@ final class RealCompose {
     return FOUND.computeIfAbsent(socket, it -> find(it, it.getParent()));
   }
 
-  /**
-   * Finds Compose. To try the engine's plugin instead of {@code docker-compose}, put it into {@code
-   * FOLDER/.docker/cli-plugins} and set {@code compose.home} to FOLDER.
-   */
+  /** Finds Compose, or skips the test. */
   static Compose find(Path socket, Path home) {
-    String chosen = System.getProperty("compose.home", home.toString());
-    Optional<Compose> compose = Compose.find(socket, Path.of(chosen));
+    Optional<Compose> compose = Compose.find(socket, home);
     assumeTrue(compose.isPresent(), "needs docker compose or docker-compose");
     return compose.get();
   }

@@ -20,14 +20,12 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Stacks get their subnets from the pool, on a real engine. */
 @Timeout(400)
-@Tag("other-compose")
 final class StackNetworksIT {
   @TempDir static Path temp;
   private static Dockerd dockerd;

@@ -39,13 +39,10 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Stacks on three real engines that are one Swarm. */
-@Tag("own-jvm")
-@Tag("other-compose")
 final class SwarmIT {
   private static final String SHOP =
       """

@@ -31,12 +31,10 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What is said of a stack is what is true of it, and what should run does. */
-@Tag("other-compose")
 final class TruthIT {
   private static final String SERVER =
       "entrypoint: [sh, -c, \"trap 'exit 0' TERM; sleep 10000 & wait\"]";

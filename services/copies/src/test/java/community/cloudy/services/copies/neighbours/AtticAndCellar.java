@@ -47,7 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** An attic that has copies in a cellar, both on loopback, by the real restic. */
 abstract class AtticAndCellar {
-  static final Path RESTIC = Path.of(System.getProperty("cloudy.restic", "/usr/bin/restic"));
+  static final Path RESTIC = Path.of("/usr/bin/restic");
   static final Instant FIRST = Instant.parse("2025-06-01T03:00:00Z");
   static final int MIB = 1 << 20;
   static final String COPIED = "cellar: has copies of all backups";

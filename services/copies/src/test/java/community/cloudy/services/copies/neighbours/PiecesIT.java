@@ -19,13 +19,11 @@ import java.util.Random;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Copies of backups that lie in the node's repository, by the real restic. */
 @Timeout(600)
-@Tag("other-restic")
 final class PiecesIT extends AtticAndCellar {
   private static final Instant SECOND = FIRST.plus(Duration.ofDays(1));
   private KeptRepository repository;

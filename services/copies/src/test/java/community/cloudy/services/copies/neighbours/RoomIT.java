@@ -11,13 +11,11 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Copies where the room is short. */
 @Timeout(300)
-@Tag("both-restics")
 final class RoomIT extends AtticAndCellar {
   private void save(int day, int megabytes) {
     byte[] content = new byte[megabytes * MIB];

@@ -18,13 +18,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What links, power cuts, thieves and wrong clocks do to copies. */
 @Timeout(300)
-@Tag("both-restics")
 final class TroubleIT extends AtticAndCellar {
   private Path file(String kind) throws IOException {
     try (Stream<Path> files = Files.walk(folder.resolve("cellar/store"))) {

@@ -1,0 +1,22 @@
+"""The tests that only a release runs, as shell commands for a built clone; the longest come first."""
+LAB = "pytest-3 -s packaging/scenarios/"
+LAST = "last=$(packaging/publish/released last)\n"
+ALL = "all=$(packaging/publish/released all)\n"
+
+SCENARIOS = {
+    "all-pairs": LAB + "test_life.py --all-pairs",
+    "upgrade": LAB + 'test_upgrade.py --repository="$OUT"',
+    "life": LAB + "test_life.py",
+    "networks": LAB + "networks/test_matrix.py::test_network",
+    "real-apps": "packaging/test-apps",
+    "debian-13": "packaging/install-test trixie",
+    **{it: f"{LAB}install/test_{it}.py" for it in ("hosting", "rollout", "needs")},
+    "failover": LAST + f'packaging/test-app-roots all; {LAB}networks/test_failover.py --older "$last/tree"',
+    "half-alive": LAB + "networks/test_half_alive.py",
+    "older-nodes":
+        ALL + LAB + "networks/test_matrix.py::test_beside_releases --releases $(printf '%s/tree ' $all)",
+    "homes": LAST + LAB + 'test_homes.py --older "$last/tree"',
+    **{it: f"{LAB}test_{it}.py" for it in "boot cuts sandbox manual refusals checks".split()},
+    "mutation": "packaging/mutation/run",
+    "arm64": "packaging/test-arm64",
+}
