@@ -100,8 +100,6 @@ final class TestRulesTest {
     // The block of a socket on port 0 begins by handing its port out.
     assertThat(written("Socket\\(\\s*0\\b[^;{]*\\{\\s*(return|\\w+ =)[^;]*\\.getLocal"))
         .as("ports that the system may give to another; take Ports.free()")
-        // That module does not have the fixture's jar.
-        .filteredOn(it -> !it.contains("/auth/Slapd.java"))
         .isEmpty();
   }
 }

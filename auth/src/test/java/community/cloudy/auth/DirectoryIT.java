@@ -6,6 +6,7 @@ import com.unboundid.ldap.sdk.LDAPConnection;
 import com.unboundid.ldap.sdk.Modification;
 import com.unboundid.ldap.sdk.ModificationType;
 import community.cloudy.auth.LdapStep.Kind;
+import community.cloudy.gossip.serf.host.Ports;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
@@ -131,7 +132,7 @@ final class DirectoryIT {
 
   @Test
   void saysWhetherEachServerWorks() throws Exception {
-    LdapUrl nothing = new LdapUrl(false, "127.0.0.1", Slapd.freePort());
+    LdapUrl nothing = new LdapUrl(false, "127.0.0.1", Ports.free());
     try (Directory directory = open(People.config(slapd.url(), nothing))) {
       assertThat(directory.servers())
           .extracting(Directory.ServerState::state)

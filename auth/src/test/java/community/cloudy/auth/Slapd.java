@@ -5,10 +5,10 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.unboundid.ldap.sdk.LDAPConnection;
+import community.cloudy.gossip.serf.host.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,8 +23,8 @@ final class Slapd implements AutoCloseable {
   private static final Path PROGRAM = Path.of("/usr/sbin/slapd");
 
   private final Path folder;
-  private final int port = freePort();
-  private final int tlsPort = freePort();
+  private final int port = Ports.free();
+  private final int tlsPort = Ports.free();
   private Process process;
 
   private Slapd(Path folder) throws IOException {
@@ -120,12 +120,6 @@ final class Slapd implements AutoCloseable {
       return true;
     } catch (IOException e) {
       return false;
-    }
-  }
-
-  static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
     }
   }
 

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import community.cloudy.auth.LdapStep.Kind;
 import community.cloudy.base.RefusedException.Code;
+import community.cloudy.gossip.serf.host.Ports;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -104,7 +105,7 @@ final class TlsIT {
 
   @Test
   void makesOneHandshakeBecauseServersRefuseASecond() throws Exception {
-    LdapUrl url = new LdapUrl(true, "127.0.0.1", Slapd.freePort());
+    LdapUrl url = new LdapUrl(true, "127.0.0.1", Ports.free());
     Path output = folder.resolve("s_server.log");
     String command =
         "openssl s_server -tls1_2 -msg -naccept 1 -cert good.pem -key good.key -accept 127.0.0.1:"
