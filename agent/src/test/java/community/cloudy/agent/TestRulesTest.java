@@ -102,4 +102,14 @@ final class TestRulesTest {
         .as("ports that the system may give to another; take Ports.free()")
         .isEmpty();
   }
+
+  @Test
+  void everyModuleThatAwaitsHasTheJarThatSetsTheDefaultDeadline() throws IOException {
+    for (Path pom : files("pom.xml", "")) {
+      String text = Files.readString(pom);
+      if (text.contains("awaitility") && !pom.endsWith("serf/pom.xml")) {
+        assertThat(text).as("%s", pom).containsPattern("cloudy-serf<(.*\\s+){1,2}<type>test-jar");
+      }
+    }
+  }
 }
