@@ -27,8 +27,8 @@ import java.util.stream.Stream;
 
 /**
  * Runs {@link ConfigCheck} for a command; for root, in a second process with the agent's rights.
- * Root must not bind a {@code conf.d} that the agent can write: binding reads the secret files and
- * loads the plugins that are named there.
+ * Root must not bind a {@code conf.d} that the agent can write: binding reads the secret files that
+ * are named there.
  */
 public final class AgentUserCheck {
   private static final Path MAIN = Path.of("/etc/cloudy/cloudy.yaml");
