@@ -87,6 +87,8 @@ def test_readme_and_rollout_page(lan: Lan) -> None:
         soon(succeeds, box, "cloudy doctor")
         agent = main_pid(box)
         box.sh(f"cloudy config check; cloudy setup --yes --name {box.name}")
+        if box is attic:
+            box.sh("cloudy setup --engine /var/run/docker.sock")
         assert main_pid(box) == agent
         for port in (80, 7000):
             fails(lan.switch, f"curl -sS http://{box.ip}:{port}/", "Failed to connect")
