@@ -1,6 +1,7 @@
 package community.cloudy.agent.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -55,7 +56,7 @@ final class NeighbourRestoreTest {
 
   @Test
   void twoPartsMakeTheKeyAndANeighbourThatIsAwayIsTold() {
-
+    assumeTrue(Files.isExecutable(Path.of("/usr/bin/restic")), "needs restic");
     shell.types(
         "HPM9F-6ZFTG-5UJMP-GUVJS-X9D64-Y73GC-4AAE5\nA35TR-V5F6V-WVQ2P-EQ6MK-YAWR3-7V9W7-PKGDR\n127.0.0.1:1\n");
 
@@ -66,6 +67,7 @@ final class NeighbourRestoreTest {
 
   @Test
   void aDiskWithoutCopiesIsTold() {
+    assumeTrue(Files.isExecutable(Path.of("/usr/bin/restic")), "needs restic");
     shell.types(key + "\n");
 
     assertThat(restore("--yes", "--at=" + folder)).isEqualTo(Cloudy.FAILED);
@@ -77,6 +79,7 @@ final class NeighbourRestoreTest {
 
   @Test
   void aSheetIsReadInWhateverItWasSaved() throws IOException {
+    assumeTrue(Files.isExecutable(Path.of("/usr/bin/restic")), "needs restic");
     Path sheet = folder.resolve("sheet.txt");
     String text = "Key:   " + key + "\r\nCopies:  cellar at 127.0.0.1:1\r\n";
     Files.write(sheet, ("\ufeff" + text).getBytes(StandardCharsets.UTF_16LE));

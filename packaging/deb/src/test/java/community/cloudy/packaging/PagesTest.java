@@ -1,6 +1,7 @@
 package community.cloudy.packaging;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import community.cloudy.agent.Main;
 import java.nio.file.Files;
@@ -43,6 +44,7 @@ final class PagesTest {
 
   @Test
   void manualsPassTheFormatter() throws Exception {
+    assumeTrue(Files.isExecutable(Path.of("/usr/bin/groff")), "needs groff-base");
     page("cloudy.1");
     try (Stream<Path> pages = Files.list(folder)) {
       List<Path> manuals = pages.filter(file -> file.toString().endsWith(".1")).toList();

@@ -2,6 +2,7 @@ package community.cloudy.services.peerstreamer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import community.cloudy.gossip.discovery.Health;
 import community.cloudy.services.spi.RunMode;
@@ -39,6 +40,7 @@ final class PeerstreamerTest {
 
   @Test
   void ffmpegIsAllThatANodeNeeds() throws IOException {
+    assumeTrue(Files.isExecutable(Path.of("/usr/bin/ffmpeg")), "needs ffmpeg");
     try (Node node = node(", 'program': '/nowhere/streamer'")) {
       assertThat(node.peerstreamer().missing()).isEmpty();
     }
