@@ -95,7 +95,8 @@ class Pool:
         others = "".join(f" {each.name.rpartition('/')[2]}" for each in task.members[1:])
         # A run that is cut off never prints its summary.
         reasons = "".join(f"\n{'':8}{failure}" for failure in verdict.failures)
-        print(f"{word:8}{task.title} ({seconds:.0f} s, {processor:.0f} of a core){others}{reasons}", flush=True)
+        print(f"{word:8}{task.title} ({seconds:.0f} s, {processor:.0f} of a core){others}{reasons}",
+              flush=True)
         return Run(task, code, seconds, processor, used.ru_maxrss // 1024, folder, verdict)
 
     def run_all(self, batches: list[Task]) -> list[Run]:
@@ -208,7 +209,8 @@ def main() -> int:
         return 2
     if not MAY_UNSHARE:
         print("Namespaces are not permitted here: tests share this machine's network, and some are skipped.")
-    pool = Pool(folder, chosen.at_once, is_strict, Progress(ROOT, folder / "progress") if chosen.all else None)
+    progress = Progress(ROOT, folder / "progress") if chosen.all else None
+    pool = Pool(folder, chosen.at_once, is_strict, progress)
     if chosen.tier or chosen.all:
         runs = pool.run_tiers({tier: batched(it, chosen.programs) for tier, it in by_tier.items()})
     else:

@@ -27,7 +27,8 @@ class RunnerTest(unittest.TestCase):
     def ran(self, **codes: int) -> str:
         """Runs a gate of a and b, and the shards c and d, with these exit codes; returns which started."""
         def task(name: str) -> Task:
-            return Task(name, self.folder, ["sh", "-c", f"printf {name} >>ran; exit {codes.get(name, 0)}"], "")
+            script = f"printf {name} >>ran; exit {codes.get(name, 0)}"
+            return Task(name, self.folder, ["sh", "-c", script], "")
 
         (self.folder / "ran").write_text("")
         pool = Pool(self.folder, 1, True, Progress(self.clone, self.folder / "progress"))
