@@ -82,9 +82,9 @@ def life() -> Task:
     return Task("packaging/life", ROOT, command, "packaging/scenarios", uses=LAB)
 
 
-def scenario(name: str) -> Task:
-    file = f"packaging/scenarios/test_{name}.py"
-    return Task(f"packaging/{name}", ROOT, ["pytest-3", "-q", file], file, uses=SCENARIO)
+def scenario(name: str, stem: str, keywords: str = "") -> Task:
+    file = f"packaging/scenarios/test_{stem}.py"
+    return Task(f"packaging/{name}", ROOT, ["pytest-3", "-q", file, "-k", keywords], file, uses=SCENARIO)
 
 
 def collection() -> Task:
@@ -161,7 +161,9 @@ class Module:
 def tasks(change: bool) -> list[Task]:
     found = [install(it) for it in INSTALL_PARTS]
     found += [village(), *networks(), example(change), life(), collection()]
-    found += [scenario("updates"), scenario("purge"), script("pool/check_programs.py", "packaging")]
+    found += [scenario("updates-1", "updates", "lose_nothing"), scenario("purge", "purge")]
+    found += [scenario("updates-2", "updates", "not lose_nothing")]
+    found += [script("pool/check_programs.py", "packaging")]
     found += [script("pool/lint", "packaging"), script("pool/lint-api", "packaging")]
     found.append(script("pool/lint-java", "packaging", *(["--change"] if change else [])))
     for file in sorted(ROOT.glob("packaging/*/*_test.py")):

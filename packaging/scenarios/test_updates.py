@@ -3,17 +3,20 @@ import pytest
 from lab import until
 
 from .conftest import Begin
-from .plans import APP_FACTORS, Plan
+from .plans import APP_FACTORS, APPS_IN_A_HOME, Plan
 from .story import begin_broken_update
 
+PLACES = APP_FACTORS["place"]
+HOMES = {"first": PLACES[:APPS_IN_A_HOME], "second": PLACES[APPS_IN_A_HOME:]}
 
-@pytest.mark.parametrize("place", APP_FACTORS["place"])
-def test_updates_lose_nothing(begin: Begin, place: str) -> None:
-    story = begin(Plan.parse(f"+{place}"))
+
+@pytest.mark.parametrize("home", HOMES)
+def test_updates_lose_nothing(begin: Begin, home: str) -> None:
+    story = begin(Plan.parse("+".join(["", *HOMES[home]])))
     story.tell("install", "update", "fail-update", "cancel-update", "kill-update")
     assert not story.faults, "\n".join(story.faults)
     # Only the published port reaches a release that is not yet accepted; by name there is a maintenance page.
-    assert not [entry for entry in story.apps[0].set_aside if entry.startswith("name-")]
+    assert not [entry for app in story.apps for entry in app.set_aside if entry.startswith("name-")]
 
 
 def test_a_rollback_that_waits_for_disk_space_says_so_after_a_reboot(begin: Begin) -> None:
