@@ -67,7 +67,7 @@ public record OwnImages(Engine engine, Stacks stacks) {
         leftOut.add(new Manifest.LeftOut("the image " + pin.name(), size));
         continue;
       }
-      try (InputStream tar = given.get()) {
+      try (InputStream tar = new ReproducibleImageTar(given.get())) {
         Manifest.Part part =
             parts.add(
                 Manifest.IMAGES + written.size() + ".tar",
