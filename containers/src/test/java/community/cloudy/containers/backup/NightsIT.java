@@ -128,7 +128,9 @@ final class NightsIT {
         .containsExactly(newest, quiet, large, small);
     assertThat(schedules.list().get(0).problem()).contains("must stay free");
 
-    fill("db", 1, 12 * MIB);
+    // 7 MiB are left, and 27 after the deletion. While restic 0.18 writes, it needs up to three
+    // times the size.
+    fill("db", 1, 8 * MIB);
     String next = night();
     assertThat(ids()).containsExactly(next, newest, small);
     assertThat(schedules.evicted().ids()).containsExactly(large, quiet);
