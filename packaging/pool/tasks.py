@@ -161,8 +161,8 @@ class Module:
 def tasks(change: bool) -> list[Task]:
     found = [install(it) for it in INSTALL_PARTS]
     found += [village(), *networks(), example(change), life(), collection()]
-    found += [scenario("updates-1", "updates", "lose_nothing"), scenario("purge", "purge")]
-    found += [scenario("updates-2", "updates", "not lose_nothing")]
+    found += [scenario(f"updates-{it}", "updates", it) for it in ("first", "second")]
+    found += [scenario("updates-others", "updates", "not first and not second"), scenario("purge", "purge")]
     found += [script("pool/check_programs.py", "packaging")]
     found += [script("pool/lint", "packaging"), script("pool/lint-api", "packaging")]
     found.append(script("pool/lint-java", "packaging", *(["--change"] if change else [])))
