@@ -77,7 +77,7 @@ class ChangesTest(unittest.TestCase):
         self.assertTrue(self.changes().differs(notes))
 
     def test_all_that_tests_are_said_to_use_exists(self) -> None:
-        used = {it for task in tasks("", "", True) for it in task.uses}
+        used = {it for task in tasks(True) for it in task.uses}
         self.assertIn("packaging/scenarios/home.py", used)
         self.assertEqual([it for it in used if not (ROOT / it).exists()], [])
 
