@@ -147,7 +147,8 @@ class NioPacketTest {
 
   @Test
   void freesThePortWhenClosed() throws Exception {
-    InetSocketAddress address = new InetSocketAddress("127.0.0.1", Ports.free());
+    InetSocketAddress address =
+        new InetSocketAddress(InetAddress.getLoopbackAddress(), Ports.free());
     Peer peer = new Peer(address, StreamLimits.defaults(1));
     // Often enough that losing a race against the loop once is all but certain.
     for (int i = 0; i < 200; i++) {
