@@ -85,11 +85,15 @@ final class ComingBackIT {
     until(() -> Files.exists(data(node, file)) && Files.readString(data(node, file)).equals(text));
   }
 
-  /** Has attic offer a folder, which barn takes. */
-  private void share(String name) throws Exception {
+  private void offer(String name) throws Exception {
     attic.post("/folders", "{'label': '%s'}".formatted(name));
     attic.folder("POST", "/share", name, "{'device': '%s'}".formatted(barn.device()));
     until(() -> barn.get("/pending").path("folders").toString().contains(name));
+  }
+
+  /** Has attic offer a folder, which barn takes. */
+  private void share(String name) throws Exception {
+    offer(name);
     barn.post("/pending/accept", "{'folder': '%s'}".formatted(name));
   }
 
@@ -150,7 +154,8 @@ final class ComingBackIT {
 
   @Test
   void whoHasToldOfNoFileIsMetAnewByANewAgent() throws Exception {
-    share("empty");
+    offer("empty");
+    assertThat(folder(attic).path("silent")).extracting(JsonNode::asText).containsExactly("barn");
     until(() -> attic.syncthing().look().devices().get(barn.device()).connected());
     String before = metBefore();
 
