@@ -36,7 +36,8 @@ SKIPS = listed(ROOT / "packaging/pool/test-skips")
 OWN_MOUNTS = [str(ROOT / "packaging/lab/own-mounts")] if MAY_UNSHARE else []
 # Without the roots the test is skipped, and says so.
 APP_ROOTS = ["sh", "-c", '"$0"; exec "$@"', str(ROOT / "packaging/test-app-roots")]
-DEADLINE_SECONDS = 1800
+# The longest task takes 16 minutes, and on a new machine first waits for its boxes' Debian.
+DEADLINE_SECONDS = 2400
 REAPER = [sys.executable, str(ROOT / "packaging/pool/reaper.py"), str(DEADLINE_SECONDS)]
 
 
@@ -57,9 +58,8 @@ def command_of(task: Task, reports: Path) -> list[str]:
     command = task.command + ([f"--reports-dir={reports}"] if "execute" in task.command else [])
     if task.programs != tiers.INSTALLED:
         command = [str(ROOT / "packaging/test-programs"), task.programs, *command]
-    if any(Tag.APP_ROOTS in it.tags for it in task.members or [task]):
-        command = APP_ROOTS + command
-    return REAPER + OWN_MOUNTS + command
+    needs_roots = any(Tag.APP_ROOTS in it.tags for it in task.members or [task])
+    return (APP_ROOTS if needs_roots else []) + REAPER + OWN_MOUNTS + command
 
 
 @dataclass(frozen=True)
