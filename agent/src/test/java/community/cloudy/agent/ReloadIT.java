@@ -206,8 +206,15 @@ final class ReloadIT {
     RunningAgent.embedded(folder).close();
     Files.delete(folder.resolve("state/agent.lock"));
     Path log = folder.resolve("log");
+    // Under nohup the agent would inherit that the signal is ignored.
     Process agent =
-        new ProcessBuilder("target/cloudy/bin/cloudy", "agent", "--config", folder + "/cloudy.yaml")
+        new ProcessBuilder(
+                "env",
+                "--default-signal=HUP",
+                "target/cloudy/bin/cloudy",
+                "agent",
+                "--config",
+                folder + "/cloudy.yaml")
             .redirectErrorStream(true)
             .redirectOutput(log.toFile())
             .start();
