@@ -12,6 +12,7 @@ import community.cloudy.containers.data.LinkedFolders;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.data.Sizes;
 import community.cloudy.containers.data.StackData;
+import community.cloudy.containers.data.SystemFolders;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.engine.EngineException;
 import community.cloudy.containers.stacks.StackException;
@@ -40,20 +41,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class Coverage {
   private static final Logger LOG = LoggerFactory.getLogger(Coverage.class);
-
-  /** What the system makes anew on each box; no app's data. */
-  private static final List<String> SYSTEM =
-      List.of(
-          "/dev",
-          "/proc",
-          "/sys",
-          "/run",
-          "/var/run",
-          "/boot",
-          "/lib",
-          "/usr/lib",
-          "/usr/bin",
-          "/var/lib/docker");
 
   private static final long MOST_ADDED_BYTES = 1L << 30;
 
@@ -187,10 +174,10 @@ public final class Coverage {
       return engine.volumes().find(place.source()).isPresent();
     }
     Path path = Path.of(place.source());
-    boolean isSystem = !path.startsWith("/run/media") && SYSTEM.stream().anyMatch(path::startsWith);
+
     boolean isSpecial =
         Files.exists(path) && !Files.isDirectory(path) && !Files.isRegularFile(path);
-    return !isSystem && !isSpecial && HostFiles.mayExist(path);
+    return !SystemFolders.holdsNoData(path) && !isSpecial && HostFiles.mayExist(path);
   }
 
   /** A restore exchanges folders; one that holds the backups or the node itself cannot be. */

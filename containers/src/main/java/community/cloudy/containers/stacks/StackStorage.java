@@ -10,6 +10,7 @@ import community.cloudy.containers.data.HostWrites;
 import community.cloudy.containers.data.LinkedFolders;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.data.StackData;
+import community.cloudy.containers.data.SystemFolders;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.lifecycle.Hold;
 import community.cloudy.containers.lifecycle.Operation;
@@ -177,7 +178,7 @@ public final class StackStorage {
       }
       folders.stream()
           .map(Disks::real)
-          .filter(folder -> !Disks.isSystem(folder))
+          .filter(folder -> !SystemFolders.isVirtual(folder))
           .map(folder -> Disks.disk(folder, mounted).orElse(Path.of("/")))
           .forEach(disk -> disks.computeIfAbsent(disk, any -> new TreeSet<>()).add(name));
     }

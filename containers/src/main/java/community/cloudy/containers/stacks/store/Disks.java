@@ -8,6 +8,7 @@ import community.cloudy.containers.HostFiles;
 import community.cloudy.containers.Links;
 import community.cloudy.containers.Mounted;
 import community.cloudy.containers.data.HostData;
+import community.cloudy.containers.data.SystemFolders;
 import community.cloudy.containers.policy.Yaml;
 import community.cloudy.containers.stacks.StackException;
 import java.io.IOException;
@@ -39,12 +40,6 @@ public final class Disks {
   private static final Logger log = LoggerFactory.getLogger(Disks.class);
   private static final Path MACHINE = Path.of("/etc/machine-id");
   private static final int MAX_BYTES = 64 * 1024;
-
-  /** What comes and goes with the system, and is nobody's disk. */
-  private static final List<Path> SYSTEM =
-      List.of(Path.of("/dev"), Path.of("/proc"), Path.of("/run"), Path.of("/sys"));
-
-  private static final Path REMOVABLE = Path.of("/run/media");
 
   private final StackStore store;
   private final Supplier<List<Mounted>> mounted;
@@ -111,11 +106,7 @@ public final class Disks {
         .map(Mounted::place)
         .findFirst()
         .filter(disk -> disk.getNameCount() > 0)
-        .filter(disk -> !isSystem(disk));
-  }
-
-  public static boolean isSystem(Path path) {
-    return !path.startsWith(REMOVABLE) && SYSTEM.stream().anyMatch(path::startsWith);
+        .filter(disk -> !SystemFolders.isVirtual(disk));
   }
 
   /** Returns where a folder lies when its links are followed; it need not exist. */

@@ -3,6 +3,7 @@ package community.cloudy.containers.stacks.store;
 import community.cloudy.base.Message;
 import community.cloudy.containers.HostFiles;
 import community.cloudy.containers.data.StackData;
+import community.cloudy.containers.data.SystemFolders;
 import community.cloudy.containers.data.UnnamedVolumes;
 import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.containers.engine.Engine;
@@ -151,8 +152,7 @@ public record KnownVolumes(StackStore store, Engine engine) implements StackList
     return mounts(run)
         .filter(mount -> mount.kind().equals("bind") && !mount.readOnly())
         .map(Mount::source)
-        .filter(
-            it -> !Disks.isSystem(Path.of(it)) && !it.matches("(/var)?/(tmp|run(?!/media))(/.*)?"))
+        .filter(it -> !SystemFolders.isTemporary(Path.of(it)))
         .collect(Collectors.toSet());
   }
 
