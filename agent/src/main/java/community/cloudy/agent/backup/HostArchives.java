@@ -74,7 +74,7 @@ public final class HostArchives implements Archives {
     Set<String> seen = new HashSet<>();
     return host.apps().backups().list().stream()
         .filter(saved -> !seen.contains(saved.stack()) && host.stacks().keeps(saved.stack()))
-        .filter(saved -> !host.apps().backups().manifest(saved.id()).isDiscarded())
+        .filter(saved -> host.apps().backups().manifest(saved.id()).kind().canBeNewest())
         // A new box gets the newest copy, which must not be of an app that has lost all its data.
         .filter(
             saved ->

@@ -7,6 +7,7 @@ import community.cloudy.agent.backup.NodeBackup;
 import community.cloudy.agent.backup.Saved;
 import community.cloudy.agent.config.AgentConfig;
 import community.cloudy.base.Printable;
+import community.cloudy.containers.backup.BackupKind;
 import community.cloudy.containers.backup.SavedStack;
 import community.cloudy.services.spi.cli.CliException;
 import community.cloudy.services.spi.cli.FollowedJob;
@@ -117,7 +118,7 @@ final class BackupCommand implements Runnable {
   /** Who restored the wrong backup may see it days later. */
   private void tellReplaced(JsonNode backups) {
     for (JsonNode saved : backups) {
-      if (saved.path("reason").asText().equals("before restore")) {
+      if (BackupKind.of(saved.path("reason").asText()) == BackupKind.BEFORE_RESTORE) {
         cloudy
             .out()
             .println(

@@ -1,12 +1,11 @@
 package community.cloudy.agent.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import community.cloudy.containers.backup.Manifest;
+import community.cloudy.containers.backup.BackupKind;
 import community.cloudy.services.spi.cli.CliException;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Files of a stack, as people type them: {@code photos:/2026/roof.jpg}.
@@ -14,12 +13,6 @@ import java.util.Set;
  * @param path empty for all of its data
  */
 record SavedPath(String stack, String path) {
-  /**
-   * The reasons of backups whose data did not go on: a split brain's, or those that were rolled
-   * back.
-   */
-  private static final Set<String> DIVERGED =
-      Set.of("set aside", "for a neighbour", Manifest.FAILED_UPDATE, Manifest.FAILED_RESTORE);
 
   static SavedPath read(String text) {
     String stack = text.replaceFirst(":.*", "");
@@ -35,7 +28,7 @@ record SavedPath(String stack, String path) {
   String backup(ApiClient client, Optional<String> asOf) {
     Instant now = Instant.now();
     Instant latest = asOf.map(when -> AsOf.read(when, now, ZoneId.systemDefault())).orElse(now);
-    return newest(client.get("/v1/backups").path("backups"), latest)
+    return newest(client.get("/v1/backups").path("backups"), latest, asOf.isPresent())
         .orElseThrow(
             () ->
                 new CliException(
@@ -45,10 +38,10 @@ record SavedPath(String stack, String path) {
   }
 
   /** Chooses among backups that are listed newest first. */
-  Optional<String> newest(JsonNode backups, Instant latest) {
+  Optional<String> newest(JsonNode backups, Instant latest, boolean byTime) {
     for (JsonNode saved : backups) {
       if (saved.path("stack").asText().equals(stack)
-          && !DIVERGED.contains(saved.path("reason").asText())
+          && BackupKind.of(saved.path("reason").asText()).offersFiles(byTime)
           && !Instant.parse(saved.path("made").asText()).isAfter(latest)) {
         return Optional.of(saved.path("id").asText());
       }

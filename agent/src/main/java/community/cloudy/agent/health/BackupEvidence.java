@@ -73,7 +73,7 @@ public record BackupEvidence(Node node) {
             Stream.of(copy.backup()),
             saved.stream().filter(it -> it.stack().equals(stack)).map(SavedStack::id))
         .flatMap(id -> manifest(backups, id).stream())
-        .filter(it -> !it.isDiscarded())
+        .filter(it -> it.kind().canBeNewest())
         .findFirst();
   }
 
@@ -94,7 +94,7 @@ public record BackupEvidence(Node node) {
     }
     boolean isArchive = saved.form() == Form.ARCHIVE;
     return manifest
-        .filter(it -> !it.isDiscarded())
+        .filter(it -> it.kind().canBeNewest())
         .map(
             it ->
                 new Verdict.Local(

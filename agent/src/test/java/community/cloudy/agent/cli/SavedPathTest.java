@@ -12,7 +12,9 @@ final class SavedPathTest {
   @Test
   void dataThatDidNotGoOnAreNeverTheNewestBackup() {
     ArrayNode backups = JsonNodeFactory.instance.arrayNode();
-    for (String reason : List.of("failed update", "failed restore", "set aside", "before update")) {
+    for (String reason :
+        List.of(
+            "failed update", "failed restore", "set aside", "before restore", "before update")) {
       backups
           .addObject()
           .put("id", reason)
@@ -21,7 +23,10 @@ final class SavedPathTest {
           .put("made", Instant.EPOCH.toString());
     }
 
-    assertThat(SavedPath.read("wiki:/page").newest(backups, Instant.EPOCH))
+    assertThat(SavedPath.read("wiki:/page").newest(backups, Instant.EPOCH, false))
         .contains("before update");
+    assertThat(SavedPath.read("wiki:/page").newest(backups, Instant.EPOCH, true))
+        .as("asked for by time")
+        .contains("before restore");
   }
 }

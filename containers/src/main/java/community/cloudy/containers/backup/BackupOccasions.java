@@ -82,18 +82,21 @@ final class BackupOccasions {
           stacks
               .forBackups()
               .backUp(
-                  stack, () -> saveDiscarded(stack, Manifest.BEFORE_REMOVAL, List.of(), progress));
+                  stack,
+                  () ->
+                      saveDiscarded(
+                          stack, BackupKind.BEFORE_REMOVAL.reason(), List.of(), progress));
     } catch (BackupException | StackException | EngineException e) {
       throw new BackupException(
           RefusedException.Code.FAILED, Message.of("not-removed-without-backup", stack, e), e);
     }
-    shelf.keepThree(stack, Manifest.BEFORE_REMOVAL);
+    shelf.keepThree(stack, BackupKind.BEFORE_REMOVAL.reason());
     return Optional.of(saved);
   }
 
   Manifest saveLeft(String name, List<Place> left, Progress progress) {
     StackFiles none = new StackFiles(new TreeMap<>());
-    Content what = new Content(name, Manifest.BEFORE_RESTORE, "", none, left, false);
+    Content what = new Content(name, BackupKind.BEFORE_RESTORE.reason(), "", none, left, false);
     return backups.manifest(backups.write(what, new Quiesce.Stop(false), progress).id());
   }
 
@@ -102,7 +105,7 @@ final class BackupOccasions {
         Content.of(
             stacks,
             stack,
-            Manifest.SET_ASIDE,
+            BackupKind.DIVERGED.reason(),
             stacks.appliedFiles(stack),
             stacks.data(stack).own(),
             false);
@@ -157,7 +160,7 @@ final class BackupOccasions {
 
   /** Returns a backup that has the data exactly as the restore finds them. */
   Manifest saveBeforeRestore(String stack, List<Place> shared, Progress progress) {
-    SavedStack saved = saveDiscarded(stack, Manifest.BEFORE_RESTORE, shared, progress);
+    SavedStack saved = saveDiscarded(stack, BackupKind.BEFORE_RESTORE.reason(), shared, progress);
     if (saved.form() == Form.REPOSITORY
         && App.among(stacks.files(stack).content())
             .flatMap(it -> it.backup().before())
@@ -165,7 +168,8 @@ final class BackupOccasions {
       // An app with its own backup command has run on, and has taken writes since.
       List<Place> own = backups.coverage().withoutLeftOut(stack, stacks.data(stack).own());
       List<Place> all = Stream.concat(own.stream(), shared.stream()).toList();
-      return backups.manifest(undo.saveStopped(stack, Manifest.BEFORE_RESTORE, all, progress));
+      return backups.manifest(
+          undo.saveStopped(stack, BackupKind.BEFORE_RESTORE.reason(), all, progress));
     }
     return backups.manifest(saved.id());
   }

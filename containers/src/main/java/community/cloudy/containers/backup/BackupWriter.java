@@ -60,7 +60,7 @@ final class BackupWriter {
       }
       // The app is down until this backup is made, which is what the free space was kept for.
       DiskFloor limit =
-          Manifest.ROLLED_BACK.contains(what.reason()) ? new DiskFloor(floor.bytes() / 4) : floor;
+          BackupKind.of(what.reason()).isRolledBack() ? new DiskFloor(floor.bytes() / 4) : floor;
       limit.check(Message.of("action-save", name), folder, 0);
       Progress watched = watched(progress, limit);
       SavedStack made =

@@ -110,7 +110,7 @@ public final class Backups {
   public List<SavedStack> rolledBack() {
     List<SavedStack> all = list();
     Map<String, SavedFiles.About> about = new TreeMap<>(files.about(all));
-    about.values().removeIf(it -> !Manifest.ROLLED_BACK.contains(it.reason()));
+    about.values().removeIf(it -> !BackupKind.of(it.reason()).isRolledBack());
     return all.stream().filter(it -> about.containsKey(it.id())).toList();
   }
 

@@ -60,7 +60,7 @@ public record ImagePins(Engine engine, Stacks stacks) {
       } catch (StackException e) {
         // Its owner has to make such an image for each architecture.
         boolean madeAnew = pin.isForeign(images) && pin.digest().isEmpty();
-        if (!madeAnew && (trial || backup.reason().equals(Manifest.REPLICA))) {
+        if (!madeAnew && (trial || backup.kind().isReplica())) {
           throw e;
         }
         progress.note(Message.of("image-replaced-by-tag", e, pin.name()).toString());

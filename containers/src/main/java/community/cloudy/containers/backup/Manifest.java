@@ -61,13 +61,7 @@ public record Manifest(
     List<ImagePin> pins) {
   public static final String NAME = "manifest.json";
   public static final int MAX = 256 * 1024;
-  static final String BEFORE_RESTORE = "before restore";
-  static final String BEFORE_REMOVAL = "before removal";
-  static final String SET_ASIDE = "set aside";
-  public static final String REPLICA = "for a neighbour";
-  public static final String FAILED_UPDATE = "failed update";
-  public static final String FAILED_RESTORE = "failed restore";
-  public static final Set<String> ROLLED_BACK = Set.of(FAILED_UPDATE, FAILED_RESTORE);
+
   public static final String FILES = "files/";
   static final String DATA = "data/";
   static final String IMAGES = "images/";
@@ -395,17 +389,8 @@ public record Manifest(
     return parts().stream().mapToLong(Part::size).sum();
   }
 
-  /** Tells whether it holds what somebody replaced or removed, and not what is wanted. */
-  public boolean isDiscarded() {
-    return isDiscarded(reason);
-  }
-
-  static boolean isDiscarded(String reason) {
-    return reason.equals(BEFORE_RESTORE)
-        || reason.equals(BEFORE_REMOVAL)
-        || reason.equals(SET_ASIDE)
-        || reason.equals(REPLICA)
-        || ROLLED_BACK.contains(reason);
+  public BackupKind kind() {
+    return BackupKind.of(reason);
   }
 
   public byte[] write() {

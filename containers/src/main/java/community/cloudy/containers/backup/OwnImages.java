@@ -87,8 +87,8 @@ public record OwnImages(Engine engine, Stacks stacks) {
     ImageEvidence evidence = new ImageEvidence(stacks);
     // A standby fetches its images ahead if it can, and what is discarded is not meant for a new
     // box.
-    boolean isReplica = reason.equals(Manifest.REPLICA);
-    boolean strict = !isReplica && !Manifest.isDiscarded(reason);
+    boolean isReplica = BackupKind.of(reason).isReplica();
+    boolean strict = BackupKind.of(reason).canBeNewest();
     if (strict) {
       evidence.refresh(engine, pins);
     }

@@ -41,13 +41,12 @@ public record Ownership(Tenancy tenancy, Predicate<String> keeps) {
   public void check(Manifest backup, String stack, boolean takeOver) {
     String target = tenant(stack);
     // A replica's name is another node's, so only its manifest can tell.
-    if (takeOver
-        || (backup.reason().equals(Manifest.REPLICA) && backup.tenant().orElse("").isEmpty())) {
+    if (takeOver || (backup.kind().isReplica() && backup.tenant().orElse("").isEmpty())) {
       tenancy.requireOwn(stack);
     } else if (!target.isEmpty()) {
       if (!target.equals(tenant(backup.stack()))
           || !tenancy.get(target).isOrWas(named(backup))
-          || backup.reason().equals(Manifest.REPLICA)) {
+          || backup.kind().isReplica()) {
         tenancy.requireOwn(stack);
       }
     } else if (mayBeTenants(backup)) {

@@ -404,7 +404,7 @@ public final class Schedules {
             .about(backups.list().stream().filter(it -> it.stack().equals(stack)).limit(1).toList())
             .values()
             .stream()
-            .anyMatch(it -> it.reason().equals(Manifest.SET_ASIDE));
+            .anyMatch(it -> BackupKind.of(it.reason()) == BackupKind.DIVERGED);
   }
 
   /** Has each stack scheduled as soon as an operation gives it data. */

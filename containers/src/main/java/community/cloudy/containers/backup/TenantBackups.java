@@ -6,7 +6,6 @@ import community.cloudy.base.RefusedException;
 import community.cloudy.base.RefusedException.Code;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.backup.repository.Repository;
-import community.cloudy.containers.backup.schedule.Saver;
 import community.cloudy.containers.stacks.Stacks;
 import community.cloudy.containers.tenants.Tenant;
 import java.io.IOException;
@@ -14,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -32,9 +30,8 @@ public final class TenantBackups {
   private static final int MAX_BACKUPS = 200;
 
   /** Other backups may be the only ones of data that were replaced or removed. */
-  private static final Set<String> ROUTINE = Set.of(Saver.SCHEDULED, Saver.ASKED);
-
   private final Backups backups;
+
   private final Repository repository;
   private final Stacks stacks;
   private final Map<Integer, Measured> measured = new ConcurrentHashMap<>();
@@ -131,7 +128,7 @@ public final class TenantBackups {
             it ->
                 !it.id().equals(made.id())
                     && Optional.ofNullable(about.get(it.id()))
-                        .filter(one -> ROUTINE.contains(one.reason()))
+                        .filter(one -> BackupKind.of(one.reason()).isRoutine())
                         .isPresent(),
             own.stream().filter(this::isPinned).map(SavedStack::id).collect(Collectors.toSet()));
   }

@@ -169,7 +169,7 @@ final class BitRotIT {
     assertThat(backups.integrity().report().damagedAt()).isPresent();
     assertThat(backups.integrity().report().unrepaired()).isFalse();
     // Damage is also what makes a restore fail, and the backup after that is made in a hurry.
-    String reason = kind.equals("vanished") ? Manifest.FAILED_RESTORE : "asked";
+    String reason = kind.equals("vanished") ? BackupKind.FAILED_RESTORE.reason() : "asked";
     String next = backups.create("album", reason, Progress.NONE).id();
     // To start a stack on it costs more than all the rest, and differs only by what else is
     // incomplete.

@@ -109,7 +109,8 @@ final class OwnershipTest {
   void aReplicaThatNamesATenantRunsNowhere() {
     String text = new String(named("pau-wiki", "pau").write(), StandardCharsets.UTF_8);
     Manifest replica =
-        Manifest.read(text.replace("asked", Manifest.REPLICA).getBytes(StandardCharsets.UTF_8));
+        Manifest.read(
+            text.replace("asked", BackupKind.REPLICA.reason()).getBytes(StandardCharsets.UTF_8));
     for (Ownership node : List.of(host, newBox)) {
       assertThatThrownBy(() -> node.check(replica, "pau-wiki", false))
           .hasMessageContaining("tenant");

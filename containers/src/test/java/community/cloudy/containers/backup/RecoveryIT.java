@@ -174,7 +174,7 @@ final class RecoveryIT {
   private String setAside(String file) throws IOException {
     assertThat(backups.rolledBack()).isNotEmpty();
     String id = backups.rolledBack().get(0).id();
-    assertThat(backups.manifest(id).isDiscarded()).isTrue();
+    assertThat(backups.manifest(id).kind().canBeNewest()).isFalse();
     backups.writeFile(id, file, OutputStream.nullOutputStream());
     return id;
   }

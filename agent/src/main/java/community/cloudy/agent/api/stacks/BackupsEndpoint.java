@@ -12,6 +12,7 @@ import community.cloudy.agent.containers.AppsHost;
 import community.cloudy.base.Message;
 import community.cloudy.base.Printable;
 import community.cloudy.containers.Progress;
+import community.cloudy.containers.backup.BackupKind;
 import community.cloudy.containers.backup.Backups;
 import community.cloudy.containers.backup.Integrity;
 import community.cloudy.containers.backup.Manifest;
@@ -272,7 +273,7 @@ final class BackupsEndpoint {
             "backup.create",
             stack,
             progress -> {
-              SavedStack saved = apps.backups().create(stack, "asked", progress);
+              SavedStack saved = apps.backups().create(stack, BackupKind.MANUAL.reason(), progress);
               return new Created(
                   saved,
                   Held.of(apps.backups().manifest(saved.id())),

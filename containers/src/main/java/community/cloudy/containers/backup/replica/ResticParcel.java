@@ -5,6 +5,7 @@ import community.cloudy.base.SafeFile;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.apps.App;
 import community.cloudy.containers.apps.AppFailover;
+import community.cloudy.containers.backup.BackupKind;
 import community.cloudy.containers.backup.Backups;
 import community.cloudy.containers.backup.Content;
 import community.cloudy.containers.backup.DiskFloor;
@@ -130,7 +131,7 @@ public final class ResticParcel implements Parcel {
     Optional<App> app =
         App.among(files.content())
             .filter(it -> Backups.saved(places, Optional.of(it)).equals(places));
-    Content what = Content.of(stacks, stack, Manifest.REPLICA, files, places, false);
+    Content what = Content.of(stacks, stack, BackupKind.REPLICA.reason(), files, places, false);
     Progress watched = backups.watched(progress);
     watched.report(Message.of("step-copy", stack), 0, Progress.UNKNOWN);
     AtomicReference<Changes> then = new AtomicReference<>(Changes.NONE);

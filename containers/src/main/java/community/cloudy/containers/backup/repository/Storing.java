@@ -4,6 +4,7 @@ import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.backup.BackupException;
+import community.cloudy.containers.backup.BackupKind;
 import community.cloudy.containers.backup.Content;
 import community.cloudy.containers.backup.DiskFloor;
 import community.cloudy.containers.backup.Manifest;
@@ -62,7 +63,7 @@ public record Storing(
       // Before a rollback the app is down already, and a first pass would only prolong that.
       // But a pass that stores lost parts again ends as if it could not read those files.
       Optional<Snapshot> first =
-          Manifest.ROLLED_BACK.contains(what.reason())
+          BackupKind.of(what.reason()).isRolledBack()
                   && repository.scrub().damage().incomplete().isEmpty()
               ? Optional.empty()
               : Optional.of(passes.first());

@@ -8,7 +8,6 @@ import community.cloudy.containers.Links;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.backup.BackupException;
 import community.cloudy.containers.backup.DiskFloor;
-import community.cloudy.containers.backup.Manifest;
 import community.cloudy.containers.backup.Ownership;
 import community.cloudy.containers.backup.archive.Archive;
 import community.cloudy.containers.backup.archive.Opened;
@@ -43,7 +42,7 @@ public record FileRestore(
       throw refused(Message.of("put-back-whole-volume"));
     }
     // A replica's name is another node's.
-    if (!stacks.keeps(stack()) || backup.manifest().reason().equals(Manifest.REPLICA)) {
+    if (!stacks.keeps(stack()) || backup.manifest().kind().isReplica()) {
       throw refused(Message.of("put-back-no-app", stack()));
     }
     new Ownership(stacks).check(backup.manifest(), stack(), false);

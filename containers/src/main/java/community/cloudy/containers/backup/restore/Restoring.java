@@ -155,7 +155,7 @@ public final class Restoring {
   private void restoreAccess() {
     Manifest saved = archive.manifest();
     // A replica's name is another node's, and says nothing about a stack of that name here.
-    String from = saved.reason().equals(Manifest.REPLICA) ? stack : saved.stack();
+    String from = saved.kind().isReplica() ? stack : saved.stack();
     try {
       stacks.access().restoring(stack, from, saved.access());
     } catch (IOException e) {
@@ -380,7 +380,7 @@ public final class Restoring {
 
       @Override
       public boolean isUrgent() {
-        return archive.manifest().reason().equals(Manifest.REPLICA);
+        return archive.manifest().kind().isReplica();
       }
 
       @Override

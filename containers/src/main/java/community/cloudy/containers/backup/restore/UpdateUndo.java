@@ -5,11 +5,11 @@ import community.cloudy.base.RefusedException;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.apps.App;
 import community.cloudy.containers.backup.BackupException;
+import community.cloudy.containers.backup.BackupKind;
 import community.cloudy.containers.backup.Backups;
 import community.cloudy.containers.backup.Content;
 import community.cloudy.containers.backup.Coverage;
 import community.cloudy.containers.backup.DiskFloor;
-import community.cloudy.containers.backup.Manifest;
 import community.cloudy.containers.backup.SavedStack;
 import community.cloudy.containers.backup.Shelf;
 import community.cloudy.containers.backup.archive.Opened;
@@ -63,7 +63,7 @@ public final class UpdateUndo implements UpdateBackups {
               it ->
                   it.stack().equals(stack) && it.made().getEpochSecond() >= since.getEpochSecond())
           .map(SavedStack::id)
-          .filter(id -> backups.manifest(id).reason().equals(Backups.BEFORE_UPDATE))
+          .filter(id -> backups.manifest(id).kind().undoesUpdate())
           .findFirst();
     } catch (BackupException e) {
       // Without a backup the failed version stays, with its data.
@@ -85,12 +85,12 @@ public final class UpdateUndo implements UpdateBackups {
     if (!shared.isEmpty()) {
       replaced.addAll(DataRestore.saved(shared, backups.manifest(before)));
     }
-    return saveStopped(stack, Manifest.FAILED_UPDATE, replaced, progress);
+    return saveStopped(stack, BackupKind.FAILED_UPDATE.reason(), replaced, progress);
   }
 
   @Override
   public String saveFailedRestore(String stack, List<Place> restored, Progress progress) {
-    return saveStopped(stack, Manifest.FAILED_RESTORE, restored, progress);
+    return saveStopped(stack, BackupKind.FAILED_RESTORE.reason(), restored, progress);
   }
 
   private List<Place> listed(String stack, StackFiles files) {

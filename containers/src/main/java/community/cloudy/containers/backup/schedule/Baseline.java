@@ -1,7 +1,7 @@
 package community.cloudy.containers.backup.schedule;
 
 import community.cloudy.base.state.StateFile;
-import community.cloudy.containers.backup.Backups;
+import community.cloudy.containers.backup.BackupKind;
 import community.cloudy.containers.data.Census;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.stacks.Stacks;
@@ -62,10 +62,10 @@ public record Baseline(
           }
           next.put(place.key(), census);
           // An update may rewrite an app's own files.
-          int least = reason.equals(Backups.BEFORE_UPDATE) ? 1 : 0;
+          int least = BackupKind.of(reason).undoesUpdate() ? 1 : 0;
           tolerate.put(place.key(), changed ? TOLERATED_BACKUPS : Math.max(least, left - 1));
         });
-    return gone.isEmpty() || reason.equals(Saver.ASKED)
+    return gone.isEmpty() || BackupKind.of(reason) == BackupKind.MANUAL
         ? new Baseline(time.getEpochSecond(), next, tolerate, List.of(), false)
         : new Baseline(
             made, places, tolerated, gone, bytes(next.values()) <= bytes(places.values()) / 10);

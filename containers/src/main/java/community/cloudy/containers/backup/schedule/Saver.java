@@ -4,6 +4,7 @@ import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.backup.BackupException;
+import community.cloudy.containers.backup.BackupKind;
 import community.cloudy.containers.backup.Backups;
 import community.cloudy.containers.backup.Form;
 import community.cloudy.containers.backup.Manifest;
@@ -25,8 +26,7 @@ import org.slf4j.LoggerFactory;
 
 /** Makes the backups that are due, and removes those that may go for them. */
 public final class Saver {
-  public static final String ASKED = "asked";
-  public static final String SCHEDULED = "scheduled";
+
   private static final Logger LOG = LoggerFactory.getLogger(Saver.class);
 
   private final Backups backups;
@@ -61,7 +61,9 @@ public final class Saver {
       History history = history(stack);
       // Others are people's own.
       backups.thin(
-          stack, SCHEDULED, made -> history.superfluous(made, schedule.retention(), zone.get()));
+          stack,
+          BackupKind.SCHEDULED.reason(),
+          made -> history.superfluous(made, schedule.retention(), zone.get()));
       return Optional.ofNullable(new History(history.made()).emptied().get(saved.made()))
           .map(good -> emptied(history, saved, good))
           .orElse("");
@@ -107,7 +109,7 @@ public final class Saver {
     boolean unused = makeRoom(wanted, yielding);
     for (; ; ) {
       try {
-        return backups.create(stack, SCHEDULED, Progress.NONE);
+        return backups.create(stack, BackupKind.SCHEDULED.reason(), Progress.NONE);
       } catch (BackupException e) {
         if (e.reason() != RefusedException.Code.FULL) {
           throw e;
@@ -157,7 +159,7 @@ public final class Saver {
   private Optional<History.Made> made(SavedStack saved) {
     try {
       Manifest manifest = backups.manifest(saved.id());
-      return manifest.reason().equals(SCHEDULED) || manifest.reason().equals(ASKED)
+      return manifest.kind().isRoutine()
           ? Optional.of(
               new History.Made(
                   saved,
@@ -166,7 +168,7 @@ public final class Saver {
                       .filter(data -> data.shared().isEmpty())
                       .mapToLong(data -> data.part().size())
                       .sum(),
-                  manifest.reason().equals(ASKED)))
+                  manifest.kind() == BackupKind.MANUAL))
           : Optional.empty();
     } catch (BackupException e) {
       // A damaged one is for a person to look at.

@@ -4,6 +4,7 @@ import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
 import community.cloudy.containers.apps.App;
 import community.cloudy.containers.backup.BackupException;
+import community.cloudy.containers.backup.BackupKind;
 import community.cloudy.containers.backup.Backups;
 import community.cloudy.containers.backup.Coverage;
 import community.cloudy.containers.backup.DiskFloor;
@@ -43,7 +44,7 @@ public record Survey(
     Counting counting = new Counting(wanted);
     List<Place> places =
         wanted.stream().distinct().filter(it -> fits(stack, it, counting)).toList();
-    if (reason.equals(Backups.BEFORE_UPDATE)) {
+    if (BackupKind.of(reason).undoesUpdate()) {
       requireAll(stack, wanted, places);
     } else {
       stacks.storage().layers().check(stack);

@@ -2,6 +2,7 @@ package community.cloudy.containers.backup.schedule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import community.cloudy.containers.backup.BackupKind;
 import community.cloudy.containers.backup.Backups;
 import community.cloudy.containers.data.Census;
 import community.cloudy.containers.data.Place;
@@ -27,7 +28,7 @@ final class BaselineTest {
   }
 
   private boolean pins(int files, int edition) {
-    return pins(Saver.SCHEDULED, files, edition);
+    return pins(BackupKind.SCHEDULED.reason(), files, edition);
   }
 
   @Test
@@ -53,7 +54,7 @@ final class BaselineTest {
   void aBackupByHandAcceptsRewrittenFilesUntilSevenBackupsSawNone() {
     pins(10, 0);
     assertThat(pins(10, 1)).isTrue();
-    assertThat(pins(Saver.ASKED, 10, 1)).isFalse();
+    assertThat(pins(BackupKind.MANUAL.reason(), 10, 1)).isFalse();
     assertThat(pins(10, 2)).isFalse();
     IntStream.range(0, 7).forEach(any -> pins(10, 2));
     assertThat(pins(10, 3)).isTrue();

@@ -3,6 +3,7 @@ package community.cloudy.containers.backup.schedule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import community.cloudy.base.SafeFile;
+import community.cloudy.containers.backup.BackupKind;
 import community.cloudy.containers.backup.Keeping;
 import community.cloudy.containers.backup.Manifest;
 import community.cloudy.containers.backup.SavedStack;
@@ -56,7 +57,7 @@ final class EvictionTest {
         new Manifest(
             "wiki",
             now,
-            Saver.SCHEDULED,
+            BackupKind.SCHEDULED.reason(),
             files,
             List.of(),
             List.of(),
