@@ -23,6 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -329,6 +330,14 @@ public final class Carrier implements AutoCloseable {
   long size(int index) throws IOException {
     String said = run("timeout", "20", "du", "-sB1", path(index));
     return Long.parseLong(said.split("\\s", 2)[0]);
+  }
+
+  /** Returns the folders of a place, relative to it, that have an entry of that name. */
+  public List<Path> foldersWith(int index, String entry) throws IOException {
+    return Stream.of(run(Script.FIND_MARKERS.argv(path(index), entry)).split("\0", -1))
+        .filter(it -> it.endsWith(entry))
+        .map(it -> Path.of(it).resolveSibling(""))
+        .toList();
   }
 
   /** Deletes all that is in a place; what is mounted in it stays. */

@@ -17,6 +17,7 @@ public enum Script {
   BETWEEN_PASSES,
   EXCHANGE,
   FILL_SPARSE,
+  FIND_MARKERS,
   FINISH_RESTORE,
   KEEP_DAMAGED,
   LIST_FILES,
@@ -30,10 +31,14 @@ public enum Script {
    */
   public String[] argv(String... arguments) {
     String file = name().toLowerCase(Locale.ROOT).replace('_', '-') + ".sh";
+    return Stream.concat(
+            Stream.of("sh", "-c", text("common.sh") + text(file), file), Stream.of(arguments))
+        .toArray(String[]::new);
+  }
+
+  private static String text(String file) {
     try (InputStream in = Objects.requireNonNull(Script.class.getResourceAsStream(file), file)) {
-      String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-      return Stream.concat(Stream.of("sh", "-c", text, file), Stream.of(arguments))
-          .toArray(String[]::new);
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

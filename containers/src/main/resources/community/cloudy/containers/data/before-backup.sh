@@ -5,8 +5,8 @@
 set -eu
 mark=$1 holes=$2
 shift 2
-# One walk, since the app may be down meanwhile. While it runs, its files come and go.
-LC_ALL=C find "$@" -ignore_readdir_race \( -type b -o -type c \) -print -quit \
+# One walk, since the app may be down meanwhile.
+despite_vanished find "$@" \( -type b -o -type c \) -print -quit \
   -o -type f -size +64k -fprintf "$holes.all" '%S %p\0' \
   -o -type l -lname '*[! -~]*' -fprintf "$holes.links" '%p\0%l\0'
 { grep --text --null-data --invert-match '^[1-9][0-9.]* ' "$holes.all" || :; } |

@@ -5,5 +5,5 @@ set -eu
 mark=$1
 shift
 find "$@" -type f -newer "$mark" -exec touch -a --no-create -- {} + &
-du --summarize --block-size=1 "$@"
+despite_vanished du --summarize --block-size=1 "$@"
 wait

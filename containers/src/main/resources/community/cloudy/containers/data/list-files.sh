@@ -3,4 +3,4 @@
 # the disk has taken it.
 set -eu
 sync --file-system "$@"
-find "$@" ! -type d -printf '%T@ %s %p\0'
+despite_vanished find "$@" ! -type d -printf '%T@ %s %p\0'
