@@ -60,7 +60,8 @@ public record LinkedFolders(Map<Path, Path> targets) {
       if (mount.startsWith(home) && leaves(home, mount)) {
         Path real = Links.followIfSeen(mount);
         List<Path> open = writable.stream().map(Links::followIfSeen).toList();
-        if (isGranted(granted.get(), mount, real)
+        if (Links.passed(real).isEmpty()
+            && isGranted(granted.get(), mount, real)
             && Links.passed(mount).stream()
                 .noneMatch(it -> open.stream().anyMatch(it::startsWith))) {
           targets.put(home.relativize(mount), real);
@@ -83,12 +84,11 @@ public record LinkedFolders(Map<Path, Path> targets) {
 
   /** Like the policy, wants a grant of exactly the target, or of a folder that has both ends. */
   public static boolean isGranted(Exceptions granted, Path mount, Path real) {
-    return Links.passed(real).isEmpty()
-        && granted.granted().stream()
-            .map(Exceptions.Granted::grant)
-            .filter(it -> it.kind() == Grant.Kind.BIND)
-            .map(it -> Path.of(it.value()))
-            .anyMatch(it -> real.equals(it) || (real.startsWith(it) && mount.startsWith(it)));
+    return granted.granted().stream()
+        .map(Exceptions.Granted::grant)
+        .filter(it -> it.kind() == Grant.Kind.BIND)
+        .map(it -> Path.of(it.value()))
+        .anyMatch(it -> real.equals(it) || (real.startsWith(it) && mount.startsWith(it)));
   }
 
   /** Returns the place outside the stack's folder that a mount reaches, if any. */

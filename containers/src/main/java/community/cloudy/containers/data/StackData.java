@@ -93,7 +93,11 @@ public record StackData(List<Place> own, List<Place> others, LinkedFolders links
 
   /** Returns the volumes of a Compose project, whether or not it is still there. */
   public static List<Place> volumes(Engine engine, String stack) {
-    return engine.volumes().list().stream()
+    return volumes(engine.volumes().list(), stack);
+  }
+
+  static List<Place> volumes(List<Volume> all, String stack) {
+    return all.stream()
         .filter(it -> stack.equals(it.labels().get(ComposeLabels.PROJECT)))
         .map(
             it ->

@@ -4,6 +4,7 @@ import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException.Code;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.access.AccessStore;
+import community.cloudy.containers.data.DataPlan;
 import community.cloudy.containers.data.Exchanges;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.data.StackData;
@@ -723,6 +724,13 @@ public final class Stacks {
    * @throws StackException CONFLICT if they are on a disk that is missing: in their place is an
    *     empty folder, which nobody must take for them
    */
+  public DataPlan dataPlan(String name) {
+    managed(name);
+    controllers.holds().requireDisks(name);
+    return applied.plans().of(name);
+  }
+
+  /** Returns the same as two lists of places. */
   public StackData data(String name) {
     Journal journal = managed(name);
     controllers.holds().requireDisks(name);

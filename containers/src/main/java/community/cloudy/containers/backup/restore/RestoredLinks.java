@@ -39,7 +39,8 @@ record RestoredLinks(Path home, Yaml.Fields run, Exceptions granted, LinkedFolde
     targets()
         .forEach(
             (mount, target) -> {
-              if (LinkedFolders.isGranted(granted, mount, target)) {
+              if (Links.passed(target).isEmpty()
+                  && LinkedFolders.isGranted(granted, mount, target)) {
                 all.put(home.relativize(mount), target);
               }
             });

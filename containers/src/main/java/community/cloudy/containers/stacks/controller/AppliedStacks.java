@@ -244,6 +244,10 @@ public final class AppliedStacks {
     return Moved.placed(engine, name, Deployment.model(store.versions(name).runText(version)));
   }
 
+  public DataPlans plans() {
+    return new DataPlans(store, this, engine);
+  }
+
   public KnownVolumes volumes() {
     return new KnownVolumes(store, engine);
   }
