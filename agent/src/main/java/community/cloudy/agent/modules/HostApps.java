@@ -25,7 +25,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -77,7 +76,7 @@ record HostApps(ContainerHost host) implements Apps {
 
   @Override
   public long size(String stack) {
-    return Sizes.of(host.engine(), host.stacks().data(stack).own()).values().stream()
+    return Sizes.of(host.engine(), host.stacks().dataPlan(stack).replicated()).values().stream()
         .mapToLong(size -> Math.max(0, size))
         .sum();
   }
@@ -85,10 +84,7 @@ record HostApps(ContainerHost host) implements Apps {
   @Override
   public Changes changes(String stack) {
     Stacks stacks = host.stacks();
-    // Reading a volume that is gone would create it.
-    Set<String> gone = stacks.storage().missingVolumes(stack);
-    List<Place> places =
-        stacks.data(stack).own().stream().filter(it -> !gone.contains(it.source())).toList();
+    List<Place> places = stacks.dataPlan(stack).replicated();
     try (var data = new Changes.Reader(host.engine(), places, stacks.work())) {
       StackFiles files = stacks.appliedFiles(stack);
       return AppFailover.among(files.content()).changes(data, files.hash());

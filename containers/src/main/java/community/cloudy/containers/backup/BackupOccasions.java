@@ -107,7 +107,7 @@ final class BackupOccasions {
             stack,
             BackupKind.DIVERGED.reason(),
             stacks.appliedFiles(stack),
-            stacks.data(stack).own(),
+            stacks.dataPlan(stack).replicated(),
             false);
     return stacks
         .forBackups()

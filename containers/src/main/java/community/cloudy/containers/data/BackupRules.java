@@ -15,7 +15,14 @@ import java.util.Set;
  * @param nodeFolders the real paths of the backups, the engine and the node's own files
  */
 public record BackupRules(
-    Optional<List<String>> listed,
-    Set<Path> excluded,
-    boolean unanswered,
-    List<Path> nodeFolders) {}
+    Optional<List<String>> listed, Set<Path> excluded, boolean unanswered, List<Path> nodeFolders) {
+  /** Returns only an author's list. */
+  public static BackupRules listing(List<String> volumes) {
+    return new BackupRules(Optional.of(volumes), Set.of(), false, List.of());
+  }
+
+  /** Tells whether the author counts one of the stack's own places as data. */
+  public boolean lists(Place own) {
+    return own.kind() == Place.Kind.FOLDER || listed.map(it -> it.contains(own.key())).orElse(true);
+  }
+}

@@ -45,8 +45,7 @@ public record DataPlan(
             .findFirst();
     if (entry.status() == Status.UNSAFE_LINK || entry.isHome()) {
       return entry.status();
-    } else if (entry.owner() != Owner.OTHERS
-        && rules.listed().filter(it -> !it.contains(entry.place().key())).isPresent()) {
+    } else if (entry.owner() != Owner.OTHERS && !rules.lists(entry.place())) {
       return Status.UNLISTED;
     } else if (!Collections.disjoint(rules.excluded(), entry.spellings())) {
       return Status.EXCLUDED;

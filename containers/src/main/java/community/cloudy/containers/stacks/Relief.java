@@ -55,8 +55,7 @@ public final class Relief {
     }
     return Obstacles.of(
         applied.run(name, journal),
-        stacks.data(name),
-        stacks.queries().home(name),
+        stacks.dataPlan(name),
         Obstacles.notSupplied(addresses, stacks.appliedFiles(name)));
   }
 

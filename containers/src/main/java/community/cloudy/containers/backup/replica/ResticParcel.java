@@ -27,6 +27,7 @@ import community.cloudy.containers.backup.repository.Repository;
 import community.cloudy.containers.backup.repository.Snapshot;
 import community.cloudy.containers.backup.repository.Storing;
 import community.cloudy.containers.backup.restore.Restoring;
+import community.cloudy.containers.data.BackupRules;
 import community.cloudy.containers.data.Changes;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.engine.Engine;
@@ -126,11 +127,12 @@ public final class ResticParcel implements Parcel {
 
   private Copy store(String stack, Progress progress) throws IOException {
     StackFiles files = stacks.appliedFiles(stack);
-    List<Place> places = stacks.data(stack).own();
+    List<Place> places = stacks.dataPlan(stack).replicated();
     // A command that dumps what backups leave out does not keep that still.
     Optional<App> app =
         App.among(files.content())
-            .filter(it -> Backups.saved(places, Optional.of(it)).equals(places));
+            .filter(
+                it -> places.stream().allMatch(BackupRules.listing(it.backup().volumes())::lists));
     Content what = Content.of(stacks, stack, BackupKind.REPLICA.reason(), files, places, false);
     Progress watched = backups.watched(progress);
     watched.report(Message.of("step-copy", stack), 0, Progress.UNKNOWN);

@@ -304,12 +304,7 @@ public final class Updates {
   private void warnIfTied(String name, Progress progress) {
     Journal journal = store.journal(name);
     if (journal.state().holds().containsKey(Hold.Kind.AWAITS_PEER)) {
-      Obstacles.of(
-              stacks.run(name, journal),
-              stacks.data(name, journal),
-              store.folder(name, journal).path(),
-              List.of())
-          .stream()
+      Obstacles.of(stacks.run(name, journal), stacks.plans().of(name), List.of()).stream()
           .filter(Obstacle::fatal)
           .map(it -> Message.of("update-breaks-failover", name, Message.uncoded(it.reason())))
           .forEach(it -> progress.note(it.toString()));

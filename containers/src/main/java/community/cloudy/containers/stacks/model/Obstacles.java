@@ -1,22 +1,19 @@
 package community.cloudy.containers.stacks.model;
 
 import community.cloudy.base.Message;
-import community.cloudy.containers.data.StackData;
-import community.cloudy.containers.data.UnnamedVolumes;
+import community.cloudy.containers.data.DataPlan;
 import community.cloudy.containers.policy.Yaml;
 import community.cloudy.containers.policy.YamlWriter;
 import community.cloudy.containers.stacks.Obstacle;
 import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.StackHooks;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -43,14 +40,11 @@ public final class Obstacles {
   /**
    * Returns them.
    *
-   * @param home the stack's own folder
    * @param addresses by which this box is known, and no other
    */
-  public static List<Obstacle> of(
-      Yaml.Fields run, StackData data, Path home, List<String> addresses) {
+  public static List<Obstacle> of(Yaml.Fields run, DataPlan plan, List<String> addresses) {
     List<Obstacle> found = new ArrayList<>();
-    Set<String> left = new TreeSet<>();
-    data.others().forEach(place -> left.add(place.source()));
+
     Yaml.Fields services = run.object("services");
     for (String name : services.fields().keySet()) {
       Yaml.Fields service = services.object(name);
@@ -61,10 +55,7 @@ public final class Obstacles {
       if (service.text("network_mode").equals(Optional.of("host"))) {
         found.add(new Obstacle(Message.of("obstacle-network", name).toString(), true));
       }
-      UnnamedVolumes.mounts(service).stream()
-          .filter(it -> it.kind().equals("bind") && !Path.of(it.source()).startsWith(home))
-          .filter(it -> !it.source().startsWith("/etc/"))
-          .forEach(it -> left.add(it.source()));
+
       for (String address : addresses) {
         if (mentions(service, address)) {
 
@@ -72,7 +63,8 @@ public final class Obstacles {
         }
       }
     }
-    left.forEach(it -> found.add(new Obstacle(Message.of("obstacle-left", it).toString(), false)));
+    plan.notReplicated()
+        .forEach(it -> found.add(new Obstacle(Message.of("obstacle-left", it).toString(), false)));
     return found;
   }
 
