@@ -83,7 +83,7 @@ final class EngineActions implements StackActions {
 
   @Override
   public boolean hasData() {
-    return !applied.data(name, store.journal(name)).isEmpty();
+    return applied.plans().of(name).hasData();
   }
 
   @Override

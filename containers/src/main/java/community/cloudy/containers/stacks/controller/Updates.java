@@ -1,7 +1,10 @@
 package community.cloudy.containers.stacks.controller;
 
 import community.cloudy.base.Message;
+import community.cloudy.base.RefusedException;
 import community.cloudy.containers.Progress;
+import community.cloudy.containers.data.DataEntry;
+import community.cloudy.containers.data.DataPlan;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.data.StackData;
 import community.cloudy.containers.engine.Engine;
@@ -17,6 +20,7 @@ import community.cloudy.containers.stacks.ImagePin;
 import community.cloudy.containers.stacks.Obstacle;
 import community.cloudy.containers.stacks.ProjectFolder;
 import community.cloudy.containers.stacks.Saving;
+import community.cloudy.containers.stacks.StackException;
 import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.deploy.Deployment;
 import community.cloudy.containers.stacks.deploy.StackImages;
@@ -39,7 +43,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
-import java.util.stream.Stream;
 
 /** Turns a request's files into a version, and has the stack's controller apply it. */
 public final class Updates {
@@ -417,8 +420,8 @@ public final class Updates {
     controllers.holds().requireDisks(name);
     stacks.layers().requireNone(name);
 
-    StackData data = stacks.data(name, journal);
-    List<Place> volumes = stacks.moves().volumes(name, data, disk);
+    DataPlan plan = stacks.plans().of(name);
+    List<Place> volumes = stacks.moves().volumes(name, plan, disk);
     Path folder = Moves.folder(disk, name, clock.instant());
     // It starts anew after the move, when its old volumes are gone.
     controllers.runtime(name).requireAllowed();
@@ -433,9 +436,15 @@ public final class Updates {
         Operation.of(Operation.Kind.MOVE, 0).withPlaces(volumes, folder.toString()),
         Saving.first(copy),
         progress);
-    Stream.concat(data.own().stream(), data.others().stream())
-        .filter(place -> place.kind() == Place.Kind.FOLDER)
-        .forEach(place -> progress.note(place + " is no volume, and stays where it is."));
+    plan.shown().stream()
+        .filter(it -> !plan.movable().contains(it))
+        .forEach(
+            it ->
+                progress.note(
+                    it.label()
+                        + (it.name().isAbsolute()
+                            ? " is no volume, and stays where it is."
+                            : " stays where it is.")));
   }
 
   /** Removes it after {@code first}, which may back it up. */
@@ -445,10 +454,29 @@ public final class Updates {
       stacks.layers().requireNone(name);
     }
     stack.admitRemoval(keepData, progress);
-    List<Place> own = stacks.data(name, store.journal(name)).own();
+    DataPlan plan = stacks.plans().of(name);
+    if (!keepData) {
+      checkDeletion(name, plan, progress);
+    }
+    List<Place> own = plan.removed().stream().map(DataEntry::place).toList();
     stack.run(
         Operation.of(Operation.Kind.REMOVE, 0).with(Flag.KEEPS_DATA, keepData).withPlaces(own, ""),
         Saving.first(first),
         progress);
+  }
+
+  /** A mount point cannot be deleted, and the removal would never end. */
+  private void checkDeletion(String name, DataPlan plan, Progress progress) {
+    boolean keepsHome = store.journal(name).adopted().isPresent();
+    for (DataEntry entry : plan.removed()) {
+      if (!entry.isShared() && !(entry.isHome() && keepsHome) && !entry.facts().disks().isEmpty()) {
+        throw new StackException(
+            RefusedException.Code.CONFLICT,
+            Message.of("remove-disk-inside", name, entry.facts().disks().get(0)));
+      }
+    }
+    plan.shown().stream()
+        .filter(plan::isLent)
+        .forEach(it -> progress.warn(Message.of("remove-keeps-volume", it.name())));
   }
 }

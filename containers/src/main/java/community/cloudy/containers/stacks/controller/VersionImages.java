@@ -192,7 +192,7 @@ public record VersionImages(
   }
 
   private boolean hasData() {
-    return !applied.data(stack, store.journal(stack)).isEmpty();
+    return applied.plans().of(stack).hasData();
   }
 
   /** Pins the other services: pulls what is missing, and builds if there are {@code sources}. */

@@ -6,10 +6,11 @@ import community.cloudy.containers.FileTrouble;
 import community.cloudy.containers.HostFiles;
 import community.cloudy.containers.Mounted;
 import community.cloudy.containers.Progress;
+import community.cloudy.containers.data.DataEntry;
+import community.cloudy.containers.data.DataPlan;
 import community.cloudy.containers.data.Moved;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.data.Sizes;
-import community.cloudy.containers.data.StackData;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.engine.Volume;
 import community.cloudy.containers.policy.Exceptions;
@@ -47,18 +48,13 @@ public final class Moves {
     return disk.resolve(FOLDER).resolve(name + "." + now.getEpochSecond());
   }
 
-  /** Returns those of a stack's volumes that can be moved: not what its files place themselves. */
-  public List<Place> volumes(String name, StackData data, Path disk) {
+  /** Returns the volumes to move, or refuses if there are none or the disk is unfit. */
+  public List<Place> volumes(String name, DataPlan plan, Path disk) {
+    Path there = Disks.real(disk).resolve(FOLDER);
     List<Place> volumes =
-        data.own().stream()
-            .filter(place -> place.kind() == Place.Kind.VOLUME)
-            .filter(
-                place -> {
-                  Volume volume = engine.volumes().inspect(place.source());
-                  return Moved.folder(volume)
-                      .map(at -> !at.startsWith(disk.resolve(FOLDER)))
-                      .orElse(volume.options().isEmpty());
-                })
+        plan.movable().stream()
+            .filter(it -> !it.location().startsWith(there))
+            .map(DataEntry::place)
             .toList();
     if (volumes.isEmpty()) {
       throw refusal(name, Message.of("move-nothing-left"));
