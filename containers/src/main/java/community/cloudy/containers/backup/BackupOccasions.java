@@ -72,8 +72,7 @@ final class BackupOccasions {
   }
 
   Optional<SavedStack> beforeRemoval(String stack, Progress progress) {
-    StackFiles files = stacks.files(stack);
-    if (places(stack, App.among(files.content())).isEmpty()) {
+    if (backups.coverage().plan(stack).savedAndOwn().isEmpty()) {
       return Optional.empty();
     }
     SavedStack saved;
@@ -126,9 +125,11 @@ final class BackupOccasions {
       return Optional.empty();
     }
     Coverage.Update update = backups.coverage().ofUpdate(stack);
-    undo.warn(stack, update, progress);
+    if (!update.notRolledBack().isEmpty()) {
+      progress.warn(Message.of("rollback-leaves", String.join(", ", update.notRolledBack())));
+    }
     StackFiles files = stacks.appliedFiles(stack);
-    if (update.added().isEmpty() && backups.survey().wanted(stack, files).isEmpty()) {
+    if (update.added().isEmpty() && backups.coverage().plan(stack, files).saved().isEmpty()) {
       return Optional.empty();
     }
     SavedStack saved;
@@ -166,7 +167,7 @@ final class BackupOccasions {
             .flatMap(it -> it.backup().before())
             .isPresent()) {
       // An app with its own backup command has run on, and has taken writes since.
-      List<Place> own = backups.coverage().withoutLeftOut(stack, stacks.data(stack).own());
+      List<Place> own = backups.coverage().plan(stack, StackFiles.NONE).savedAndOwn();
       List<Place> all = Stream.concat(own.stream(), shared.stream()).toList();
       return backups.manifest(
           undo.saveStopped(stack, BackupKind.BEFORE_RESTORE.reason(), all, progress));
@@ -179,7 +180,7 @@ final class BackupOccasions {
       String stack, String reason, List<Place> shared, Progress progress) {
     StackFiles files = stacks.files(stack);
     List<Place> places =
-        Stream.concat(places(stack, App.among(files.content())).stream(), shared.stream())
+        Stream.concat(backups.coverage().plan(stack, files).savedAndOwn().stream(), shared.stream())
             .distinct()
             .toList();
     return save(content(stack, reason, files, places), false, progress);
@@ -225,10 +226,5 @@ final class BackupOccasions {
   private SavedStack save(Content what, boolean goOn, Progress progress) {
     Optional<App> app = App.among(what.files().content());
     return backups.write(what, Quiescing.how(app, new Quiesce.Stop(goOn)), progress);
-  }
-
-  /** Returns the places of a stack that are saved; of an app's volumes, those that it names. */
-  private List<Place> places(String stack, Optional<App> app) {
-    return backups.coverage().withoutLeftOut(stack, Backups.saved(stacks.data(stack).own(), app));
   }
 }

@@ -14,6 +14,7 @@ import community.cloudy.containers.backup.restore.UpdateUndo;
 import community.cloudy.containers.backup.schedule.Baseline;
 import community.cloudy.containers.backup.schedule.Eviction;
 import community.cloudy.containers.backup.schedule.Survey;
+import community.cloudy.containers.data.BackupRules;
 import community.cloudy.containers.data.Carrier;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.data.Sizes;
@@ -255,18 +256,8 @@ public final class Backups {
 
   /** Returns where a stack has data, with what backups hold of it. */
   public List<Kept> places(String stack) {
-    List<Place> saved =
-        survey().wanted(stack, stacks.files(stack)).stream()
-            .map(it -> coverage().located(stack, it))
-            .toList();
-    StackData data = stacks.data(stack);
-    List<Place> all = new ArrayList<>(data.own());
-    all.replaceAll(it -> coverage().located(stack, it));
-    all.addAll(data.others());
-    return Sizes.of(engine, all).entrySet().stream()
-        .map(
-            it ->
-                new Kept(it.getKey().toString(), it.getValue(), Coverage.holds(saved, it.getKey())))
+    return Sizes.ofEntries(engine, coverage.plan(stack).shown()).entrySet().stream()
+        .map(it -> new Kept(it.getKey().label(), it.getValue(), it.getKey().status().isSaved()))
         .toList();
   }
 
@@ -307,15 +298,14 @@ public final class Backups {
     return integrity.check(id, progress);
   }
 
-  /** Returns those of a stack's own places that are saved. */
+  /**
+   * @deprecated use {@link Coverage#plan}
+   */
+  @Deprecated
   public static List<Place> saved(List<Place> own, Optional<App> app) {
-    return own.stream()
-        .filter(
-            place ->
-                place.kind() == Place.Kind.FOLDER
-                    || app.isEmpty()
-                    || app.get().backup().volumes().contains(place.key()))
-        .toList();
+    return app.map(
+            it -> own.stream().filter(BackupRules.listing(it.backup().volumes())::lists).toList())
+        .orElse(own);
   }
 
   /**

@@ -8,11 +8,12 @@ import community.cloudy.containers.compose.FormerFolders;
 import community.cloudy.containers.compose.ProjectFile;
 import community.cloudy.containers.data.Carrier;
 import community.cloudy.containers.data.Counting;
+import community.cloudy.containers.data.DataPlan;
 import community.cloudy.containers.data.LinkedFolders;
 import community.cloudy.containers.data.Moved;
 import community.cloudy.containers.data.Place;
+import community.cloudy.containers.data.SharedKey;
 import community.cloudy.containers.data.Sizes;
-import community.cloudy.containers.data.StackData;
 import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.containers.engine.Container;
 import community.cloudy.containers.engine.Engine;
@@ -84,7 +85,7 @@ public record Content(
         FormerFolders.noting(stacks.queries().home(stack), files.content())
             .map(text -> files.with(FormerFolders.NAME, text))
             .orElse(files);
-    LinkedFolders links = stacks.data(stack).links();
+    LinkedFolders links = stacks.dataPlan(stack).links();
     noted =
         links.targets().isEmpty()
             ? noted.without(LinkedFolders.FILE)
@@ -171,14 +172,9 @@ public record Content(
     if (composeFile.isEmpty()) {
       return List.of();
     }
-    StackData data = stacks.data(stack);
-    List<Place> left = new ArrayList<>(data.own());
-    left.addAll(data.others());
-    left.removeIf(place -> Coverage.holds(places, place));
-    Path home = stacks.queries().home(stack);
-    left.replaceAll(it -> data.own().contains(it) ? Coverage.located(engine, home, it) : it);
-    return Sizes.of(engine, left).entrySet().stream()
-        .map(it -> new Manifest.LeftOut(it.getKey().toString(), it.getValue()))
+    DataPlan plan = Coverage.withExclusions(stacks, stack, stacks.dataPlan(stack));
+    return Sizes.ofEntries(engine, plan.leftOutOf(places)).entrySet().stream()
+        .map(it -> new Manifest.LeftOut(it.getKey().label(), it.getValue()))
         .toList();
   }
 
@@ -209,7 +205,7 @@ public record Content(
       Manifest.Data one = data.get(i);
       Place place = places.get(i);
       located.add(
-          Coverage.isShared(place)
+          SharedKey.isOf(place)
               ? new Manifest.Data(one.part(), one.volume(), "", one.root(), place.toString(), "")
               : new Manifest.Data(
                   one.part(),

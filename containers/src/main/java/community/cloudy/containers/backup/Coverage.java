@@ -4,26 +4,24 @@ import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
 import community.cloudy.base.SafeFile;
 import community.cloudy.base.state.StateFile;
-import community.cloudy.containers.HostFiles;
+import community.cloudy.containers.Links;
 import community.cloudy.containers.apps.App;
-import community.cloudy.containers.data.HostData;
+import community.cloudy.containers.data.BackupRules;
+import community.cloudy.containers.data.DataEntry;
+import community.cloudy.containers.data.DataEntry.Status;
+import community.cloudy.containers.data.DataPlan;
 import community.cloudy.containers.data.HostWrites;
-import community.cloudy.containers.data.LinkedFolders;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.data.Sizes;
-import community.cloudy.containers.data.StackData;
-import community.cloudy.containers.data.SystemFolders;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.engine.EngineException;
 import community.cloudy.containers.stacks.StackException;
+import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.Stacks;
-import community.cloudy.gossip.discovery.store.Sha256;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -31,14 +29,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Which shared places backups hold: the host folders and external volumes that a stack may write.
- * All are saved unless the owner declines. Thread-safe.
- */
+/** The owner's choices of what backups hold, and what the newest backup lacks. Thread-safe. */
 public final class Coverage {
   private static final Logger LOG = LoggerFactory.getLogger(Coverage.class);
 
@@ -81,6 +77,10 @@ public final class Coverage {
   }
 
   private StateFile<State> file(String stack) {
+    return file(stacks, stack);
+  }
+
+  private static StateFile<State> file(Stacks stacks, String stack) {
     return StateFile.of(
         stacks.storage().stateFile(stack, "backup-places.json"),
         State.class,
@@ -92,119 +92,41 @@ public final class Coverage {
     return file(stack).get();
   }
 
-  /** Returns a shared place with the key under which backups have it. */
-  public static Place keyed(Place place) {
-    String hash = Sha256.of(place.source().getBytes(StandardCharsets.UTF_8)).substring(0, 8);
-    String words = ("shared/" + place.source()).replaceAll("[^A-Za-z0-9]+", "-");
-    return new Place(
-        place.kind(),
-        words.substring(0, Math.min(100, words.length())) + "-" + hash,
-        place.source());
+  /** Returns the plan of a backup of the stack as it is. */
+  public DataPlan plan(String stack) {
+    return plan(stack, stacks.files(stack));
   }
 
-  public static boolean isShared(Place place) {
-    return place.equals(keyed(place));
+  /** Returns the same if the app's volumes are those that {@code files} list. */
+  public DataPlan plan(String stack, StackFiles files) {
+    return stacks.dataPlan(stack).with(rules(stack, files, of(stack).open()));
   }
 
-  /** Tells whether a place is one of {@code saved}, or lies in one. */
-  static boolean holds(Collection<Place> saved, Place place) {
-    return !LinkedFolders.isUnfollowed(place)
-        && saved.stream().anyMatch(it -> Path.of(place.source()).startsWith(it.source()));
+  /** Returns a plan with only the owner's exclusions, for those who have their places already. */
+  public static DataPlan withExclusions(Stacks stacks, String stack, DataPlan plan) {
+    return plan.with(new BackupRules(Optional.empty(), excluded(stacks, stack), false, List.of()));
   }
 
-  /** Returns the shared places of a stack that may have data. */
-  private List<Place> shared(String stack) {
-    return stacks.data(stack).others().stream().filter(this::hasData).toList();
+  private static Set<Path> excluded(Stacks stacks, String stack) {
+    return file(stacks, stack).get().declined().stream().map(Path::of).collect(Collectors.toSet());
   }
 
-  /**
-   * Returns the host folder that a volume of the stack is bound to, and any other place as it is.
-   * Backups and replicas hold such a volume as the stack's own, but the rules for shared places
-   * apply to it, by the folder's path.
-   */
-  static Place located(Engine engine, Path home, Place own) {
-    return Optional.of(own)
-        .filter(it -> it.kind() == Place.Kind.VOLUME && !isShared(it))
-        .flatMap(it -> engine.volumes().find(it.source()))
-        .flatMap(it -> HostData.shared(it, home))
-        .map(it -> keyed(Place.folder("", it.toString())))
-        .orElse(own);
+  private BackupRules rules(String stack, StackFiles files, boolean unanswered) {
+    return new BackupRules(
+        App.among(files.content()).map(it -> it.backup().volumes()),
+        excluded(stacks, stack),
+        unanswered,
+        nodeFolders());
   }
 
-  /** Does the same for a place that a backup of {@code stack} would hold. */
-  public Place located(String stack, Place place) {
-    return located(engine, stacks.queries().home(stack), place);
-  }
-
-  /** Returns the host folders behind the volumes that the stack counts as data. */
-  private List<Place> bound(String stack) {
-    return Backups.saved(stacks.data(stack).own(), App.among(stacks.files(stack).content()))
-        .stream()
-        .map(it -> located(stack, it))
-        .filter(Coverage::isShared)
+  private List<Path> nodeFolders() {
+    return Stream.of(backups, stacks.work(), Path.of("/etc"), Path.of(engine.info().root()))
+        .flatMap(it -> Stream.of(it, Links.followIfSeen(it)))
         .toList();
   }
 
-  private List<Place> excludable(String stack) {
-    return Stream.concat(shared(stack).stream(), bound(stack).stream()).toList();
-  }
-
-  /** Returns a stack's own places without the host folders that are declined. */
-  public List<Place> withoutDeclined(String stack, List<Place> own) {
-    return without(stack, own, of(stack).declined());
-  }
-
-  /** Returns them also without those that did not fit into the newest backup. */
-  public List<Place> withoutLeftOut(String stack, List<Place> own) {
-    return without(stack, withoutDeclined(stack, own), of(stack).missing().keySet());
-  }
-
-  private List<Place> without(String stack, List<Place> own, Set<String> paths) {
-    return own.stream()
-        .filter(
-            it -> {
-              Place folder = paths.isEmpty() ? it : located(stack, it);
-              return !isShared(folder) || !paths.contains(folder.source());
-            })
-        .toList();
-  }
-
-  private boolean hasData(Place place) {
-    if (place.kind() == Place.Kind.VOLUME) {
-      return engine.volumes().find(place.source()).isPresent();
-    }
-    Path path = Path.of(place.source());
-
-    boolean isSpecial =
-        Files.exists(path) && !Files.isDirectory(path) && !Files.isRegularFile(path);
-    return !SystemFolders.holdsNoData(path) && !isSpecial && HostFiles.mayExist(path);
-  }
-
-  /** A restore exchanges folders; one that holds the backups or the node itself cannot be. */
-  private boolean canBeSaved(Place place) {
-    Path path = Path.of(place.source());
-    return place.kind() == Place.Kind.VOLUME
-        || !(Files.isRegularFile(path)
-            || LinkedFolders.isUnfollowed(place)
-            || Files.exists(path.resolve("cloudy-copies"))
-            || Stream.of(backups, stacks.work(), Path.of("/etc"), Path.of(engine.info().root()))
-                .anyMatch(own -> own.startsWith(path)));
-  }
-
-  /** Returns the shared places that a backup of the stack is to hold. */
-  public List<Place> wanted(String stack) {
-    State state = of(stack);
-    List<Place> wanted = new ArrayList<>();
-    // Sorted by path, so a folder comes before those in it.
-    for (Place place : shared(stack)) {
-      if (!state.open()
-          && !state.declined().contains(place.source())
-          && canBeSaved(place)
-          && !holds(wanted, place)) {
-        wanted.add(keyed(place));
-      }
-    }
-    return wanted;
+  private static List<DataEntry> shared(DataPlan plan) {
+    return plan.shown().stream().filter(it -> it.isShared() && it.status().hasData()).toList();
   }
 
   /**
@@ -212,77 +134,55 @@ public final class Coverage {
    *
    * @param added those that only the new version mounts or lists, and that its backup is to hold
    *     too
-   * @param unsaved those that its backup will lack
+   * @param notRolledBack the names of those that its backup will lack, or that others write
    */
-  public record Update(List<Place> added, List<Place> unsaved) {}
+  public record Update(List<Place> added, Set<String> notRolledBack) {}
 
   /** A large added folder is not saved: its owner has had no chance to exclude it. */
   Update ofUpdate(String stack) {
-    StackData data = stacks.data(stack);
-    State state = of(stack);
-    List<Place> saved = wanted(stack);
-    List<Place> added = new ArrayList<>();
-    List<Place> unsaved = new ArrayList<>(data.others().stream().filter(this::hasData).toList());
-    unsaved.removeIf(it -> holds(saved, it) && !state.missing().containsKey(it.source()));
-    for (Place place : stacks.storage().nextPlaces(stack).stream().distinct().toList()) {
-      if (holds(data.own(), place)
-          || holds(data.others(), place)
-          || holds(added, place)
-          || !hasData(place)
-          || isEmpty(place)) {
-        continue;
+    DataPlan now = plan(stack, stacks.appliedFiles(stack));
+    StackFiles files =
+        stacks.storage().nextFiles(stack).orElseGet(() -> stacks.appliedFiles(stack));
+    DataPlan next =
+        stacks.storage().nextPlan(stack).map(it -> it.with(rules(stack, files, false))).orElse(now);
+    List<Place> added = new ArrayList<>(plan(stack, files).saved());
+    added.removeAll(now.saved());
+    Set<String> left = new TreeSet<>(of(stack).missing().keySet());
+    now.notRolledBack().forEach(it -> left.add(it.name().toString()));
+    for (DataEntry it : now.addedBy(next).stream().filter(this::mayHaveFiles).toList()) {
+      boolean saved =
+          it.status() == Status.SAVED && !now.savesPartOf(it) && isSmall(it.reachable());
+      if (saved) {
+        added.add(it.reachable());
       }
-      long size = Sizes.of(engine, List.of(place)).getOrDefault(place, Sizes.UNKNOWN);
-      boolean overlaps =
-          Stream.concat(saved.stream(), added.stream()).anyMatch(it -> holds(List.of(place), it));
-      boolean fits = size != Sizes.UNKNOWN && size <= MOST_ADDED_BYTES;
-      if (fits && !overlaps && canBeSaved(place) && !state.declined().contains(place.source())) {
-        added.add(keyed(place));
-      } else {
-        unsaved.add(keyed(place));
+      if (!saved || now.hasOtherWriters(it)) {
+        left.add(it.name().toString());
       }
     }
-    bound(stack).stream()
-        .filter(it -> state.declined().contains(it.source()))
-        .forEach(unsaved::add);
-    added.addAll(withoutDeclined(stack, newlyListed(stack, data.own())));
-    return new Update(added, unsaved);
+    return new Update(added, left);
   }
 
-  /** Returns the volumes that an app's new version counts as data, and the present one does not. */
-  private List<Place> newlyListed(String stack, List<Place> own) {
-    List<Place> listed = Backups.saved(own, App.among(stacks.appliedFiles(stack).content()));
-    return stacks.storage().nextFiles(stack).stream()
-        .flatMap(next -> Backups.saved(own, App.among(next.content())).stream())
-        .filter(it -> !listed.contains(it))
-        .toList();
+  private boolean isSmall(Place place) {
+    long size = Sizes.of(engine, List.of(place)).getOrDefault(place, Sizes.UNKNOWN);
+    return size != Sizes.UNKNOWN && size <= MOST_ADDED_BYTES;
   }
 
-  private boolean isEmpty(Place place) {
+  private boolean mayHaveFiles(DataEntry entry) {
     try {
-      return !LinkedFolders.isUnfollowed(place) && !HostWrites.hasFiles(engine, place);
+      return entry.status() != Status.SAVED || HostWrites.hasFiles(engine, entry.reachable());
     } catch (IOException | EngineException e) {
-      return false;
+      return true;
     }
-  }
-
-  /** Returns the host folders that it would hold, and that are not there. */
-  public List<Place> vanished(String stack) {
-    Set<String> declined = of(stack).declined();
-    return stacks.data(stack).others().stream()
-        .filter(it -> it.kind() == Place.Kind.FOLDER && HostFiles.isAbsent(Path.of(it.source())))
-        .filter(it -> !declined.contains(it.source()))
-        .map(Coverage::keyed)
-        .toList();
   }
 
   /** Notes what a new backup lacks. */
   public void saved(String stack, Manifest manifest) {
     Map<String, Long> missing = new TreeMap<>();
-    for (Place place : manifest.leftOut().isEmpty() ? List.<Place>of() : excludable(stack)) {
+    for (DataEntry entry :
+        manifest.leftOut().isEmpty() ? List.<DataEntry>of() : shared(plan(stack))) {
       manifest.leftOut().stream()
-          .filter(it -> it.place().equals(place.toString()))
-          .forEach(it -> missing.put(place.source(), it.size()));
+          .filter(it -> it.place().equals(entry.label()) && entry.status() != Status.EXCLUDED)
+          .forEach(it -> missing.put(entry.name().toString(), it.size()));
     }
     noteMissing(stack, missing);
   }
@@ -298,16 +198,18 @@ public final class Coverage {
     State state = of(stack);
     try {
       if (state.open() && state.missing().isEmpty()) {
-        noteMissing(stack, sizes(shared(stack)));
+        noteMissing(
+            stack,
+            sizes(shared(plan(stack)).stream().filter(it -> !it.status().isSaved()).toList()));
       }
     } catch (StackException | EngineException e) {
       LOG.debug("shared places not measured name={} reason={}", stack, e.getMessage());
     }
   }
 
-  private Map<String, Long> sizes(List<Place> places) {
+  private Map<String, Long> sizes(List<DataEntry> entries) {
     Map<String, Long> sizes = new TreeMap<>();
-    Sizes.of(engine, places).forEach((place, size) -> sizes.put(place.source(), size));
+    Sizes.ofEntries(engine, entries).forEach((it, size) -> sizes.put(it.name().toString(), size));
     return sizes;
   }
 
@@ -319,24 +221,25 @@ public final class Coverage {
    * @throws BackupException if the stack has no such place, or it cannot be saved
    */
   public void choose(String stack, List<String> names, boolean saved) {
-    List<Place> shared = excludable(stack);
-    List<Place> chosen =
+    List<DataEntry> shared =
+        shared(
+            stacks
+                .dataPlan(stack)
+                .with(new BackupRules(Optional.empty(), Set.of(), false, nodeFolders())));
+    List<DataEntry> chosen =
         names.isEmpty() ? shared : names.stream().map(name -> find(stack, shared, name)).toList();
     State before = of(stack);
     Set<String> declined = new TreeSet<>(before.declined());
     Map<String, Long> missing = new TreeMap<>(before.missing());
-    for (Place place : chosen) {
+    for (DataEntry entry : chosen) {
+      String name = entry.name().toString();
       if (!saved) {
-        declined.add(place.source());
-        missing.remove(place.source());
-      } else if (LinkedFolders.isUnfollowed(place)) {
-        throw new BackupException(
-            RefusedException.Code.UNFIT, Message.of("backup-link-not-followed", place));
-      } else if (!canBeSaved(place)) {
-        throw new BackupException(
-            RefusedException.Code.UNFIT, Message.of("backup-place-unfit", place));
-      } else if (declined.remove(place.source())) {
-        missing.putAll(sizes(List.of(place)));
+        declined.add(name);
+        missing.remove(name);
+      } else if (!entry.status().isSaved()) {
+        throw unfit(entry);
+      } else if (declined.removeIf(it -> entry.spellings().contains(Path.of(it)))) {
+        missing.putAll(sizes(List.of(entry)));
       }
     }
     try {
@@ -346,10 +249,18 @@ public final class Coverage {
     }
   }
 
-  private static Place find(String stack, List<Place> shared, String name) {
+  private static BackupException unfit(DataEntry entry) {
+    return new BackupException(
+        RefusedException.Code.UNFIT,
+        entry.status() == Status.UNSAFE_LINK
+            ? Message.of("backup-link-not-followed", entry.name())
+            : Message.of("backup-place-unfit", entry.name()));
+  }
+
+  private static DataEntry find(String stack, List<DataEntry> shared, String name) {
     String plain = name.replaceAll("/+", "/").replaceFirst("(?<=.)/$", "");
     return shared.stream()
-        .filter(it -> it.source().equals(plain))
+        .filter(it -> it.name().toString().equals(plain))
         .findFirst()
         .orElseThrow(
             () ->

@@ -73,6 +73,20 @@ public record DataEntry(
     return owner != Owner.STACK;
   }
 
+  /** Tells whether a helper container can and may mount its {@link #place}. */
+  public boolean isReadable() {
+    return exists
+        && status != Status.UNSAFE_LINK
+        && (folder().isEmpty() || facts.type() != PathFacts.Type.ABSENT);
+  }
+
+  /** Returns its place, or the folder of a volume that is not there yet. */
+  public Place reachable() {
+    return exists
+        ? place
+        : folder().map(it -> SharedKey.of(Place.folder("", it.toString()))).orElse(place);
+  }
+
   public boolean isHome() {
     return place.key().equals(Place.STACK_FOLDER);
   }

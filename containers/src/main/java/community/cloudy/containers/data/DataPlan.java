@@ -43,7 +43,9 @@ public record DataPlan(
         earlier.stream()
             .filter(it -> it.status() == Status.SAVED && it.contains(entry))
             .findFirst();
-    if (entry.status() == Status.UNSAFE_LINK || entry.isHome()) {
+    if (entry.status() == Status.UNSAFE_LINK
+        || entry.status() == Status.READ_ONLY
+        || entry.isHome()) {
       return entry.status();
     } else if (entry.owner() != Owner.OTHERS && !rules.lists(entry.place())) {
       return Status.UNLISTED;
@@ -194,7 +196,7 @@ public record DataPlan(
         .or(
             () ->
                 entries.stream()
-                    .filter(it -> it.name().toString().equals(place.source()))
+                    .filter(it -> it.spellings().contains(Path.of(place.source())))
                     .findFirst());
   }
 
@@ -229,6 +231,14 @@ public record DataPlan(
     return writers.stacks().get().stream().anyMatch(entry::overlaps)
         || writers.containers().get().stream().anyMatch(entry::overlaps)
         || writers.synced().test(entry);
+  }
+
+  /** Returns the data that a rollback would leave as they are. */
+  public List<DataEntry> notRolledBack() {
+    return shown().stream()
+        .filter(it -> it.status().hasData() && it.status() != Status.INSIDE_SAVED)
+        .filter(it -> it.status() != Status.SAVED || (isKeptByRestore(it) && hasOtherWriters(it)))
+        .toList();
   }
 
   /** Returns what the stack may write that is not its alone. A restore test must have none. */

@@ -40,6 +40,15 @@ public final class Sizes {
     return sizes;
   }
 
+  /** Returns the same of a plan's entries, of which some must not be read. */
+  public static Map<DataEntry, Long> ofEntries(Engine engine, List<DataEntry> entries) {
+    Map<Place, Long> counted =
+        of(engine, entries.stream().filter(DataEntry::isReadable).map(DataEntry::place).toList());
+    Map<DataEntry, Long> sizes = new LinkedHashMap<>();
+    entries.forEach(it -> sizes.put(it, counted.getOrDefault(it.place(), UNKNOWN)));
+    return sizes;
+  }
+
   /**
    * Removes a volume, also one that is being counted: the engine would call that "in use".
    *
@@ -63,7 +72,6 @@ public final class Sizes {
           engine.volumes().list().stream().map(Volume::name).collect(Collectors.toSet());
       List<Place> there =
           places.stream()
-              .filter(place -> !LinkedFolders.isUnfollowed(place))
               .filter(
                   place -> place.kind() == Place.Kind.FOLDER || volumes.contains(place.source()))
               .toList();

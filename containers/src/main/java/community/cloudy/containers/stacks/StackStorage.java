@@ -5,11 +5,10 @@ import community.cloudy.base.RefusedException.Code;
 import community.cloudy.containers.HostFiles;
 import community.cloudy.containers.Mounted;
 import community.cloudy.containers.compose.ProjectFile;
+import community.cloudy.containers.data.DataPlan;
 import community.cloudy.containers.data.HostData;
 import community.cloudy.containers.data.HostWrites;
 import community.cloudy.containers.data.LinkedFolders;
-import community.cloudy.containers.data.Place;
-import community.cloudy.containers.data.StackData;
 import community.cloudy.containers.data.SystemFolders;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.lifecycle.Hold;
@@ -196,19 +195,23 @@ public final class StackStorage {
     return store.unlessGone(name, () -> store.journal(name).state().needs(id)).orElse(false);
   }
 
-  /**
-   * Returns the host folders and external volumes that the version about to be applied may write.
-   */
-  public List<Place> nextPlaces(String name) {
+  /** Returns the plan of the version that is about to be applied, if there is one. */
+  public Optional<DataPlan> nextPlan(String name) {
     Journal journal = store.journal(name);
-    int version = journal.state().operation().version();
-    if (version == 0) {
-      return List.of();
-    }
-    Yaml.Fields run = applied.placed(name, version);
-    Path home = store.folder(name, journal).path();
-    return StackData.declared(
-        run, name, home, LinkedFolders.find(home, run, List.of(), () -> store.allowed(name)));
+    return Optional.of(journal.state().operation().version())
+        .filter(it -> it != 0)
+        .map(
+            it ->
+                planAfter(
+                    name,
+                    store.folder(name, journal).path(),
+                    applied.placed(name, it),
+                    LinkedFolders.NONE));
+  }
+
+  /** Returns the plan that a stack will have with a model and these links. */
+  public DataPlan planAfter(String name, Path home, Yaml.Fields run, LinkedFolders restored) {
+    return applied.plans().after(name, home, run, restored);
   }
 
   /** Returns the files of the version that is about to be applied, if there is one. */

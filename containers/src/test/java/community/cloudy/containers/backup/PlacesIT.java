@@ -109,7 +109,7 @@ final class PlacesIT {
     Coverage coverage = restarted(new DiskFloor(1)).coverage();
 
     coverage.measureOpen("cinema");
-    assertThat(coverage.wanted("cinema")).isEmpty();
+    assertThat(coverage.plan("cinema").saved()).isEmpty();
     assertThat(coverage.of("cinema").missing().get(films.toString())).isGreaterThan(200_000);
 
     assertThatThrownBy(() -> coverage.choose("cinema", List.of("/film"), false))
@@ -122,7 +122,7 @@ final class PlacesIT {
         .isEqualTo(new Coverage.State(false, Set.of(films.toString()), Map.of()));
 
     coverage.choose("cinema", List.of(), true);
-    assertThat(coverage.wanted("cinema")).hasSize(1);
+    assertThat(coverage.plan("cinema").saved()).hasSize(1);
     assertThat(coverage.of("cinema").missing()).as("until the next backup").hasSize(1);
   }
 

@@ -159,7 +159,7 @@ final class DataPlanTest {
     Map<String, Boolean> all = new LinkedHashMap<>();
     all.put("backup", saved);
     all.put(plan.isKeptByRestore(it) ? "fill" : "restore", restored);
-    all.put("rollback", restored && !(plan.isKeptByRestore(it) && plan.hasOtherWriters(it)));
+    all.put("rollback", restored && !plan.notRolledBack().contains(it));
     all.put("move", plan.movable().contains(it));
     all.put("delete", plan.removed().contains(it) && !it.isShared());
     all.put("no-test", plan.unconfined().contains(it));

@@ -5,7 +5,6 @@ import community.cloudy.base.RefusedException;
 import community.cloudy.containers.HostFiles;
 import community.cloudy.containers.Links;
 import community.cloudy.containers.backup.BackupException;
-import community.cloudy.containers.backup.Coverage;
 import community.cloudy.containers.backup.DiskFloor;
 import community.cloudy.containers.backup.Manifest;
 import community.cloudy.containers.backup.SavedStack;
@@ -14,6 +13,7 @@ import community.cloudy.containers.data.HostWrites;
 import community.cloudy.containers.data.LinkedFolders;
 import community.cloudy.containers.data.Moved;
 import community.cloudy.containers.data.Place;
+import community.cloudy.containers.data.SharedKey;
 import community.cloudy.containers.data.Sizes;
 import community.cloudy.containers.data.StackData;
 import community.cloudy.containers.engine.ComposeLabels;
@@ -115,7 +115,7 @@ final class RestoreTargets {
     Optional<Place> mounted =
         StackData.declared(run, stack, stacks.queries().home(stack), links).stream()
             .filter(it -> !LinkedFolders.isUnfollowed(it))
-            .map(Coverage::keyed)
+            .map(SharedKey::of)
             .filter(it -> it.key().equals(data.volume()))
             .findFirst();
     if (mounted.isEmpty()) {

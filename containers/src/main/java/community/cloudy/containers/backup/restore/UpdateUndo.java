@@ -3,19 +3,18 @@ package community.cloudy.containers.backup.restore;
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
 import community.cloudy.containers.Progress;
-import community.cloudy.containers.apps.App;
 import community.cloudy.containers.backup.BackupException;
 import community.cloudy.containers.backup.BackupKind;
 import community.cloudy.containers.backup.Backups;
 import community.cloudy.containers.backup.Content;
-import community.cloudy.containers.backup.Coverage;
 import community.cloudy.containers.backup.DiskFloor;
 import community.cloudy.containers.backup.SavedStack;
 import community.cloudy.containers.backup.Shelf;
 import community.cloudy.containers.backup.archive.Opened;
+import community.cloudy.containers.data.DataEntry;
+import community.cloudy.containers.data.DataPlan;
 import community.cloudy.containers.data.Exchanges;
 import community.cloudy.containers.data.Place;
-import community.cloudy.containers.data.StackData;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.stacks.Quiesce;
 import community.cloudy.containers.stacks.StackException;
@@ -29,8 +28,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -74,16 +71,14 @@ public final class UpdateUndo implements UpdateBackups {
   @Override
   public String saveFailedUpdate(String stack, String before, Progress progress) {
     // The rollback replaces the volumes that the old version lists; the new one may list others.
-    List<Place> replaced = new ArrayList<>(listed(stack, stacks.appliedFiles(stack)));
-    StackData data = stacks.data(stack);
+    DataPlan plan = backups.coverage().plan(stack, stacks.appliedFiles(stack));
+    List<Place> replaced = new ArrayList<>(plan.savedAndOwn());
     // One may have been excluded since that backup.
-    List<Place> shared =
-        Stream.concat(
-                data.others().stream().map(Coverage::keyed),
-                data.own().stream().filter(it -> !replaced.contains(it)))
-            .toList();
-    if (!shared.isEmpty()) {
-      replaced.addAll(DataRestore.saved(shared, backups.manifest(before)));
+    if (!plan.leftOutOf(replaced).isEmpty()) {
+      backups.manifest(before).data().stream()
+          .flatMap(it -> plan.target(it.volume()).stream())
+          .filter(it -> plan.entry(it).filter(DataEntry::isReadable).isPresent())
+          .forEach(replaced::add);
     }
     return saveStopped(stack, BackupKind.FAILED_UPDATE.reason(), replaced, progress);
   }
@@ -93,35 +88,16 @@ public final class UpdateUndo implements UpdateBackups {
     return saveStopped(stack, BackupKind.FAILED_RESTORE.reason(), restored, progress);
   }
 
-  private List<Place> listed(String stack, StackFiles files) {
-    return backups
-        .coverage()
-        .withoutLeftOut(stack, Backups.saved(stacks.data(stack).own(), App.among(files.content())));
-  }
-
   /** Leaves the baseline and the coverage alone: these data are about to be replaced. */
   public String saveStopped(String stack, String reason, List<Place> replaced, Progress progress) {
     StackFiles files = stacks.files(stack);
     Map<String, Place> places = new LinkedHashMap<>();
-    Stream.concat(replaced.stream(), listed(stack, files).stream())
+    Stream.concat(replaced.stream(), backups.coverage().plan(stack, files).savedAndOwn().stream())
         .forEach(place -> places.putIfAbsent(place.key(), place));
     Content what =
         Content.of(
             stacks, stack, reason, files, List.copyOf(places.values()), stacks.get(stack).swarm());
     return backups.write(what, new Quiesce.Stop(false), progress).id();
-  }
-
-  /** Warns of the places that a rollback would leave as they are. */
-  public void warn(String stack, Coverage.Update update, Progress progress) {
-    Set<String> left = new TreeSet<>();
-    update.unsaved().forEach(it -> left.add(it.source()));
-    OtherWriters others = new OtherWriters(engine, stacks, stack);
-    Stream.concat(backups.coverage().wanted(stack).stream(), update.added().stream())
-        .filter(others::write)
-        .forEach(it -> left.add(it.source()));
-    if (!left.isEmpty()) {
-      progress.warn(Message.of("rollback-leaves", String.join(", ", left)));
-    }
   }
 
   /** Refuses an update unless the archive {@code id} could be unpacked beside the data. */

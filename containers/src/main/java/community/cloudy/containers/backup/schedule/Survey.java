@@ -2,10 +2,8 @@ package community.cloudy.containers.backup.schedule;
 
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
-import community.cloudy.containers.apps.App;
 import community.cloudy.containers.backup.BackupException;
 import community.cloudy.containers.backup.BackupKind;
-import community.cloudy.containers.backup.Backups;
 import community.cloudy.containers.backup.Coverage;
 import community.cloudy.containers.backup.DiskFloor;
 import community.cloudy.containers.backup.Form;
@@ -13,6 +11,7 @@ import community.cloudy.containers.backup.SavedStack;
 import community.cloudy.containers.backup.Shelf;
 import community.cloudy.containers.data.Census;
 import community.cloudy.containers.data.Counting;
+import community.cloudy.containers.data.DataPlan;
 import community.cloudy.containers.data.HostWrites;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.engine.Engine;
@@ -24,9 +23,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
-import java.util.stream.Stream;
 
-/** Decides which places a backup holds, and compares their files with the {@link Baseline}. */
+/** Leaves out of a backup what does not fit, and compares its files with the {@link Baseline}. */
 public record Survey(
     Engine engine, Stacks stacks, Coverage coverage, Shelf shelf, DiskFloor floor, Path folder) {
   private static final Census NOTHING = new Census(0, 0, List.of());
@@ -40,52 +38,43 @@ public record Survey(
       StackFiles files,
       BiFunction<List<Place>, Counting, SavedStack> save) {
     stacks.storage().requireVolumes(stack);
-    List<Place> wanted = wanted(stack, files);
+    DataPlan plan = coverage.plan(stack, files);
+    List<Place> wanted = plan.saved();
     Counting counting = new Counting(wanted);
-    List<Place> places =
-        wanted.stream().distinct().filter(it -> fits(stack, it, counting)).toList();
+    List<Place> places = wanted.stream().filter(it -> fits(stack, plan, it, counting)).toList();
     if (BackupKind.of(reason).undoesUpdate()) {
-      requireAll(stack, wanted, places);
+      requireAll(stack, plan, places);
     } else {
       stacks.storage().layers().check(stack);
     }
-    List<Place> vanished = coverage.vanished(stack);
+
     SavedStack saved = save.apply(places, counting);
     Map<Place, Census> census = counting.counted();
     census.keySet().retainAll(places);
-    vanished.forEach(place -> census.put(place, NOTHING));
+    plan.vanished().forEach(place -> census.put(place, NOTHING));
     Baseline.file(stacks, stack).changeIfIntact(it -> it.after(saved.made(), reason, census));
     coverage.saved(stack, shelf.manifest(saved.id()));
     return saved;
   }
 
   /** Otherwise a rollback would start the old version on data that the new one has migrated. */
-  private void requireAll(String stack, List<Place> wanted, List<Place> fitting) {
-    for (Place place : wanted) {
+  private void requireAll(String stack, DataPlan plan, List<Place> fitting) {
+    for (Place place : plan.saved()) {
       if (!fitting.contains(place)) {
         throw new BackupException(
             RefusedException.Code.FULL,
             Message.of(
-                "backup-place-too-large", place, stack, coverage.located(stack, place).source()));
+                "backup-place-too-large", place, stack, plan.entry(place).orElseThrow().name()));
       }
     }
   }
 
-  public List<Place> wanted(String stack, StackFiles files) {
-    return Stream.concat(
-            coverage
-                .withoutDeclined(
-                    stack, Backups.saved(stacks.data(stack).own(), App.among(files.content())))
-                .stream(),
-            coverage.wanted(stack).stream())
-        .toList();
-  }
-
   /** Returns about how many bytes a stack's data have grown since its last good backup. */
   long growth(String stack) {
-    Counting counting = new Counting(wanted(stack, stacks.files(stack)));
+    DataPlan plan = coverage.plan(stack);
+    Counting counting = new Counting(plan.saved());
     Map<Place, Census> census = census(stack, counting);
-    census.keySet().removeIf(it -> !fits(stack, it, counting));
+    census.keySet().removeIf(it -> !fits(stack, plan, it, counting));
     return Baseline.bytes(census.values())
         - Baseline.bytes(Baseline.file(stacks, stack).get().places().values());
   }
@@ -99,8 +88,8 @@ public record Survey(
    * A shared place that was never saved and does not fit is left out: a film library must not keep
    * the app's database from being saved.
    */
-  private boolean fits(String stack, Place place, Counting counting) {
-    return !Coverage.isShared(coverage.located(stack, place))
+  private boolean fits(String stack, DataPlan plan, Place place, Counting counting) {
+    return !plan.entry(place).orElseThrow().isShared()
         || wasSaved(stack, place)
         || census(stack, counting).getOrDefault(place, NOTHING).bytes() <= floor.room(target());
   }
