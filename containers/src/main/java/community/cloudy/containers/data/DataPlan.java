@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -188,6 +189,26 @@ public record DataPlan(
         .toList();
   }
 
+  /**
+   * Returns the stack's own volume of that key, if the engine has it. Of several, one that is in
+   * use.
+   */
+  public Optional<Place> ownVolume(String key) {
+    return present()
+        .filter(it -> it.place().key().equals(key))
+        .max(Comparator.comparing(DataEntry::writable))
+        .map(DataEntry::place);
+  }
+
+  /** Returns the folders that the Compose file binds volumes to. */
+  public List<Path> volumeFolders() {
+    return entries.stream()
+        .filter(it -> it.place().kind() == Place.Kind.VOLUME && it.status() != Status.UNSAFE_LINK)
+        .filter(it -> it.owner() == Owner.STACK_ON_HOST || isInHome(it))
+        .flatMap(it -> it.folder().stream())
+        .toList();
+  }
+
   /** Returns the entry of a place that this plan has named. */
   public Optional<DataEntry> entry(Place place) {
     return entries.stream()
@@ -231,6 +252,13 @@ public record DataPlan(
     return writers.stacks().get().stream().anyMatch(entry::overlaps)
         || writers.containers().get().stream().anyMatch(entry::overlaps)
         || writers.synced().test(entry);
+  }
+
+  /** Tells whether it is a volume that is bound to a part of the stack's folder. */
+  public boolean isInHome(DataEntry entry) {
+    return !entry.isShared()
+        && entries.stream()
+            .anyMatch(it -> it.isHome() && entry.location().startsWith(it.location()));
   }
 
   /** Returns the data that a rollback would leave as they are. */

@@ -231,14 +231,6 @@ public final class StackStorage {
     return Files.exists(folder) && Disks.disk(Disks.real(folder), Mounted.all()).isPresent();
   }
 
-  /** Tells whether another stack mounts {@code folder} or a part of it. */
-  public boolean isUsedByOthers(String name, Path folder) {
-    return store.names().stream()
-        .filter(other -> !other.equals(name))
-        .flatMap(other -> HostData.folders(lastRun(other)).stream())
-        .anyMatch(theirs -> theirs.startsWith(folder));
-  }
-
   /**
    * Makes a stack that this node keeps fit to be restored: on a new box it needs no disk of the old
    * one, and an adopted stack gets its lost folder back.

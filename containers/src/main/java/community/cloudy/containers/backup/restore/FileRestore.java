@@ -13,6 +13,7 @@ import community.cloudy.containers.backup.archive.Archive;
 import community.cloudy.containers.backup.archive.Opened;
 import community.cloudy.containers.backup.archive.RawName;
 import community.cloudy.containers.backup.archive.Spot;
+import community.cloudy.containers.data.DataEntry;
 import community.cloudy.containers.data.Exchanges;
 import community.cloudy.containers.data.LinkedFolders;
 import community.cloudy.containers.data.Place;
@@ -59,9 +60,16 @@ public record FileRestore(
   /** Returns where those data are now, once all is checked that needs no downtime. */
   private Place place(DiskFloor floor, long bytes) {
     RestoreTargets targets =
-        new RestoreTargets(engine, stacks, stack(), stacks.storage().lastRun(stack()), false, true);
+        new RestoreTargets(
+            engine,
+            stacks,
+            stack(),
+            stacks.storage().lastRun(stack()),
+            LinkedFolders.NONE,
+            false,
+            true);
     try {
-      targets.find(List.of(spot.place()), LinkedFolders.NONE);
+      targets.find(List.of(spot.place()));
     } catch (IOException e) {
       throw failed(e);
     }
@@ -73,6 +81,7 @@ public record FileRestore(
     if (target.folder().filter(this::leadsElsewhere).isPresent()) {
       throw refused(Message.of("put-back-link"));
     }
+    targets.requireWritable();
     targets.checkSpace(backup.manifest(), floor, target, bytes);
     backup.verify(progress);
     return target.place();
@@ -81,8 +90,7 @@ public record FileRestore(
   private boolean isInUse(RestoreTargets.Target target) {
     Place place = target.place();
     return place.kind() == Place.Kind.FOLDER
-        || (engine.volumes().find(place.source()).isPresent()
-            && (!target.data().shared().isEmpty() || stacks.data(stack()).own().contains(place)));
+        || stacks.dataPlan(stack()).entry(place).filter(DataEntry::exists).isPresent();
   }
 
   /** The folder may have become a link since the policy allowed it. */

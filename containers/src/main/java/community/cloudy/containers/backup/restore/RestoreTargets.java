@@ -5,20 +5,21 @@ import community.cloudy.base.RefusedException;
 import community.cloudy.containers.HostFiles;
 import community.cloudy.containers.Links;
 import community.cloudy.containers.backup.BackupException;
+import community.cloudy.containers.backup.Coverage;
 import community.cloudy.containers.backup.DiskFloor;
 import community.cloudy.containers.backup.Manifest;
 import community.cloudy.containers.backup.SavedStack;
-import community.cloudy.containers.data.HostData;
+import community.cloudy.containers.data.DataEntry;
+import community.cloudy.containers.data.DataPlan;
+import community.cloudy.containers.data.DeclaredMounts;
 import community.cloudy.containers.data.HostWrites;
 import community.cloudy.containers.data.LinkedFolders;
 import community.cloudy.containers.data.Moved;
+import community.cloudy.containers.data.PathFacts;
 import community.cloudy.containers.data.Place;
-import community.cloudy.containers.data.SharedKey;
 import community.cloudy.containers.data.Sizes;
-import community.cloudy.containers.data.StackData;
 import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.containers.engine.Engine;
-import community.cloudy.containers.engine.Volume;
 import community.cloudy.containers.policy.Yaml;
 import community.cloudy.containers.stacks.StackStorage;
 import community.cloudy.containers.stacks.Stacks;
@@ -30,7 +31,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
@@ -43,6 +43,8 @@ final class RestoreTargets {
   private final Stacks stacks;
   private final String stack;
   private final Yaml.Fields run;
+  private final RestoredLinks links;
+  private final DataPlan plan;
   private final boolean copy;
   private final boolean overwrite;
   private final List<Target> all = new ArrayList<>();
@@ -60,6 +62,7 @@ final class RestoreTargets {
   /**
    * Changes nothing yet.
    *
+   * @param saved the links that the backup brings back
    * @param copy whether the stack has another name than in the backup
    * @param overwrite whether occupied places are replaced too
    */
@@ -68,6 +71,7 @@ final class RestoreTargets {
       Stacks stacks,
       String stack,
       Yaml.Fields run,
+      LinkedFolders saved,
       boolean copy,
       boolean overwrite) {
     this.engine = engine;
@@ -76,32 +80,41 @@ final class RestoreTargets {
     this.run = run;
     this.copy = copy;
     this.overwrite = overwrite;
+    Path home = stacks.queries().home(stack);
+    links = new RestoredLinks(home, run, stacks.granted(stack), saved);
+    plan =
+        Coverage.withExclusions(
+            stacks, stack, stacks.storage().planAfter(stack, home, run, links.allowed()));
   }
 
-  RestoredLinks links(LinkedFolders saved) {
-    return new RestoredLinks(stacks.queries().home(stack), run, stacks.granted(stack), saved);
+  RestoredLinks links() {
+    return links;
   }
 
-  /** Finds the target of each of these places of a backup, which brings these links back. */
-  void find(List<Manifest.Data> places, LinkedFolders saved) throws IOException {
-    Map<String, Place> own = new TreeMap<>();
-    if (stacks.keeps(stack)) {
-      stacks.data(stack).own().forEach(place -> own.put(place.key(), place));
-    }
+  /** Finds the target of each of these places of a backup. */
+  void find(List<Manifest.Data> places) throws IOException {
+    // Only the containers know the volumes that the engine has named.
+    DataPlan now =
+        stacks.keeps(stack) ? Coverage.withExclusions(stacks, stack, stacks.dataPlan(stack)) : plan;
+    boolean withHome = places.stream().anyMatch(it -> it.volume().equals(Place.STACK_FOLDER));
     for (Manifest.Data data : places) {
       if (!data.shared().isEmpty()) {
-        findShared(data, links(saved).allowed());
+        findShared(data);
       } else if (data.volume().equals(Place.STACK_FOLDER)) {
-        Path home = stacks.queries().home(stack);
         all.add(
             new Target(
-                data, Place.folder(Place.STACK_FOLDER, home.toString()), Optional.of(home), false));
+                data, plan.target(data.volume()).orElseThrow(), Optional.of(links.home()), false));
       } else {
-        all.add(
-            volume(
-                data,
-                own.getOrDefault(
-                    data.volume(), Place.volume(data.volume(), name(stack, data, copy)))));
+        Place place =
+            now.ownVolume(data.volume())
+                .filter(any -> stacks.keeps(stack))
+                .orElse(Place.volume(data.volume(), name(stack, data, copy)));
+        Optional<DataEntry> entry = plan.entry(place).or(() -> now.entry(place));
+        if (entry.filter(it -> it.status() == DataEntry.Status.UNSAFE_LINK).isPresent()) {
+          unmounted.add(entry.orElseThrow().label());
+        } else if (!withHome || entry.filter(plan::isInHome).isEmpty()) {
+          all.add(volume(data, place, entry));
+        }
       }
     }
   }
@@ -111,48 +124,50 @@ final class RestoreTargets {
     return data.name().isEmpty() || copy ? stack + "_" + data.volume() : data.name();
   }
 
-  private void findShared(Manifest.Data data, LinkedFolders links) throws IOException {
-    Optional<Place> mounted =
-        StackData.declared(run, stack, stacks.queries().home(stack), links).stream()
-            .filter(it -> !LinkedFolders.isUnfollowed(it))
-            .map(SharedKey::of)
-            .filter(it -> it.key().equals(data.volume()))
-            .findFirst();
-    if (mounted.isEmpty()) {
+  private void findShared(Manifest.Data data) throws IOException {
+    Optional<Place> place = plan.target(data.volume());
+    if (place.isEmpty()) {
       unmounted.add(data.shared());
-    } else if (mounted.get().kind() == Place.Kind.FOLDER) {
-      Path folder = Path.of(mounted.get().source());
-      all.add(new Target(data, mounted.get(), Optional.of(folder), hasFiles(folder)));
     } else {
-      Optional<Volume> volume = engine.volumes().find(mounted.get().source());
-      all.add(
-          new Target(
-              data,
-              mounted.get(),
-              volume.flatMap(it -> HostData.device(it.options())),
-              volume.isPresent() && HostWrites.hasFiles(engine, mounted.get())));
+      DataEntry entry = plan.entry(place.get()).orElseThrow();
+      all.add(new Target(data, place.get(), entry.folder(), hasFiles(entry)));
     }
   }
 
-  private Target volume(Manifest.Data data, Place place) throws IOException {
-    Optional<Volume> there = engine.volumes().find(place.source());
+  private Target volume(Manifest.Data data, Place place, Optional<DataEntry> entry)
+      throws IOException {
+    Optional<Path> bound = entry.flatMap(DataEntry::folder);
+    if (bound.filter(plan.links().targets()::containsValue).isPresent()) {
+      // The volume would be mounted through a link that is not back yet.
+      return new Target(
+          data,
+          Place.folder(place.key(), bound.orElseThrow().toString()),
+          bound,
+          hasFiles(bound.orElseThrow()));
+    } else if (entry.filter(DataEntry::exists).isPresent()) {
+      boolean kept =
+          plan.isKeptByRestore(entry.orElseThrow())
+              || (bound.isPresent() && stacks.storage().awaitsData(stack));
+      return new Target(data, place, bound, kept && hasFiles(entry.orElseThrow()));
+    }
     Optional<Path> folder =
-        there.isPresent()
-            ? HostData.device(there.get().options())
-            : stacks
-                .tenancy()
-                .volumes(stack)
-                .map(it -> it.resolve(place.source()))
-                .or(() -> HostData.device(options(place)))
-                .or(() -> moved(data, place));
-    boolean occupied =
-        folder.isPresent()
-            && (there.isEmpty()
-                || HostData.shared(there.get(), stacks.queries().home(stack)).isPresent()
-                || stacks.storage().awaitsData(stack)
-                || stacks.storage().isUsedByOthers(stack, folder.get()))
-            && hasFiles(folder.get());
-    return new Target(data, place, folder, occupied);
+        stacks
+            .tenancy()
+            .volumes(stack)
+            .map(it -> it.resolve(place.source()))
+            .or(() -> bound)
+            .or(() -> moved(data, place));
+    return new Target(data, place, folder, folder.isPresent() && hasFiles(folder.get()));
+  }
+
+  private boolean hasFiles(DataEntry entry) throws IOException {
+    if (entry.facts().type() == PathFacts.Type.FILE) {
+      throw new BackupException(
+          RefusedException.Code.CONFLICT, Message.of("restore-target-is-file", entry.name()));
+    }
+    return entry.folder().isPresent()
+        ? hasFiles(entry.folder().get())
+        : entry.exists() && HostWrites.hasFiles(engine, entry.place());
   }
 
   private boolean hasFiles(Path folder) throws IOException {
@@ -161,10 +176,7 @@ final class RestoreTargets {
   }
 
   private Map<String, String> options(Place volume) {
-    Yaml.Fields declared = run.object("volumes").object(volume.key()).object("driver_opts");
-    Map<String, String> options = new TreeMap<>();
-    declared.fields().keySet().forEach(key -> options.put(key, declared.text(key).orElse("")));
-    return options;
+    return new DeclaredMounts(run).volume(stack, volume.key()).options();
   }
 
   /**
@@ -201,11 +213,14 @@ final class RestoreTargets {
 
   /** Has places count as occupied only if something else writes there too. */
   void claimUnshared() {
-    OtherWriters others = new OtherWriters(engine, stacks, stack);
+
     all.replaceAll(
         it ->
             new Target(
-                it.data(), it.place(), it.folder(), it.occupied() && others.write(it.place())));
+                it.data(),
+                it.place(),
+                it.folder(),
+                it.occupied() && plan.entry(it.place()).filter(plan::hasOtherWriters).isPresent()));
   }
 
   List<Place> occupied() {
@@ -220,6 +235,17 @@ final class RestoreTargets {
         .findFirst()
         .map(Path::toString)
         .orElse(place.source());
+  }
+
+  /** Refuses, while the app still runs, if a disk takes no writes. */
+  void requireWritable() {
+    for (Target target : written()) {
+      if (plan.entry(target.place()).filter(it -> it.facts().readOnly()).isPresent()) {
+        throw new BackupException(
+            RefusedException.Code.CONFLICT,
+            Message.of("restore-target-read-only", label(target.place())));
+      }
+    }
   }
 
   static BackupException noSpace(Manifest manifest, String where, long needed, long room) {
@@ -283,7 +309,7 @@ final class RestoreTargets {
   /** Creates missing folders, and the volumes that are more than a plain one of the stack. */
   void create() throws IOException {
     // Docker creates none for a volume, and the backup may have left it out.
-    for (Path folder : HostData.ofVolumes(run)) {
+    for (Path folder : plan.volumeFolders()) {
       HostWrites.createFolder(engine, folder);
     }
     for (Target target : all) {

@@ -32,10 +32,9 @@ record RestoredLinks(Path home, Yaml.Fields run, Exceptions granted, LinkedFolde
     return targets;
   }
 
-  /** Returns those that the stack is granted, laid over the links that its folder has now. */
+  /** Returns those that the stack is granted. */
   LinkedFolders allowed() {
-    Map<Path, Path> all =
-        new TreeMap<>(LinkedFolders.find(home, run, List.of(), () -> granted).targets());
+    Map<Path, Path> all = new TreeMap<>();
     targets()
         .forEach(
             (mount, target) -> {

@@ -99,7 +99,7 @@ public final class Restoring {
 
   /** Tells whether a place of the stack's own that exists gets other data. */
   public boolean replacesFiles() {
-    List<Place> own = stacks.data(stack).own();
+    List<Place> own = stacks.dataPlan(stack).replicated();
     return targets.orElseThrow().written().stream().anyMatch(it -> own.contains(it.place()));
   }
 
@@ -293,12 +293,14 @@ public final class Restoring {
   /** Finds where the data go by what will be executed. */
   RestoreTargets find(Yaml.Fields run) {
     TenantSandbox.of(engine, stacks.tenancy(), stack).ifPresent(TenantSandbox::mount);
-    RestoreTargets found = new RestoreTargets(engine, stacks, stack, run, copy, overwrite);
+    RestoreTargets found =
+        new RestoreTargets(engine, stacks, stack, run, savedLinks(), copy, overwrite);
     targets = Optional.of(found);
     try {
       found.find(
-          archive.manifest().data().stream().filter(it -> !trial || it.shared().isEmpty()).toList(),
-          savedLinks());
+          archive.manifest().data().stream()
+              .filter(it -> !trial || it.shared().isEmpty())
+              .toList());
       return found;
     } catch (IOException e) {
       throw failed(e);
@@ -308,7 +310,8 @@ public final class Restoring {
   /** How much space a restore by difference takes is known only once the stack is stopped. */
   private void plan(Yaml.Fields run) {
     RestoreTargets found = find(run);
-    found.links(savedLinks()).requireGrants();
+    found.links().requireGrants();
+    found.requireWritable();
     if (copy && !trial) {
       found
           .occupied()
@@ -327,7 +330,7 @@ public final class Restoring {
 
   /** Comes once the stack's folder is back, with its links. */
   private void finishFolder() {
-    RestoredLinks links = targets.orElseThrow().links(savedLinks());
+    RestoredLinks links = targets.orElseThrow().links();
     try {
       if (trial) {
         scratch().fill(stacks.work(), progress);
