@@ -120,9 +120,11 @@ final class DerivedNamesTest {
                   - /srv/app/db:/db:rw
                   - /srv/app/app.conf:/app.conf:ro,z
                   - /srv/apples:/apples:rw
+                  - films:/films:ro
                   - {type: volume, source: old, target: /old, volume: {nocopy: true}}
             volumes:
               old: {external: true, name: archive}
+              films: {driver_opts: {type: none, o: bind, device: /srv/films}}
             """);
 
     Yaml.Fields tried =
@@ -138,6 +140,7 @@ final class DerivedNamesTest {
             "/test/.cloudy-scratch/0/db:/db:rw",
             "/test/.cloudy-scratch/0/app.conf:/app.conf:ro",
             "/srv/apples:/apples:ro",
+            "/srv/films:/films:ro",
             "/test/.cloudy-scratch/1")
         .doesNotContain("nocopy");
   }

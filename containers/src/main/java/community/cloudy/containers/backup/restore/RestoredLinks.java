@@ -97,15 +97,4 @@ record RestoredLinks(Path home, Yaml.Fields run, Exceptions granted, LinkedFolde
   private boolean isBehindLink(Path path) {
     return !Links.passed(home).containsAll(Links.passed(path.resolveSibling("")));
   }
-
-  /** Refuses a restore test that could write outside its folder, by a link that is not listed. */
-  void requireConfined() {
-    for (Path mount : HostData.writable(run)) {
-      if (LinkedFolders.leaves(home, mount)) {
-        throw new BackupException(
-            RefusedException.Code.CONFLICT,
-            Message.of("test-reaches-live-data", home.relativize(mount)));
-      }
-    }
-  }
 }

@@ -330,13 +330,13 @@ public final class Restoring {
 
   /** Comes once the stack's folder is back, with its links. */
   private void finishFolder() {
-    RestoredLinks links = targets.orElseThrow().links();
+
     try {
       if (trial) {
         scratch().fill(stacks.work(), progress);
-        links.requireConfined();
+
       } else {
-        links.reconnect(engine);
+        targets.orElseThrow().links().reconnect(engine);
       }
     } catch (IOException e) {
       throw failed(e);

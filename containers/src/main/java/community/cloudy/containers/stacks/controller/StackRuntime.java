@@ -4,6 +4,7 @@ import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException.Code;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.compose.CommonForm;
+import community.cloudy.containers.data.DataEntry;
 import community.cloudy.containers.data.Moved;
 import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.containers.engine.Container;
@@ -27,6 +28,7 @@ import community.cloudy.containers.stacks.store.Journal;
 import community.cloudy.containers.stacks.store.StackStore;
 import community.cloudy.containers.stacks.store.Versions;
 import community.cloudy.containers.tenants.TenantSandbox;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -162,7 +164,24 @@ public record StackRuntime(String name, StackStore store, AppliedStacks applied,
     return given;
   }
 
+  /** The plan has the containers' real mounts by now, whatever their files say. */
+  private void requireConfined() {
+    Path home = store.folder(name, store.journal(name)).path();
+    List<String> live =
+        applied.plans().of(name).unconfined().stream()
+            .map(DataEntry::name)
+            .map(it -> (it.startsWith(home) ? home.relativize(it) : it).toString())
+            .toList();
+    if (!live.isEmpty()) {
+      throw new StackException(
+          Code.CONFLICT, Message.of("test-reaches-live-data", String.join(", ", live)));
+    }
+  }
+
   private void beforeStart() {
+    if (store.journal(name).trial()) {
+      requireConfined();
+    }
     applied.sandbox(name).ifPresent(TenantSandbox::beforeStart);
     policies().starting();
   }

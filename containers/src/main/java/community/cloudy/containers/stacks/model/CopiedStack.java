@@ -1,6 +1,7 @@
 package community.cloudy.containers.stacks.model;
 
 import community.cloudy.containers.data.LinkedFolders;
+import community.cloudy.containers.policy.Declared;
 import community.cloudy.containers.policy.Yaml;
 import community.cloudy.containers.stacks.ScratchPlaces;
 import community.cloudy.containers.stacks.store.Journal;
@@ -69,7 +70,7 @@ public final class CopiedStack {
     Map<String, Yaml.Field> all = new LinkedHashMap<>();
     for (String name : declared.fields().keySet()) {
       Map<String, Yaml.Field> fields = new LinkedHashMap<>(declared.object(name).fields());
-      if (!fields.containsKey("external")) {
+      if (!new Declared(name, declared.object(name)).isExternal()) {
         fields.remove("name");
       }
       all.put(name, new Yaml.Field(0, new Yaml.Fields(0, fields)));

@@ -1,6 +1,9 @@
 package community.cloudy.containers.stacks.model;
 
+import community.cloudy.containers.data.DeclaredMounts;
 import community.cloudy.containers.data.LinkedFolders;
+import community.cloudy.containers.policy.Declared;
+import community.cloudy.containers.policy.Mount;
 import community.cloudy.containers.policy.Yaml;
 import community.cloudy.containers.stacks.ScratchPlaces;
 import java.nio.file.Path;
@@ -64,7 +67,14 @@ public final class TriedStack {
     for (String name : services.fields().keySet()) {
       Map<String, Yaml.Field> service =
           service(
-              services.object(name), mount -> mount(mount, folder, others(model), scratch, links));
+              services.object(name),
+              mount ->
+                  mount(
+                      shown ? mount : readOnlyAsBind(mount, new DeclaredMounts(model)),
+                      folder,
+                      others(model),
+                      scratch,
+                      links));
       if (shown) {
         service.remove("extra_hosts");
       }
@@ -98,14 +108,26 @@ public final class TriedStack {
     return field(all);
   }
 
+  /** No backup has a host folder that is only read, so its volume would be empty. */
+  private static Yaml readOnlyAsBind(Yaml entry, DeclaredMounts model) {
+    return Mount.of(entry)
+        .filter(it -> it.kind().equals("volume"))
+        .flatMap(
+            mount ->
+                model
+                    .folder(mount)
+                    .filter(it -> !model.writable().contains(it))
+                    .<Yaml>map(it -> Yaml.quoted(it + ":" + mount.target() + ":ro")))
+        .orElse(entry);
+  }
+
   /** Returns the engine's names of the volumes that are not the stack's, by their keys. */
   private static Map<String, String> others(Yaml.Fields model) {
     Map<String, String> others = new TreeMap<>();
     for (String key : model.object("volumes").fields().keySet()) {
-      Yaml.Fields volume = model.object("volumes").object(key);
-      if (volume.fields().containsKey("external")) {
-        others.put(
-            key, volume.text("name").or(() -> volume.object("external").text("name")).orElse(key));
+      Declared volume = new Declared(key, model.object("volumes").object(key));
+      if (volume.isExternal()) {
+        others.put(key, volume.name());
       }
     }
     return others;
