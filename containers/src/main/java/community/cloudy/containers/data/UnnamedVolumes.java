@@ -62,7 +62,7 @@ public final class UnnamedVolumes {
   }
 
   /** Returns the names that the engine made up of volumes which {@code run} goes on using. */
-  static Map<String, String> kept(Yaml.Fields run) {
+  private static Map<String, String> kept(Yaml.Fields run) {
     Map<String, String> kept = new TreeMap<>();
     Yaml.Fields volumes = run.object("volumes");
     for (String key : volumes.fields().keySet()) {
@@ -73,13 +73,6 @@ public final class UnnamedVolumes {
           .ifPresent(name -> kept.put(key, name));
     }
     return kept;
-  }
-
-  static boolean isMounted(Yaml.Fields run, String key) {
-    Yaml.Fields services = run.object("services");
-    return services.fields().keySet().stream()
-        .flatMap(name -> mounts(services.object(name)).stream())
-        .anyMatch(mount -> mount.source().equals(key));
   }
 
   /**

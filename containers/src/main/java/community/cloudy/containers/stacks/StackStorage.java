@@ -6,7 +6,7 @@ import community.cloudy.containers.HostFiles;
 import community.cloudy.containers.Mounted;
 import community.cloudy.containers.compose.ProjectFile;
 import community.cloudy.containers.data.DataPlan;
-import community.cloudy.containers.data.HostData;
+import community.cloudy.containers.data.DeclaredMounts;
 import community.cloudy.containers.data.HostWrites;
 import community.cloudy.containers.data.LinkedFolders;
 import community.cloudy.containers.data.SystemFolders;
@@ -173,7 +173,8 @@ public final class StackStorage {
     for (String name : store.names()) {
       Set<Path> folders = new TreeSet<>(docker);
       if (store.tenancy().owner(name).isEmpty()) {
-        StackStore.ifReadable(() -> HostData.writable(lastRun(name))).ifPresent(folders::addAll);
+        StackStore.ifReadable(() -> new DeclaredMounts(lastRun(name)).writable())
+            .ifPresent(folders::addAll);
       }
       folders.stream()
           .map(Disks::real)

@@ -732,9 +732,7 @@ public final class Stacks {
 
   /** Returns the same as two lists of places. */
   public StackData data(String name) {
-    Journal journal = managed(name);
-    controllers.holds().requireDisks(name);
-    return applied.data(name, journal);
+    return StackData.of(dataPlan(name));
   }
 
   /** Returns the names of this node's stacks, but for those that only prove a backup. */

@@ -4,7 +4,7 @@ import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
 import community.cloudy.containers.Links;
 import community.cloudy.containers.backup.BackupException;
-import community.cloudy.containers.data.HostData;
+import community.cloudy.containers.data.DeclaredMounts;
 import community.cloudy.containers.data.HostWrites;
 import community.cloudy.containers.data.LinkedFolders;
 import community.cloudy.containers.engine.Engine;
@@ -26,7 +26,7 @@ record RestoredLinks(Path home, Yaml.Fields run, Exceptions granted, LinkedFolde
   /** Returns where each mount is to lead on this box. */
   private Map<Path, Path> targets() {
     Map<Path, Path> targets = new TreeMap<>();
-    for (Path mount : HostData.folders(run)) {
+    for (Path mount : new DeclaredMounts(run).folders()) {
       saved.target(home, mount).ifPresent(it -> targets.put(mount, it));
     }
     return targets;

@@ -6,7 +6,6 @@ import community.cloudy.containers.Links;
 import community.cloudy.containers.Mounted;
 import community.cloudy.containers.compose.ProjectFile;
 import community.cloudy.containers.data.Moved;
-import community.cloudy.containers.data.StackData;
 import community.cloudy.containers.engine.Container;
 import community.cloudy.containers.engine.ContainerState;
 import community.cloudy.containers.engine.Engine;
@@ -264,20 +263,6 @@ public final class AppliedStacks {
   /** Returns the disks of what stacks mount. */
   public Disks disks() {
     return disks;
-  }
-
-  /** Returns where the data of a stack live. */
-  public StackData data(String name, Journal journal) {
-    StackFolder folder = store.folder(name, journal);
-    Yaml.Fields run = run(name, journal);
-    Set<String> files = current(name, journal).content().keySet();
-    Optional<Path> home =
-        Optional.of(folder.path())
-            .filter(
-                p ->
-                    folder.holdsMoreThan(files)
-                        || new WritableFiles(name, store).areWritten(newest(name, journal)));
-    return StackData.find(engine, name, folder.path(), home, run, () -> store.allowed(name));
   }
 
   /** Returns what its containers were made of; an object of nothing if there never were any. */

@@ -1,6 +1,6 @@
 package community.cloudy.containers.stacks.controller;
 
-import community.cloudy.containers.data.HostData;
+import community.cloudy.containers.data.DeclaredMounts;
 import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.StackFolder;
 import community.cloudy.containers.stacks.store.LineFile;
@@ -74,7 +74,7 @@ record WritableFiles(String name, StackStore store) {
   private Map<String, byte[]> live(StackFiles files) {
     StackFolder folder = store.folder(name, store.journal(name));
     Path home = folder.path();
-    Set<Path> writable = HostData.writable(store.lastRun(name));
+    Set<Path> writable = new DeclaredMounts(store.lastRun(name)).writable();
     Map<String, byte[]> live = new TreeMap<>();
     for (String file : files.content().keySet()) {
       Path path = home.resolve(file);

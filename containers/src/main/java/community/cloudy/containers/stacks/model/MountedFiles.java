@@ -1,5 +1,6 @@
 package community.cloudy.containers.stacks.model;
 
+import community.cloudy.containers.data.DeclaredMounts;
 import community.cloudy.containers.policy.Mount;
 import community.cloudy.containers.policy.Yaml;
 import community.cloudy.containers.stacks.StackFiles;
@@ -36,7 +37,7 @@ final class MountedFiles {
     Map<String, Yaml.Field> changed = new LinkedHashMap<>(services.fields());
     for (String name : services.fields().keySet()) {
       TreeMap<String, byte[]> mounted = new TreeMap<>();
-      sources(run, services.object(name))
+      sources(run, name)
           .map(Path::of)
           .filter(path -> path.startsWith(folder) && !path.equals(folder))
           .map(path -> folder.relativize(path).toString())
@@ -51,13 +52,12 @@ final class MountedFiles {
     return new Yaml.Fields(0, whole);
   }
 
-  private static Stream<String> sources(Yaml.Fields run, Yaml.Fields service) {
+  private static Stream<String> sources(Yaml.Fields run, String service) {
     Stream<String> volumes =
-        service.items("volumes").stream()
-            .flatMap(entry -> Mount.of(entry).stream())
-            .filter(mount -> mount.kind().equals("bind"))
-            .map(Mount::source);
-    return Stream.concat(volumes, secrets(run, service).map(Mount::source));
+        new DeclaredMounts(run)
+            .of(service).stream().filter(mount -> mount.kind().equals("bind")).map(Mount::source);
+    return Stream.concat(
+        volumes, secrets(run, run.object("services").object(service)).map(Mount::source));
   }
 
   /** Returns the mounts that Compose makes of a service's secrets. */

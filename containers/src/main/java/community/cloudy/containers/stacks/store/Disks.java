@@ -7,7 +7,7 @@ import community.cloudy.containers.FileTrouble;
 import community.cloudy.containers.HostFiles;
 import community.cloudy.containers.Links;
 import community.cloudy.containers.Mounted;
-import community.cloudy.containers.data.HostData;
+import community.cloudy.containers.data.DeclaredMounts;
 import community.cloudy.containers.data.SystemFolders;
 import community.cloudy.containers.policy.Yaml;
 import community.cloudy.containers.stacks.StackException;
@@ -66,7 +66,7 @@ public final class Disks {
   public void note(String name, Yaml.Fields run) {
     List<Mounted> now = mounted.get();
     Map<Path, Path> disks = new TreeMap<>();
-    for (Path folder : HostData.folders(run)) {
+    for (Path folder : new DeclaredMounts(run).folders()) {
       disk(real(folder), now).ifPresent(disk -> disks.put(folder, disk));
     }
     String text =
@@ -126,11 +126,12 @@ public final class Disks {
       return Optional.empty();
     }
     List<Mounted> now = mounted.get();
-    return HostData.folders(run).stream()
-        .filter(folder -> !HostFiles.isInHiddenHome(folder))
-        .flatMap(folder -> Optional.ofNullable(noted.get(folder)).stream())
-        .filter(disk -> !isMounted(disk, now))
-        .findFirst();
+    return new DeclaredMounts(run)
+        .folders().stream()
+            .filter(folder -> !HostFiles.isInHiddenHome(folder))
+            .flatMap(folder -> Optional.ofNullable(noted.get(folder)).stream())
+            .filter(disk -> !isMounted(disk, now))
+            .findFirst();
   }
 
   /** Tells whether a stack had a folder on one of these disks when it last ran. */

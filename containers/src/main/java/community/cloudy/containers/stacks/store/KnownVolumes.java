@@ -2,9 +2,9 @@ package community.cloudy.containers.stacks.store;
 
 import community.cloudy.base.Message;
 import community.cloudy.containers.HostFiles;
+import community.cloudy.containers.data.DeclaredMounts;
 import community.cloudy.containers.data.StackData;
 import community.cloudy.containers.data.SystemFolders;
-import community.cloudy.containers.data.UnnamedVolumes;
 import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.engine.Volume;
@@ -109,12 +109,7 @@ public record KnownVolumes(StackStore store, Engine engine) implements StackList
     Set<String> all = new TreeSet<>(folders(stack, store.journal(stack).applied()));
     mounts(run)
         .filter(mount -> mount.kind().equals("volume"))
-        .map(
-            mount ->
-                run.object("volumes")
-                    .object(mount.source())
-                    .text("name")
-                    .orElse(stack + "_" + mount.source()))
+        .map(mount -> new DeclaredMounts(run).volume(stack, mount.source()).name())
         .forEach(all::add);
     return all;
   }
@@ -158,7 +153,7 @@ public record KnownVolumes(StackStore store, Engine engine) implements StackList
 
   private static Stream<Mount> mounts(Yaml.Fields run) {
     return Deployment.expected(run).stream()
-        .flatMap(service -> UnnamedVolumes.mounts(run.object("services").object(service)).stream());
+        .flatMap(service -> new DeclaredMounts(run).of(service).stream());
   }
 
   /** Takes a stack's folders to be right as they are. */
