@@ -48,14 +48,13 @@ class Verdict:
         elif code == 0 and not cases:
             self.passed += 1
 
-    def forbid_skips(self, allowed: dict[str, str]) -> list[tuple[str, str]]:
-        """Counts as failed, and returns, the skips that are not listed with their very reason."""
+    def forbid_skips(self, allowed: dict[str, str]) -> None:
+        """Counts as failed the skips that are not listed with their very reason."""
         kept = [(name, why) for name, why in self.skipped if name in allowed and allowed[name] in why]
         forbidden = [each for each in self.skipped if each not in kept]
         self.failures += [f"{name} was skipped, and is not in packaging/pool/test-skips: {why}"
                           for name, why in forbidden]
         self.skipped = kept
-        return forbidden
 
     def __str__(self) -> str:
         return f"{self.passed} passed, {len(self.failures)} failed, {len(self.skipped)} skipped"

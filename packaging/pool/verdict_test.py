@@ -23,13 +23,13 @@ class VerdictTest(unittest.TestCase):
     def test_a_missing_program_fails_even_a_test_that_may_skip_for_another_reason(self) -> None:
         old, missing = "<skipped>old engine</skipped>", "<skipped>needs restic</skipped>"
         self.verdict.add("batch", 0, self.report(A=old, B=missing, C=missing, D=""))
-        forbidden = self.verdict.forbid_skips({"A#works": "old engine", "B#works": "old engine"})
-        self.assertEqual([name for name, _ in forbidden], ["B#works", "C#works"])
+        self.verdict.forbid_skips({"A#works": "old engine", "B#works": "old engine"})
+        self.assertEqual([it.split()[0] for it in self.verdict.failures], ["B#works", "C#works"])
         self.assertEqual(str(self.verdict), "1 passed, 2 failed, 1 skipped")
 
     def test_a_script_that_cannot_run_is_a_skip(self) -> None:
         self.verdict.add("packaging/pool/lint", CANNOT, self.folder)
-        self.assertEqual(len(self.verdict.forbid_skips({})), 1)
+        self.assertEqual(str(self.verdict), "0 passed, 0 failed, 1 skipped")
 
     def test_an_interrupted_pytest_has_passed_nothing(self) -> None:
         (self.folder / "TEST-pytest.xml").write_text('<testsuites><testcase time="0.0"/></testsuites>')
