@@ -88,7 +88,7 @@ class Pool:
         verdict = Verdict()
         verdict.add(task.title, code, folder)
         if self.is_strict:
-            verdict.forbid_skips(SKIPS)
+            verdict.forbid_skips(SKIPS, task.programs)
         if self.progress and not verdict.failures:
             self.progress.add(task.title)
         word = "FAILED" if verdict.failures else "not run" if code == CANNOT else "ok"

@@ -48,8 +48,9 @@ class Verdict:
         elif code == 0 and not cases:
             self.passed += 1
 
-    def forbid_skips(self, allowed: dict[str, str]) -> None:
+    def forbid_skips(self, allowed: dict[str, str], programs: str) -> None:
         """Counts as failed the skips that are not listed with their very reason."""
+        allowed = {name.removesuffix(f"@{programs}"): why for name, why in allowed.items()}
         kept = [(name, why) for name, why in self.skipped if name in allowed and allowed[name] in why]
         forbidden = [each for each in self.skipped if each not in kept]
         self.failures += [f"{name} was skipped, and is not in packaging/pool/test-skips: {why}"

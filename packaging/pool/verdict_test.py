@@ -23,7 +23,7 @@ class VerdictTest(unittest.TestCase):
     def test_a_missing_program_fails_even_a_test_that_may_skip_for_another_reason(self) -> None:
         old, missing = "<skipped>old engine</skipped>", "<skipped>needs restic</skipped>"
         self.verdict.add("batch", 0, self.report(A=old, B=missing, C=missing, D=""))
-        self.verdict.forbid_skips({"A#works": "old engine", "B#works": "old engine"})
+        self.verdict.forbid_skips({"A#works": "old engine", "B#works": "old engine"}, "installed")
         self.assertEqual([it.split()[0] for it in self.verdict.failures], ["B#works", "C#works"])
         self.assertEqual(str(self.verdict), "1 passed, 2 failed, 1 skipped")
 
@@ -50,6 +50,12 @@ class VerdictTest(unittest.TestCase):
         (self.folder / "list").write_text("# A comment\nagent/SyncIT\n")
         with self.assertRaisesRegex(SystemExit, "no reason for agent/SyncIT"):
             listed(self.folder / "list")
+
+    def test_a_skip_that_is_listed_for_some_programs_fails_with_others(self) -> None:
+        for programs, failures in (("forky", 0), ("installed", 1)):
+            verdict = Verdict(skipped=[("A#works", "needs Docker 20")])
+            verdict.forbid_skips({"A#works@forky": "needs Docker 20"}, programs)
+            self.assertEqual(len(verdict.failures), failures)
 
 
 if __name__ == "__main__":
