@@ -202,8 +202,10 @@ def main() -> int:
         changed = {each for each in hashes if changes.differs(each)}
         print(f"Changed: {', '.join(sorted(changed)) or 'nothing'}", flush=True)
         wanted = [task for task in wanted if task.tested & changed or matches(task, ALWAYS)]
-    by_tier = {tier: [it for it in wanted if tiers.row_of(it.name).tier == tier]
-               for tier in chosen.tier or tiers.TIERS}
+    by_tier: dict[str, list[Task]] = {tier: [] for tier in chosen.tier or tiers.TIERS}
+    for task in wanted:
+        if (tier := tiers.row_of(task.name).tier) in by_tier:
+            by_tier[tier].append(task)
     if not any(by_tier.values()) or not (ROOT / "agent/target/classpath").exists():
         print("There are no such tests, or none is packed: mvn -Ppool -DskipTests verify.", file=sys.stderr)
         return 2
