@@ -218,6 +218,8 @@ def main() -> int:
     else:
         runs = pool.run_all(batched(wanted, chosen.programs))
     ran = {task.name for each in runs for task in each.task.members or [each.task]}
+    if HAS_NEWER_DEBIAN or chosen.programs != tiers.INSTALLED:  # Elsewhere the installed ones stand for all.
+        ran = {it for it in ran if tiers.row_of(it).is_covered_by(chosen.programs)}
     blamed = {task.name for each in failed(runs) for task in to_blame(each.task, each.folder)}
     note_passed(changes, all_tasks, ran - blamed, hashes)
     summarise(runs)

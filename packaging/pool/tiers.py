@@ -18,6 +18,10 @@ class Row:
     programs: tuple[str, ...]
     patterns: tuple[str, ...]
 
+    def is_covered_by(self, programs: str) -> bool:
+        """Tells whether a run with this value of --programs, or with none, does all that the row asks."""
+        return not programs or self.programs == (programs,)
+
 
 def parse(table: str) -> list[Row]:
     rows = []

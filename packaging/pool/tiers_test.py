@@ -41,6 +41,11 @@ class TiersTest(unittest.TestCase):
     def test_a_fifth_shard_is_refused_with_its_line(self) -> None:
         self.assertRaisesRegex(SystemExit, "tiers.tsv:2 needs", tiers.parse, "# A comment\n5 12 agent NewIT")
 
+    def test_other_programs_do_not_stand_for_those_of_a_row(self) -> None:
+        rows = tiers.parse("1 12 agent OldIT\n1 13 agent NewIT\n1 both agent BothIT")
+        for programs, numbers in (("", [1, 2, 3]), ("installed", [1]), ("trixie", [2]), ("forky", [])):
+            self.assertEqual([it.number for it in rows if it.is_covered_by(programs)], numbers)
+
 
 if __name__ == "__main__":
     unittest.main()
