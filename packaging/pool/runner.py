@@ -15,6 +15,7 @@ import sys
 import time
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, replace
+from difflib import get_close_matches
 from fnmatch import fnmatch
 from pathlib import Path
 
@@ -156,6 +157,23 @@ def matches(task: Task, patterns: list[str]) -> bool:
     return any(fnmatch(task.name, each) for each in patterns)
 
 
+def unmatched(patterns: list[str], names: list[str]) -> list[str]:
+    """Returns a message for each pattern that matches none of the names."""
+    def advice(pattern: str) -> str:
+        if (last := pattern.rpartition("/")[2]).endswith("Test"):
+            return f"Unit tests run by module, as in agent/units, or alone with: mvn verify -Dtest={last}"
+        near = [it for it in names if it.endswith(f"/{last}")] or get_close_matches(pattern, names, 1)
+        return f"Did you mean {' or '.join(near)}?" if near else "packaging/pool/tiers.tsv has the names."
+
+    return [f"No packed test matches {it}. {advice(it)}"
+            for it in patterns if not any(fnmatch(name, it) for name in names)]
+
+
+def refuse(*lines: str) -> int:
+    print(*lines, sep="\n", file=sys.stderr)
+    return 2
+
+
 def with_core(task: Task) -> Task:
     """Has a change of the core select the task, if that is one of every day."""
     is_every_day = Tag.EVERY_DAY in task.tags or matches(task, EVERY_DAY)
@@ -194,6 +212,10 @@ def main() -> int:
     chosen, folder = options(), ROOT / "target/pool"
     is_strict = not (chosen.change or chosen.quick)
     all_tasks = [with_core(it) for it in tasks(not is_strict)]
+    if not (ROOT / "agent/target/classpath").exists():
+        return refuse("Nothing is packed yet: mvn -Ppool -DskipTests verify.")
+    if wrong := unmatched(chosen.patterns, [it.name for it in all_tasks]):
+        return refuse(*wrong)
     folder.mkdir(parents=True, exist_ok=True)
     changes = Changes(ROOT, folder / "passed.json")
     hashes = {each: changes.hash(each) for each in {it for task in all_tasks for it in task.tested}}
@@ -206,9 +228,8 @@ def main() -> int:
     for task in wanted:
         if (tier := tiers.row_of(task.name).tier) in by_tier:
             by_tier[tier].append(task)
-    if not any(by_tier.values()) or not (ROOT / "agent/target/classpath").exists():
-        print("There are no such tests, or none is packed: mvn -Ppool -DskipTests verify.", file=sys.stderr)
-        return 2
+    if not any(by_tier.values()):
+        return refuse("--tier or --change leaves none of these tests.")
     if not MAY_UNSHARE:
         print("Namespaces are not permitted here: tests share this machine's network, and some are skipped.")
     progress = Progress(ROOT, folder / "progress") if chosen.all else None

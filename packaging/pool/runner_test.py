@@ -9,7 +9,7 @@ from pathlib import Path
 
 from batches import Task
 from resume import Progress
-from runner import Pool
+from runner import Pool, unmatched
 
 
 class RunnerTest(unittest.TestCase):
@@ -51,6 +51,14 @@ class RunnerTest(unittest.TestCase):
         self.ran(d=1)
         (self.clone / "new").touch()
         self.assertEqual([self.ran(d=1), self.ran()], ["abcd", "abcd"])
+
+    def test_each_pattern_that_names_no_test_is_answered_with_the_nearest(self) -> None:
+        names = ["agent/SyncIT", "agent/units"]
+        self.assertEqual(unmatched(["*", "*/SyncIT"], names), [])
+        for wrong in ("agent/SnycIT", "SyncIT", "agent/SyncIT+6@trixie"):
+            self.assertEqual(unmatched(["*/units", wrong], names),
+                             [f"No packed test matches {wrong}. Did you mean agent/SyncIT?"])
+        self.assertIn("-Dtest=DocumentsTest", unmatched(["agent/DocumentsTest"], names)[0])
 
 
 if __name__ == "__main__":
