@@ -116,6 +116,7 @@ class Pool:
             result = "failed" if failed(done) else "passed"
             print(f"{name} {result} in {time.monotonic() - begun:.0f} s.", flush=True)
             if tier == tiers.GATE and failed(done):
+                print("No shard runs after a failed gate.")
                 break
         if self.progress and not failed(runs):
             self.progress.clear()

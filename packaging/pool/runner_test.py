@@ -16,7 +16,7 @@ class RunnerTest(unittest.TestCase):
     def setUp(self) -> None:
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
         self.clone = self.folder / "clone"
-        self.enterContext(redirect_stdout(io.StringIO()))
+        self.said = self.enterContext(redirect_stdout(io.StringIO()))
         subprocess.run(["git", "init", "-q", self.clone], check=True)
         self.commit()
 
@@ -37,6 +37,7 @@ class RunnerTest(unittest.TestCase):
 
     def test_a_red_gate_ends_the_run(self) -> None:
         self.assertEqual(self.ran(a=1), "ab")
+        self.assertIn("No shard runs after a failed gate.", self.said.getvalue())
 
     def test_a_run_goes_on_with_what_failed_or_was_skipped_and_begins_anew_once_all_passed(self) -> None:
         self.assertEqual([self.ran(c=1, d=77), self.ran(d=1), self.ran(), self.ran()],
