@@ -15,6 +15,7 @@ from pathlib import Path
 
 PR_SET_CHILD_SUBREAPER = 36
 TIMED_OUT = 124  # As timeout(1) has it.
+INTERRUPTED = 130
 CLEAN_UP_SECONDS = 60
 
 
@@ -48,18 +49,36 @@ def wait_for(pid: int, seconds: int) -> int:
     return code if code >= 0 else 128 - code
 
 
+def end_all(seconds: int) -> None:
+    """Asks all descendants to end, and kills those that are left after that time."""
+    with suppress(TimeoutError, KeyboardInterrupt, ChildProcessError):
+        signal.alarm(seconds)
+        signal_all(signal.SIGTERM)
+        while True:
+            os.wait()
+    signal.alarm(0)
+    signal_all(signal.SIGKILL)
+
+
 def main(seconds: int, command: list[str]) -> int:
     ctypes.CDLL(None).prctl(PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0)
     signal.signal(signal.SIGALRM, expire)
-    child = subprocess.Popen(command)
-    with suppress(TimeoutError):
+    patience = min(seconds, CLEAN_UP_SECONDS)
+    child = None
+    try:
+        child = subprocess.Popen(command)
         return wait_for(child.pid, seconds)
-    signal_all(signal.SIGTERM)
-    with suppress(TimeoutError):
-        wait_for(child.pid, min(seconds, CLEAN_UP_SECONDS))
-    signal_all(signal.SIGKILL)
-    print(f"\nStopped, because it did not end within {seconds} seconds.")
-    return TIMED_OUT
+    except TimeoutError:
+        code, reason = TIMED_OUT, f"Stopped, because it did not end within {seconds} seconds."
+    except KeyboardInterrupt:
+        code, reason = INTERRUPTED, "Stopped by Ctrl-C."
+        # The command has got it too, and another signal would interrupt its cleaning up.
+        with suppress(TimeoutError, KeyboardInterrupt):
+            if child and child.poll() is None:
+                wait_for(child.pid, patience)
+    end_all(patience)
+    print(f"\n{reason}")
+    return code
 
 
 if __name__ == "__main__":

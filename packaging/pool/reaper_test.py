@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import signal
 import subprocess
 import sys
 import unittest
@@ -12,6 +13,18 @@ REAPER = [sys.executable, str(Path(__file__).with_name("reaper.py"))]
 WORK = "import time\nwhile time.process_time() < 0.5: pass"
 # The subshell ends at once. A process is gone only when somebody has reaped it.
 DETACHED = 'orphan=$("$0" -c "$1" >/dev/null & echo $!); while [ -e "/proc/$orphan" ]; do sleep 0.1; done'
+# It detaches a process, which Ctrl-C does not reach, and which takes a moment to clean up.
+DAEMON = """setsid -f sh -c 'trap "sleep 0.3; echo clean; exit" TERM; ticks=$(seq 900); echo up
+  for tick in $ticks; do sleep 0.1; done'
+exec sleep 90"""
+
+
+def started(*command: str) -> subprocess.Popen[str]:
+    """Returns the reaper, in a process group of its own, once the command has printed a line."""
+    reaper = subprocess.Popen(["env", "--default-signal", *REAPER, "600", *command], text=True,
+                              stdout=subprocess.PIPE, stderr=subprocess.STDOUT, start_new_session=True)
+    assert reaper.stdout and reaper.stdout.readline()
+    return reaper
 
 
 class ReaperTest(unittest.TestCase):
@@ -34,6 +47,12 @@ class ReaperTest(unittest.TestCase):
         done = subprocess.run([*REAPER, "1", "sh", "-c", hangs], capture_output=True, text=True, timeout=120)
         self.assertEqual(done.returncode, 124)
         self.assertIn("did not end within 1 seconds", done.stdout)
+
+    def test_ctrl_c_ends_detached_processes_and_lets_them_clean_up(self) -> None:
+        reaper = started("sh", "-c", DAEMON)
+        os.killpg(reaper.pid, signal.SIGINT)
+        self.assertRegex(reaper.communicate()[0], r"clean\s+Stopped by Ctrl-C.\n$")
+        self.assertEqual(reaper.returncode, 130)
 
 
 if __name__ == "__main__":

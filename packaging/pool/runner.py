@@ -22,6 +22,7 @@ from pathlib import Path
 import tiers
 from batches import Task, batched, to_blame
 from changes import CORE, Changes
+from reaper import INTERRUPTED
 from resume import Progress
 from tags import Tag
 from tasks import HAS_NEWER_DEBIAN, MAY_UNSHARE, ROOT, tasks
@@ -93,6 +94,7 @@ class Pool:
         if self.progress and not verdict.failures:
             self.progress.add(task.title)
         word = "FAILED" if verdict.failures else "not run" if code == CANNOT else "ok"
+        word = "stopped" if code == INTERRUPTED else word
         others = "".join(f" {each.name.rpartition('/')[2]}" for each in task.members[1:])
         # A run that is cut off never prints its summary.
         reasons = "".join(f"\n{'':8}{failure}" for failure in verdict.failures)
@@ -105,7 +107,13 @@ class Pool:
         if len(left) < len(batches):
             print(f"{len(batches) - len(left)} of {len(batches)} tasks have already passed on this commit.")
         with ThreadPoolExecutor(self.at_once) as threads:
-            return list(threads.map(self.run, left))
+            try:
+                return list(threads.map(self.run, left))
+            except KeyboardInterrupt:
+                print("\nWaiting for the running tests to clean up.", flush=True)
+                if self.progress and self.progress.commit:
+                    print("The same command goes on with what has not passed.", flush=True)
+                raise
 
     def run_tiers(self, batches: dict[str, list[Task]]) -> list[Run]:
         runs: list[Run] = []
@@ -249,4 +257,7 @@ def main() -> int:
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    try:
+        sys.exit(main())
+    except KeyboardInterrupt:
+        sys.exit(INTERRUPTED)
