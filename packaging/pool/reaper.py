@@ -36,6 +36,14 @@ def signal_all(number: int) -> None:
             os.kill(pid, number)
 
 
+def dump_java_threads() -> None:
+    """Java prints them to its own output, before it handles the next signal."""
+    for pid in descendants():
+        with suppress(OSError):
+            if Path(f"/proc/{pid}/comm").read_bytes() == b"java\n":
+                os.kill(pid, signal.SIGQUIT)
+
+
 def expire(*_: object) -> None:
     raise TimeoutError
 
@@ -70,6 +78,7 @@ def main(seconds: int, command: list[str]) -> int:
         return wait_for(child.pid, seconds)
     except TimeoutError:
         code, reason = TIMED_OUT, f"Stopped, because it did not end within {seconds} seconds."
+        dump_java_threads()
     except KeyboardInterrupt:
         code, reason = INTERRUPTED, "Stopped by Ctrl-C."
         # The command has got it too, and another signal would interrupt its cleaning up.

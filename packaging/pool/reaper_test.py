@@ -6,6 +6,7 @@ import os
 import signal
 import subprocess
 import sys
+import tempfile
 import unittest
 from pathlib import Path
 
@@ -17,13 +18,15 @@ DETACHED = 'orphan=$("$0" -c "$1" >/dev/null & echo $!); while [ -e "/proc/$orph
 DAEMON = """setsid -f sh -c 'trap "sleep 0.3; echo clean; exit" TERM; ticks=$(seq 900); echo up
   for tick in $ticks; do sleep 0.1; done'
 exec sleep 90"""
+HANGS = """class Hangs { public static void main(String[] none) throws Exception {
+  System.out.println("up"); Thread.currentThread().join(); } }"""
 
 
 def started(*command: str) -> subprocess.Popen[str]:
-    """Returns the reaper, in a process group of its own, once the command has printed a line."""
+    """Returns the reaper, in a process group of its own, once the command has printed "up"."""
     reaper = subprocess.Popen(["env", "--default-signal", *REAPER, "600", *command], text=True,
                               stdout=subprocess.PIPE, stderr=subprocess.STDOUT, start_new_session=True)
-    assert reaper.stdout and reaper.stdout.readline()
+    assert reaper.stdout and "up\n" in reaper.stdout
     return reaper
 
 
@@ -53,6 +56,13 @@ class ReaperTest(unittest.TestCase):
         os.killpg(reaper.pid, signal.SIGINT)
         self.assertRegex(reaper.communicate()[0], r"clean\s+Stopped by Ctrl-C.\n$")
         self.assertEqual(reaper.returncode, 130)
+
+    def test_the_deadline_shows_where_java_hangs(self) -> None:
+        source = Path(self.enterContext(tempfile.TemporaryDirectory()), "Hangs.java")
+        source.write_text(HANGS)
+        reaper = started("java", "-XX:TieredStopAtLevel=1", str(source))
+        reaper.send_signal(signal.SIGALRM)
+        self.assertIn("at Hangs.main(", reaper.communicate()[0])
 
 
 if __name__ == "__main__":
