@@ -24,7 +24,9 @@ class TiersTest(unittest.TestCase):
     def test_every_scenario_is_in_a_tier_or_in_the_release(self) -> None:
         commands = " ".join([*SCENARIOS.values(), *(word for it in TASKS for word in it.command)])
         files = [str(it.relative_to(ROOT)) for it in ROOT.glob("packaging/scenarios/**/test_*.py")]
-        self.assertEqual([it for it in files if it not in commands], [])
+        self.assertEqual([it for it in files if it not in commands], [],
+                         "Add each to packaging/pool/tasks.py and tiers.tsv,"
+                         " or to packaging/publish/on_demand.py.")
 
     def test_every_java_test_has_a_name_by_which_it_is_found(self) -> None:
         files = git(ROOT, "grep", "-lE", "--untracked", "^ *@(Parameterized)?Test", "--", "*.java").split()
