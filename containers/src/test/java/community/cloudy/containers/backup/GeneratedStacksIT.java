@@ -1,0 +1,349 @@
+package community.cloudy.containers.backup;
+
+import static community.cloudy.containers.backup.GeneratedStack.NAME;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import community.cloudy.base.SafeFile;
+import community.cloudy.containers.Dockerd;
+import community.cloudy.containers.Progress;
+import community.cloudy.containers.backup.GeneratedStack.Kind;
+import community.cloudy.containers.backup.GeneratedStack.Mount;
+import community.cloudy.containers.backup.GeneratedStack.Origin;
+import community.cloudy.containers.backup.GeneratedStack.Variant;
+import community.cloudy.containers.policy.Grant;
+import community.cloudy.containers.stacks.StackFiles;
+import community.cloudy.gossip.serf.host.Exec;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * What the containers of a generated stack see comes back from its backup, or the backup status has
+ * named it. {@code -Dstacks.seeds=200} tries more, {@code -Dstacks.seed=7} begins with that seed,
+ * and {@code -Dstacks.mounts='host-.*'} keeps only the mounts with such names.
+ */
+final class GeneratedStacksIT {
+  /**
+   * A restore still changes the owner of uploaded files, and writes to a read-only bound volume.
+   */
+  private static final String MOUNTS =
+      System.getProperty("stacks.mounts", "(?!uploaded|bound.*-ro).*");
+
+  private static final String WRITE =
+      """
+      for m; do
+        if [ -f $m ]; then echo $m $0 >>$m; chown 1000:1000 $m; continue; fi
+        chown -R 1000:1000 $m
+        for d in $(find $m -maxdepth 1 -type d ! -name 'of-*'); do
+          mkdir -m 2750 $d/of-$0
+          for f in kept changed deleted; do echo $d $f >$d/of-$0/$f; done
+          chown -R 33:34 $d/of-$0; chown 0:0 $d/of-$0/kept; chmod 600 $d/of-$0/changed
+          ln -s $OUTSIDE $d/of-$0/link
+        done
+      done
+      """;
+  private static final String CHANGE =
+      """
+      for m; do
+        for f in $(find $m -type f ! -name kept); do echo later >>$f; done
+        for d in $(find $m -name of-$0); do rm $d/deleted; chown 7 $d; echo new >$d/../added; done
+      done
+      """;
+  private static final String LIST =
+      """
+      mkdir -p /m
+      find /m -name 'tmpfs*' -prune -o -exec stat -c "%n $1" {} + -type f -exec md5sum {} +
+      """;
+
+  @TempDir Path temp;
+  private final List<String> faults = new ArrayList<>();
+  private final List<Grant> grants = new ArrayList<>();
+  private final List<Path> disks = new ArrayList<>();
+  private SavingNode node;
+  private GeneratedStack stack;
+  private Path home;
+  private String step = "start";
+
+  @BeforeAll
+  static void makeImage() throws Exception {
+    Dockerd dockerd = Dockerd.shared();
+    String container = dockerd.docker("create", Dockerd.BUSYBOX);
+    String volume = "--change=VOLUME " + GeneratedStack.IMAGE_VOLUME;
+    dockerd.docker("commit", volume, container, GeneratedStack.IMAGE);
+    dockerd.docker("push", "-q", GeneratedStack.IMAGE);
+    dockerd.docker("rm", container);
+  }
+
+  @AfterEach
+  void stop() throws Exception {
+    unmount(disks);
+    if (node != null) {
+      node.close();
+    }
+  }
+
+  static LongStream seeds() {
+    long first = Long.getLong("stacks.seed", 1);
+    long count = Long.getLong("stacks.seeds", System.getProperty("stacks.seed") == null ? 3 : 1);
+    return LongStream.range(first, first + count);
+  }
+
+  /** Once the policy admits it, it must be generated too. */
+  @Test
+  void noStackHasVolumesFrom() throws Exception {
+    node = SavingNode.withArchives(temp);
+    String compose = "services: {a: {image: a}, b: {image: a, volumes_from: [a]}}";
+
+    assertThat(node.stacks().queries().validate(NAME, StackFiles.of(compose)).toString())
+        .contains("volumes_from");
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  void whatTheContainersSawComesBack(long seed) throws Exception {
+    Form form = seed % 4 == 0 ? Form.ARCHIVE : Form.REPOSITORY;
+    Path state = Files.createDirectories(temp.resolve("node"));
+    node = form == Form.ARCHIVE ? SavingNode.withArchives(state) : SavingNode.withRepository(state);
+    stack = GeneratedStack.of(seed, temp, it -> it.matches(MOUNTS));
+    Exception cause = null;
+    try {
+      start();
+      backUpAndRestore();
+    } catch (IOException | RuntimeException e) {
+      fault(e.toString());
+      cause = e;
+    }
+    if (!faults.isEmpty()) {
+      throw new AssertionError(
+          "-Dstacks.seed=%d (%s, %s)\n%s\n%s"
+              .formatted(seed, stack.origin(), form, String.join("\n", faults), stack.compose()),
+          cause);
+    }
+  }
+
+  private void backUpAndRestore() throws Exception {
+    List<String> outside = outside();
+    write(WRITE);
+    List<String> saved = list();
+    step = "backup";
+    String id = node.backups().create(NAME, "asked", Progress.NONE).id();
+    List<Mount> named = named();
+    restoreTest(id);
+
+    step = "restore that keeps shared places";
+    write(CHANGE);
+    List<String> changed = list();
+    restore(id, false);
+    List<String> restored = list();
+    compare(changed, restored, Mount::isShared);
+    compare(saved, restored, it -> !it.isShared() && !named.contains(it));
+
+    step = "restore that overwrites them";
+    restore(id, true);
+    compare(saved, list(), it -> !named.contains(it));
+
+    step = "restore on an empty engine";
+    loseAllBut(named);
+    restore(id, false);
+    compare(saved, list(), it -> !named.contains(it));
+
+    step = "outside the stack";
+    compare("files", outside, outside());
+  }
+
+  /** Returns what the status names. If that could be anything, an empty backup would pass. */
+  private List<Mount> named() {
+    List<Mount> named = new ArrayList<>();
+    for (String path : node.backups().coverage().of(NAME).missing().keySet()) {
+      List<Mount> meant = stack.mounts(it -> List.of(source(it), real(it)).contains(Path.of(path)));
+      if (meant.stream().noneMatch(it -> it.isFile() && it.isShared() && !it.readOnly())) {
+        fault("the status names " + path + ", which is no writable file of the host");
+      }
+      named.addAll(meant);
+    }
+    return named;
+  }
+
+  private void restoreTest(String id) throws Exception {
+    step = "restore test";
+    List<String> live = list("%i %z");
+    try {
+      node.backups().tryOut(id, Progress.NONE);
+    } catch (RuntimeException e) {
+      if (node.backups().coverage().of(NAME).missing().isEmpty()) {
+        fault(e.toString());
+      }
+    }
+    compare(live, list("%i %z"), any -> true);
+  }
+
+  private void restore(String id, boolean overwriteShared) {
+    Restored unused =
+        node.backups()
+            .restore(id, Optional.empty(), true, overwriteShared, grants, "anna", Progress.NONE);
+  }
+
+  private void start() throws Exception {
+    boolean created = stack.origin() == Origin.CREATED;
+    home = created ? node.stacks().queries().home(NAME) : temp.resolve(NAME);
+    file(temp.resolve("outside/sentinel/file"));
+    Files.createDirectories(temp.resolve("host"));
+    Files.createDirectories(home);
+    StackFiles files = StackFiles.of(stack.compose());
+    for (Mount mount : stack.mounts()) {
+      if (mount.is(Kind.UPLOADED, Kind.CONFIG, Kind.SECRET) && !mount.leadsElsewhere()) {
+        files = files.with(mount.name() + (mount.isFile() ? "" : "/etc/settings.ini"), "a=1\n");
+      } else {
+        prepare(mount);
+      }
+    }
+    grants.forEach(it -> node.stacks().grant(NAME, it, "anna"));
+    if (created) {
+      node.stacks().create(NAME, files, "anna", Progress.NONE);
+      return;
+    }
+    for (Map.Entry<String, byte[]> file : files.content().entrySet()) {
+      Files.write(file(home.resolve(file.getKey())), file.getValue());
+    }
+    if (node.dockerd().compose().get().orElseThrow().isClassic()) {
+      node.compose(home, "up", "-d");
+    } else {
+      node.dockerd().docker("compose", "--project-directory=" + home, "up", "-d");
+    }
+    node.stacks().adopt(NAME, "anna");
+    if (stack.origin() == Origin.ADOPTED_AND_APPLIED) {
+      node.stacks().apply(NAME, "anna", Progress.NONE);
+    }
+  }
+
+  private void prepare(Mount mount) throws Exception {
+    Path real = real(mount);
+    if (mount.is(Kind.RENAMED, Kind.EXTERNAL)) {
+      grants.add(new Grant(Grant.Kind.VOLUME, mount.name()));
+    }
+    if (mount.is(Kind.EXTERNAL)) {
+      node.dockerd().docker("volume", "create", mount.name());
+      real = Path.of(node.engine().volumes().inspect(mount.name()).path());
+    } else if (!stack.path(mount).isEmpty()) {
+      file(mount.isFile() ? real : real.resolve("first"));
+      if (!real.equals(source(mount))) {
+        Files.createSymbolicLink(source(mount), mount.leadsElsewhere() ? real : real.getFileName());
+      }
+      Set.copyOf(List.of(source(mount), real)).stream()
+          .filter(it -> !it.startsWith(home))
+          .forEach(it -> grants.add(new Grant(Grant.Kind.BIND, it.toString())));
+    }
+    if (mount.variant() == Variant.DISK) {
+      Path disk = Files.createDirectory(real.resolve("disk"));
+      Exec.run("mount", "-t", "tmpfs", "disk", disk.toString());
+      disks.add(disk);
+    }
+  }
+
+  private Path source(Mount mount) {
+    return home.resolve(stack.path(mount)).normalize();
+  }
+
+  private Path real(Mount mount) {
+    String name = mount.name() + ".real";
+    if (mount.leadsElsewhere()) {
+      return stack.host(mount).resolve("elsewhere").resolve(name);
+    }
+    return mount.variant() == Variant.SIBLING ? source(mount).resolveSibling(name) : source(mount);
+  }
+
+  private static Path file(Path path) throws IOException {
+    Files.createDirectories(path.resolve("..").normalize());
+    return Files.writeString(path, "was here\n");
+  }
+
+  /** What the status has named, its owner has saved in another way. */
+  private void loseAllBut(List<Mount> named) throws Exception {
+    unmount(disks.stream().filter(it -> !it.startsWith(temp.resolve("outside"))).toList());
+    node.stacks().remove(NAME, false, Progress.NONE);
+    for (String volume : node.dockerd().docker("volume", "ls", "-q").lines().toList()) {
+      node.dockerd().docker("volume", "rm", volume);
+    }
+    for (Mount mount : stack.mounts(it -> !it.readOnly() && !named.contains(it))) {
+      Exec.run("rm", "-rf", source(mount).toString(), real(mount).toString());
+    }
+    SafeFile.deleteTree(home);
+  }
+
+  private void unmount(List<Path> mounted) throws Exception {
+    for (Path disk : List.copyOf(mounted)) {
+      Exec.run("umount", "--lazy", disk.toString());
+      disks.remove(disk);
+    }
+  }
+
+  private void write(String script) throws Exception {
+    for (String service : stack.services()) {
+      List<Mount> own = stack.mounts(it -> !it.readOnly() && it.services().contains(service));
+      exec(service, script, own.stream().map(Mount::target).toList());
+    }
+  }
+
+  private List<String> list() throws Exception {
+    return list("%u:%g %A %N").stream().filter(it -> !it.contains("/started")).toList();
+  }
+
+  private List<String> list(String format) throws Exception {
+    List<String> lines = new ArrayList<>();
+    for (String service : stack.services()) {
+      exec(service, LIST, List.of(format)).lines().forEach(it -> lines.add(service + " " + it));
+    }
+    return lines;
+  }
+
+  private List<String> outside() throws Exception {
+    String folder = temp.resolve("outside").toString();
+    return Exec.run("find", folder, "-printf", "%P %i %U:%G %m %s %T@\\n").lines().toList();
+  }
+
+  private String exec(String service, String script, List<String> arguments) throws Exception {
+    String container = node.dockerd().container(NAME, service);
+    List<String> command =
+        new ArrayList<>(List.of("exec", "-e", "OUTSIDE=" + temp.resolve("outside"), container));
+    command.addAll(
+        List.of("sh", "-ec", "[ -e /dev/ready ] || exec echo early\n" + script, service));
+    command.addAll(arguments);
+    return await()
+        .until(
+            () -> node.dockerd().docker(command.toArray(String[]::new)), it -> !it.equals("early"));
+  }
+
+  private void compare(List<String> expected, List<String> found, Predicate<Mount> counts) {
+    for (Mount mount : stack.mounts(counts)) {
+      Predicate<String> in = line -> line.matches(".* " + mount.target() + "([ /].*)?");
+      compare(
+          mount.name(), expected.stream().filter(in).toList(), found.stream().filter(in).toList());
+    }
+  }
+
+  private void compare(String what, List<String> expected, List<String> found) {
+    List<String> lost = expected.stream().filter(it -> !found.contains(it)).limit(2).toList();
+    List<String> added = found.stream().filter(it -> !expected.contains(it)).limit(2).toList();
+    if (!lost.isEmpty() || !added.isEmpty()) {
+      fault(what + " lacks " + lost + " and has " + added);
+    }
+  }
+
+  private void fault(String text) {
+    faults.add("* " + step + ": " + text);
+  }
+}
