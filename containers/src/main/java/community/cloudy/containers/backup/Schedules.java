@@ -437,7 +437,7 @@ public final class Schedules {
   private void operationEnded(String stack) {
     layersChecked.remove(stack);
     looks.computeIfPresent(stack, (name, look) -> new Look(Instant.MIN, look.size()));
-    if (of(stack).isEmpty() && !backups.survey().wanted(stack, stacks.files(stack)).isEmpty()) {
+    if (of(stack).isEmpty() && !backups.coverage().plan(stack).saved().isEmpty()) {
       chooseHour(stack);
     }
   }
