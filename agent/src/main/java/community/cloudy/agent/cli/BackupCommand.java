@@ -45,7 +45,7 @@ final class BackupCommand implements Runnable {
   private static final String AS_OF =
       "tuesday, yesterday or 2026-12-01: the newest backup of then.";
   private static final String PLACE =
-      "A path or a volume, as cloudy stack data shows it (default: all).";
+      "A path or a volume, as cloudy stack data shows it, or a folder in one (default: all host folders and external volumes).";
   private static final String SCHEDULES = "/v1/backup-schedules";
 
   private final Cloudy cloudy;
@@ -291,26 +291,29 @@ final class BackupCommand implements Runnable {
 
   @Command(
       name = "include",
-      description = "Backs up a stack's host folders and external volumes, as is the default.")
+      description = "Backs up what was excluded again; without a place, all of it.")
   void include(
       @Parameters(paramLabel = "STACK") String stack,
       @Parameters(paramLabel = "PLACE", arity = "0..1", description = PLACE)
           Optional<String> place) {
-    choosePlaces(stack, place, false);
+    choosePlaces(stack, place, Json.object().put("off", false));
   }
 
   @Command(
       name = "exclude",
-      description = "Leaves a stack's host folder or external volume out of its backups.")
+      description = "Leaves a stack's volume, host folder or subfolder out of its backups.")
   void exclude(
       @Parameters(paramLabel = "STACK") String stack,
-      @Parameters(paramLabel = "PLACE", arity = "0..1", description = PLACE)
-          Optional<String> place) {
-    choosePlaces(stack, place, true);
+      @Parameters(paramLabel = "PLACE", arity = "0..1", description = PLACE) Optional<String> place,
+      @Option(
+              names = "--caches",
+              description = "Excludes the folders that have a CACHEDIR.TAG now.")
+          boolean caches) {
+    ObjectNode body = Json.object().put("off", true);
+    choosePlaces(stack, place, caches ? body.put("caches", true) : body);
   }
 
-  private void choosePlaces(String stack, Optional<String> place, boolean off) {
-    ObjectNode body = Json.object().put("off", off);
+  private void choosePlaces(String stack, Optional<String> place, ObjectNode body) {
     place.ifPresent(body.putArray("places")::add);
     JsonNode answer =
         cloudy.client().post(new RequestPath("/v1/backup-places").at(stack).toString(), body);

@@ -202,7 +202,10 @@ public record ArchiveImport(Engine engine, Stacks stacks, DiskFloor floor) {
         "imported",
         from.files(),
         from.data().stream()
-            .map(it -> new Manifest.Data(it.part(), it.volume(), "", it.root(), it.shared(), ""))
+            .map(
+                it ->
+                    new Manifest.Data(
+                        it.part(), it.volume(), "", it.root(), it.shared(), "", it.excluded()))
             .toList(),
         from.images(),
         from.composeFile(),

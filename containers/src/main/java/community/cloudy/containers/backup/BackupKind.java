@@ -61,6 +61,11 @@ public enum BackupKind {
     return this == BEFORE_UPDATE;
   }
 
+  /** Tells whether it holds all of the stack's own data, also those that are excluded. */
+  public boolean ignoresExclusions() {
+    return this == REPLICA || this == DIVERGED;
+  }
+
   public boolean isReplica() {
     return this == REPLICA;
   }

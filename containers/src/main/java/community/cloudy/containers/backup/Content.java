@@ -9,11 +9,13 @@ import community.cloudy.containers.compose.ProjectFile;
 import community.cloudy.containers.data.Carrier;
 import community.cloudy.containers.data.Counting;
 import community.cloudy.containers.data.DataPlan;
+import community.cloudy.containers.data.Exclusions;
 import community.cloudy.containers.data.LinkedFolders;
 import community.cloudy.containers.data.Moved;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.data.SharedKey;
 import community.cloudy.containers.data.Sizes;
+import community.cloudy.containers.data.Tools;
 import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.containers.engine.Container;
 import community.cloudy.containers.engine.Engine;
@@ -27,6 +29,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongConsumer;
@@ -40,6 +43,7 @@ import java.util.function.LongConsumer;
  * @param files the stack's own
  * @param places where its data are
  * @param swarm whether a Swarm runs it
+ * @param excluded what is left out inside the places
  * @param counting is finished before the stack is stopped
  */
 public record Content(
@@ -49,13 +53,14 @@ public record Content(
     StackFiles files,
     List<Place> places,
     boolean swarm,
+    Exclusions excluded,
     Counting counting) {
   /** Names the project file where there is one, so that no release restores less than all. */
   public Content {
     composeFile = ProjectFile.main(composeFile, it -> files.read(it).isPresent());
   }
 
-  /** Makes one whose files are not counted. */
+  /** Makes one whose places are whole and not counted. */
   public Content(
       String stack,
       String reason,
@@ -63,11 +68,11 @@ public record Content(
       StackFiles files,
       List<Place> places,
       boolean swarm) {
-    this(stack, reason, composeFile, files, places, swarm, new Counting(List.of()));
+    this(stack, reason, composeFile, files, places, swarm, Exclusions.NONE, Counting.none());
   }
 
   Content with(Counting other) {
-    return new Content(stack, reason, composeFile, files, places, swarm, other);
+    return new Content(stack, reason, composeFile, files, places, swarm, excluded, other);
   }
 
   /**
@@ -85,12 +90,23 @@ public record Content(
         FormerFolders.noting(stacks.queries().home(stack), files.content())
             .map(text -> files.with(FormerFolders.NAME, text))
             .orElse(files);
-    LinkedFolders links = stacks.dataPlan(stack).links();
+    DataPlan plan = Coverage.withExclusions(stacks, stack, stacks.dataPlan(stack));
+    Exclusions excluded =
+        BackupKind.of(reason).ignoresExclusions() ? Exclusions.NONE : plan.excludedIn(places);
+    LinkedFolders links = plan.links();
     noted =
         links.targets().isEmpty()
             ? noted.without(LinkedFolders.FILE)
             : noted.with(LinkedFolders.FILE, links.text());
-    return new Content(stack, reason, stacks.queries().composeFile(stack), noted, places, swarm);
+    return new Content(
+        stack,
+        reason,
+        stacks.queries().composeFile(stack),
+        noted,
+        places,
+        swarm,
+        excluded,
+        Counting.none());
   }
 
   /**
@@ -111,7 +127,7 @@ public record Content(
     List<Manifest.Part> written = writeFiles(archive);
     List<Manifest.Data> data = new ArrayList<>();
     if (!places.isEmpty()) {
-      try (Carrier carrier = Carrier.at(engine, places, pipes)) {
+      try (Carrier carrier = Carrier.at(engine, places, pipes, Tools.NONE.excluding(excluded))) {
         for (int i = 0; i < places.size(); i++) {
           data.add(add(archive, carrier, i, progress));
         }
@@ -173,8 +189,19 @@ public record Content(
       return List.of();
     }
     DataPlan plan = Coverage.withExclusions(stacks, stack, stacks.dataPlan(stack));
-    return Sizes.ofEntries(engine, plan.leftOutOf(places)).entrySet().stream()
-        .map(it -> new Manifest.LeftOut(it.getKey().label(), it.getValue()))
+    Map<String, Long> left = new LinkedHashMap<>();
+    for (Place place : places) {
+      plan.entry(place)
+          .ifPresent(
+              entry ->
+                  excluded
+                      .in(place)
+                      .forEach(it -> left.put(entry.label() + "/" + it, Sizes.UNKNOWN)));
+    }
+    Sizes.ofEntries(engine, plan.leftOutOf(places))
+        .forEach((it, size) -> left.put(it.label(), size));
+    return left.entrySet().stream()
+        .map(it -> new Manifest.LeftOut(it.getKey(), it.getValue()))
         .toList();
   }
 
@@ -206,14 +233,22 @@ public record Content(
       Place place = places.get(i);
       located.add(
           SharedKey.isOf(place)
-              ? new Manifest.Data(one.part(), one.volume(), "", one.root(), place.toString(), "")
+              ? new Manifest.Data(
+                  one.part(),
+                  one.volume(),
+                  "",
+                  one.root(),
+                  place.toString(),
+                  "",
+                  excluded.in(place))
               : new Manifest.Data(
                   one.part(),
                   one.volume(),
                   one.name(),
                   one.root(),
                   "",
-                  moved.getOrDefault(place.source(), "")));
+                  moved.getOrDefault(place.source(), ""),
+                  excluded.in(place)));
     }
     return located;
   }

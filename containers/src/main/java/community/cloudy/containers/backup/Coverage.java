@@ -40,6 +40,9 @@ public final class Coverage {
 
   private static final long MOST_ADDED_BYTES = 1L << 30;
 
+  /** Each is an argument of restic and a line of the manifest. */
+  private static final int MOST_EXCLUDED = 128;
+
   private final Engine engine;
   private final Stacks stacks;
   private final Path backups;
@@ -214,39 +217,76 @@ public final class Coverage {
   }
 
   /**
-   * Says whether shared places of a stack are backed up. This answers the question of an upgraded
-   * node: places that were not declined are saved from then on.
+   * Says whether places of a stack are backed up. This answers the question of an upgraded node:
+   * places that were not declined are saved from then on.
    *
-   * @param names paths or names of volumes; none means all
+   * @param names host paths, volumes, or folders in either; none excludes all shared places, or
+   *     includes everything
    * @throws BackupException if the stack has no such place, or it cannot be saved
    */
   public void choose(String stack, List<String> names, boolean saved) {
-    List<DataEntry> shared =
-        shared(
-            stacks
-                .dataPlan(stack)
-                .with(new BackupRules(Optional.empty(), Set.of(), false, nodeFolders())));
-    List<DataEntry> chosen =
-        names.isEmpty() ? shared : names.stream().map(name -> find(stack, shared, name)).toList();
+    PlaceNames places = names(stack);
     State before = of(stack);
     Set<String> declined = new TreeSet<>(before.declined());
     Map<String, Long> missing = new TreeMap<>(before.missing());
-    for (DataEntry entry : chosen) {
-      String name = entry.name().toString();
-      if (!saved) {
-        declined.add(name);
-        missing.remove(name);
-      } else if (!entry.status().isSaved()) {
-        throw unfit(entry);
-      } else if (declined.removeIf(it -> entry.spellings().contains(Path.of(it)))) {
-        missing.putAll(sizes(List.of(entry)));
-      }
-    }
+    Stream<String> all =
+        Stream.concat(
+            shared(places.plan()).stream().map(it -> it.name().toString()),
+            before.declined().stream());
     try {
+      for (Path path :
+          (names.isEmpty() ? all : names.stream()).map(places::canonical).distinct().toList()) {
+        boolean wasDeclined = declined.removeIf(it -> places.canonical(it).equals(path));
+        if (!wasDeclined && !missing.containsKey(path.toString())) {
+          places.requireKnown(path);
+        }
+        Optional<DataEntry> entry = places.whole(path);
+        if (!saved) {
+          declined.add(path.toString());
+          missing.keySet().removeIf(it -> places.canonical(it).equals(path));
+        } else if (entry
+            .filter(it -> it.status().hasData() && !it.status().isSaved())
+            .isPresent()) {
+          throw unfit(entry.orElseThrow());
+        } else if (wasDeclined) {
+          missing.putAll(
+              entry.map(it -> sizes(List.of(it))).orElse(Map.of(path.toString(), Sizes.UNKNOWN)));
+        }
+      }
+      if (declined.size() > MOST_EXCLUDED) {
+        throw new BackupException(
+            RefusedException.Code.UNFIT, Message.of("backup-exclude-too-many", MOST_EXCLUDED));
+      }
       file(stack).changeOrFail(it -> new State(false, declined, missing));
     } catch (IOException e) {
       throw Shelf.failed(Message.of("action-save-choice"), e);
     }
+  }
+
+  /**
+   * Returns the stack's folders that are marked as caches now. They are excluded by name, so that a
+   * marker that appears later hides nothing.
+   *
+   * @throws BackupException if there is none
+   */
+  public List<String> caches(String stack) {
+    try {
+      return Optional.of(names(stack).caches())
+          .filter(it -> !it.isEmpty())
+          .orElseThrow(
+              () ->
+                  new BackupException(
+                      RefusedException.Code.NOT_FOUND,
+                      Message.of("backup-exclude-no-cache", stack)));
+    } catch (IOException e) {
+      throw Shelf.failed(Message.of("action-save-choice"), e);
+    }
+  }
+
+  private PlaceNames names(String stack) {
+    BackupRules all = new BackupRules(Optional.empty(), Set.of(), false, nodeFolders());
+    return new PlaceNames(
+        engine, stack, stacks.queries().home(stack), stacks.dataPlan(stack).with(all));
   }
 
   private static BackupException unfit(DataEntry entry) {
@@ -255,17 +295,5 @@ public final class Coverage {
         entry.status() == Status.UNSAFE_LINK
             ? Message.of("backup-link-not-followed", entry.name())
             : Message.of("backup-place-unfit", entry.name()));
-  }
-
-  private static DataEntry find(String stack, List<DataEntry> shared, String name) {
-    String plain = name.replaceAll("/+", "/").replaceFirst("(?<=.)/$", "");
-    return shared.stream()
-        .filter(it -> it.name().toString().equals(plain))
-        .findFirst()
-        .orElseThrow(
-            () ->
-                new BackupException(
-                    RefusedException.Code.NOT_FOUND,
-                    Message.of("backup-place-unknown", name, stack)));
   }
 }

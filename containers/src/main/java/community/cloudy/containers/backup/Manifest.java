@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.containers.access.StackAccess;
+import community.cloudy.containers.data.Exclusions;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.engine.EngineException;
 import community.cloudy.containers.engine.ImageReference;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * What an archive holds: {@code manifest.json}, its last entry.
@@ -121,9 +123,21 @@ public record Manifest(
    * @param name its name at the engine, where that was chosen; empty where Compose made it up
    * @param shared the host folder or external volume that it is, for people; else empty
    * @param moved the folder on another disk that the volume was moved to; else empty
+   * @param excluded the folders in it that were saved without their contents
    */
   public record Data(
-      Part part, String volume, String name, String root, String shared, String moved) {
+      Part part,
+      String volume,
+      String name,
+      String root,
+      String shared,
+      String moved,
+      List<String> excluded) {
+    /** Returns the data of a place that was saved whole. */
+    public Data(Part part, String volume, String name, String root, String shared, String moved) {
+      this(part, volume, name, root, shared, moved, List.of());
+    }
+
     /** Returns the data of a place that is the stack's own, and was not moved. */
     public Data(Part part, String volume, String name, String root) {
       this(part, volume, name, root, "", "");
@@ -131,10 +145,12 @@ public record Manifest(
 
     /** Checks the form. */
     public Data {
+      excluded = List.copyOf(excluded);
       if (!(volume.equals(Place.STACK_FOLDER) || volume.matches("[a-zA-Z0-9][a-zA-Z0-9_.-]{0,127}"))
           || !name.matches("([a-zA-Z0-9][a-zA-Z0-9_.-]{0,127})?")
           || !root.matches("[^/\\p{Cntrl}]{1,255}")
           || moved.indexOf('\0') >= 0
+          || !excluded.stream().allMatch(Exclusions::isLiteral)
           || root.equals("..")
           || root.equals(".")) {
         throw new IllegalArgumentException("a volume's entry is out of bounds");
@@ -142,7 +158,7 @@ public record Manifest(
     }
 
     Data with(Part other) {
-      return new Data(other, volume, name, root, shared, moved);
+      return new Data(other, volume, name, root, shared, moved, excluded);
     }
   }
 
@@ -389,6 +405,13 @@ public record Manifest(
     return parts().stream().mapToLong(Part::size).sum();
   }
 
+  /** Returns the folders that it has without their contents. */
+  public Exclusions excluded() {
+    return new Exclusions(
+        data.stream()
+            .collect(Collectors.toMap(Data::volume, Data::excluded, (first, again) -> first)));
+  }
+
   public BackupKind kind() {
     return BackupKind.of(reason);
   }
@@ -440,6 +463,7 @@ public record Manifest(
     if (!data.moved().isEmpty()) {
       node.put("moved", data.moved());
     }
+    data.excluded().forEach(it -> node.withArray("excluded").add(it));
   }
 
   private static ObjectNode put(ObjectNode node, Part part) {
@@ -471,7 +495,8 @@ public record Manifest(
                           node.path("as").asText(),
                           node.path("root").asText(),
                           node.path("shared").asText(),
-                          node.path("moved").asText())));
+                          node.path("moved").asText(),
+                          node.path("excluded").valueStream().map(JsonNode::asText).toList())));
       List<String> images = new ArrayList<>();
       root.path("images").forEach(node -> images.add(node.asText()));
       List<LeftOut> leftOut = new ArrayList<>();

@@ -59,7 +59,15 @@ public final class Carrier implements AutoCloseable {
    * @param targets where it sees each place
    */
   private record Sight(
-      List<Place> places, List<String> targets, Optional<Path> pipes, Tools tools) {}
+      List<Place> places, List<String> targets, Optional<Path> pipes, Tools tools) {
+    List<String> excluded() {
+      return IntStream.range(0, places.size())
+          .boxed()
+          .flatMap(
+              i -> tools.excluded().in(places.get(i)).stream().map(it -> targets.get(i) + "/" + it))
+          .toList();
+    }
+  }
 
   private Carrier(Engine engine, String name, String container, Sight sight) {
     this.engine = engine;
@@ -135,6 +143,7 @@ public final class Carrier implements AutoCloseable {
     Map<String, String> variables = new TreeMap<>(sight.tools().variables());
     variables.put("PATH", "/usr/bin:/usr/sbin");
     variables.put("LC_ALL", "C.UTF-8");
+    variables.put("EXCLUDED", String.join("\n", sight.excluded()));
     Program sleep =
         new Program(
             List.of("/usr/bin/sleep"),
@@ -191,20 +200,23 @@ public final class Carrier implements AutoCloseable {
    */
   public InputStream copyOut(int index) throws IOException {
     List<String> argv =
-        List.of(
-            "tar",
-            "--create",
-            "--format=posix",
-            "--pax-option=delete=atime,delete=ctime",
-            "--numeric-owner",
-            "--sparse",
-            "--xattrs",
-            "--xattrs-include=*",
-            "--acls",
-            "--warning=no-file-ignored",
-            "--exclude=" + Exchange.FOLDER,
-            "--directory=" + ROOM,
-            root(index));
+        new ArrayList<>(
+            List.of(
+                "tar",
+                "--create",
+                "--format=posix",
+                "--pax-option=delete=atime,delete=ctime",
+                "--numeric-owner",
+                "--sparse",
+                "--xattrs",
+                "--xattrs-include=*",
+                "--acls",
+                "--warning=no-file-ignored",
+                "--exclude=" + Exchange.FOLDER,
+                "--directory=" + ROOM,
+                "--anchored"));
+    excluded().forEach(it -> argv.add("--exclude=" + it.substring(ROOM.length() + 1)));
+    argv.add(root(index));
     return Pipe.from(pipes(), "tar", pipe -> tolerant(tar(argv, pipe)));
   }
 
@@ -381,6 +393,37 @@ public final class Carrier implements AutoCloseable {
       String said = result.stderr().strip().replace(ROOM + "/", "");
       throw new IOException(program + " ended with " + result.exitCode() + ": " + said);
     }
+  }
+
+  /**
+   * Returns patterns for what its {@link Tools} exclude. Scripts get the folders as {@code
+   * EXCLUDED}.
+   */
+  public List<String> excluded() {
+    return sight.excluded().stream().map(it -> it + "/*").toList();
+  }
+
+  /** Returns the beginning of a {@code find} command that passes over what no backup holds. */
+  public List<String> find(List<String> roots) {
+    List<String> find = new ArrayList<>(List.of("find"));
+    find.addAll(roots);
+    find.addAll(List.of("-name", UNFINISHED, "-prune", "-o"));
+    excluded().forEach(it -> find.addAll(List.of("-path", it, "-prune", "-o")));
+    return find;
+  }
+
+  /** Tells whether a relative path of a place is a folder, with no link on its way. */
+  public boolean hasFolder(int index, String path) throws IOException {
+    String whole = within(index, path);
+    ExecResult real =
+        engine
+            .containers()
+            .exec(
+                container,
+                List.of("realpath", "--canonicalize-existing", whole + "/."),
+                LONG,
+                MAX_OUTPUT);
+    return real.stdout().equals(whole + "\n");
   }
 
   /** Returns what it works on. */

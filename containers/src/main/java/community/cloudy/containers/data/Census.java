@@ -35,13 +35,13 @@ public record Census(long files, long bytes, List<Integer> sample) {
    *
    * @param pipes a folder of the agent's own, on a disk that the engine sees as well
    */
-  public static Map<Place, Census> of(Engine engine, List<Place> places, Path pipes)
-      throws IOException {
+  public static Map<Place, Census> of(
+      Engine engine, List<Place> places, Path pipes, Exclusions excluded) throws IOException {
     Map<Place, Census> all = new LinkedHashMap<>();
     if (places.isEmpty()) {
       return all;
     }
-    try (Carrier carrier = Carrier.at(engine, places, pipes)) {
+    try (Carrier carrier = Carrier.at(engine, places, pipes, Tools.NONE.excluding(excluded))) {
       for (int i = 0; i < places.size(); i++) {
         all.put(places.get(i), in(carrier, i));
       }
@@ -51,18 +51,8 @@ public record Census(long files, long bytes, List<Integer> sample) {
 
   /** Counts those of one place of a helper container. */
   static Census in(Carrier carrier, int index) throws IOException {
-    List<String> find =
-        List.of(
-            "find",
-            carrier.within(index, ""),
-            "-name",
-            Carrier.UNFINISHED,
-            "-prune",
-            "-o",
-            "-type",
-            "f",
-            "-printf",
-            "%k %s %Ts %P\\0");
+    List<String> find = carrier.find(List.of(carrier.within(index, "")));
+    find.addAll(List.of("-type", "f", "-printf", "%k %s %Ts %P\\0"));
     try (InputStream listing = carrier.output(find, Carrier::tolerant)) {
       return read(listing);
     }

@@ -13,10 +13,16 @@ import java.util.Map;
  */
 public final class Counting {
   private final List<Place> places;
+  private final Exclusions excluded;
   private final Map<Place, Census> counted = new LinkedHashMap<>();
 
-  public Counting(List<Place> places) {
+  public Counting(List<Place> places, Exclusions excluded) {
+    this.excluded = excluded;
     this.places = List.copyOf(places);
+  }
+
+  public static Counting none() {
+    return new Counting(List.of(), Exclusions.NONE);
   }
 
   /** Counts those that are not counted yet; {@code carrier} must see them. */
@@ -28,7 +34,7 @@ public final class Counting {
 
   /** Does the same in a helper container of its own. */
   public void finish(Engine engine, Path pipes) throws IOException {
-    counted.putAll(Census.of(engine, missing(), pipes));
+    counted.putAll(Census.of(engine, missing(), pipes, excluded));
   }
 
   private List<Place> missing() {

@@ -8,7 +8,9 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -70,7 +72,9 @@ public record DataPlan(
   }
 
   private static Stream<Path> subfolders(DataEntry entry, Set<Path> excluded) {
-    return excluded.stream().flatMap(it -> entry.subfolder(it).stream());
+    return excluded.stream()
+        .flatMap(it -> entry.subfolder(it).stream())
+        .filter(it -> Exclusions.isLiteral(it.toString()));
   }
 
   private Stream<DataEntry> present() {
@@ -114,6 +118,19 @@ public record DataPlan(
                     || it.status() == Status.EXCLUDED
                     || held.stream().noneMatch(outer -> outer.contains(it)))
         .toList();
+  }
+
+  /** Returns the excluded folders inside these places. */
+  public Exclusions excludedIn(Collection<Place> places) {
+    Map<String, List<String>> folders = new HashMap<>();
+    for (Place place : places) {
+      entry(place)
+          .ifPresent(
+              it ->
+                  folders.put(
+                      place.key(), subfolders(it, excluded).map(Path::toString).sorted().toList()));
+    }
+    return new Exclusions(folders);
   }
 
   /** Returns the host folders that a backup would hold, and that are gone. */

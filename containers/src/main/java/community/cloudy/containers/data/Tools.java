@@ -9,12 +9,17 @@ import java.util.Map;
  *
  * @param folders of the node, by where the carrier sees them
  * @param variables of its programs
+ * @param excluded what they pass over
  */
-public record Tools(Map<String, Path> folders, Map<String, String> variables) {
+public record Tools(Map<String, Path> folders, Map<String, String> variables, Exclusions excluded) {
   /** Nothing more. */
   public static final Tools NONE = new Tools(Map.of(), Map.of());
 
-  /** Copies both. */
+  public Tools(Map<String, Path> folders, Map<String, String> variables) {
+    this(folders, variables, Exclusions.NONE);
+  }
+
+  /** Copies the maps. */
   public Tools {
     folders = Map.copyOf(folders);
     variables = Map.copyOf(variables);
@@ -24,6 +29,10 @@ public record Tools(Map<String, Path> folders, Map<String, String> variables) {
   public Tools with(String target, Path folder) {
     Map<String, Path> more = new LinkedHashMap<>(folders);
     more.put(target, folder);
-    return new Tools(more, variables);
+    return new Tools(more, variables, excluded);
+  }
+
+  public Tools excluding(Exclusions these) {
+    return new Tools(folders, variables, these);
   }
 }

@@ -118,7 +118,7 @@ public record WritableLayer(Engine engine, String container, Path pipes) {
   private long countEmpty(List<Place> places) throws IOException {
     Map<Place, Long> small = Sizes.of(engine, places);
     small.values().removeIf(size -> size == Sizes.UNKNOWN || size > EMPTY_BYTES);
-    return Census.of(engine, List.copyOf(small.keySet()), pipes).values().stream()
+    return Census.of(engine, List.copyOf(small.keySet()), pipes, Exclusions.NONE).values().stream()
         .filter(it -> it.bytes() == 0)
         .count();
   }

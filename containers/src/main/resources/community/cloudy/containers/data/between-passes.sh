@@ -1,9 +1,12 @@
 #!/bin/sh
 # A file that was written through a mapping while the first pass read it may have the time that pass
 # saw: so all that changed since the mark gets a new time of its entry, which restic minds.
+# shellcheck disable=SC2086,SC2154 # See skip_excluded in common.sh.
 set -eu
 mark=$1
 shift
-find "$@" -type f -newer "$mark" -exec touch -a --no-create -- {} + &
-despite_vanished du --summarize --block-size=1 "$@"
+skip_excluded '-path\n%s\n-prune\n-o\n'
+find "$@" $skip -type f -newer "$mark" -exec touch -a --no-create -- {} + &
+skip_excluded '--exclude=%s\n'
+despite_vanished du $skip --summarize --block-size=1 "$@"
 wait

@@ -33,9 +33,18 @@ with_disks() {
     }
     @disks = reverse sort keys %disks;
     $/ = "\0";
+    sub names { opendir my $in, $_[0] or die "$_[0]: $!\n"; readdir $in }
+    sub is_filled_folder {
+      my $at = $place;
+      lstat($at .= "/$_") and -d _ or return for split m{/}, $_[0];
+      my @names = names $at;
+      @names > 2;
+    }
+    @excluded = grep { is_filled_folder "$_" } map { m{^\Q$place\E/(.+)} ? "./$1" : () } split /\n/, $ENV{EXCLUDED};
+    sub is_excluded { grep { index("$_[0]/", "$_/") == 0 } @excluded }
     sub run { system(@_) == 0 or exit 1 }
     sub disk_of { (grep { index($_[0], "$_/") == 0 } @disks)[0] // "." }
-    sub has_disk { grep { index("$_/", "$_[0]/") == 0 } @disks }
+    sub must_stay { grep { index("$_/", "$_[0]/") == 0 } @disks, @excluded }
     # The same disk may be in several places.
     sub work { "$place/$_[0]/.cloudy-restore" . ($_[0] eq "." ? "" : "/inner$place/$_[0]") }
     sub sync_disks { run "sync", "--file-system", map "$place/$_", ".", @disks if @disks }
@@ -75,27 +84,28 @@ deletable() {
   with_disks '
     while (<STDIN>) {
       chomp;
+      next if is_excluded $_;
       $disk = disk_of $_;
       ($device) = stat "$place/" . s{[^/]+\z}{}r;
       die "$_ is in a subvolume. Mount that, or make it a plain folder\n"
         if $device and $device != (stat "$place/$disk")[0];
-      print "$_\0" if $disk eq "." and !has_disk $_;
+      print "$_\0" if $disk eq "." and !must_stay $_;
     }'
 }
 
 # Prints the paths on its input, but for a mount point or a folder above one the entries in it, here
-# or in $1: such a folder stays. One that $1 lacks is left alone.
+# or in $1: such a folder stays. One that $1 lacks is left alone. An excluded folder stays with its
+# contents.
 around_disks() {
   with_disks '
     ($new, $list) = @ARGV;
     open $folders, ">>", $list or die "$list: $!\n";
-    sub names { opendir my $in, $_[0] or die "$_[0]: $!\n"; readdir $in }
     sub list {
       my ($path) = @_;
-      return if $path =~ m{/(\.\.?|\.cloudy-restore)\z};
-      return print "$path\0" unless has_disk $path;
+      return if $path =~ m{/(\.\.?|\.cloudy-restore)\z} or is_excluded $path;
+      return print "$path\0" unless must_stay $path;
       lstat "$new/$path" or return;
-      -d _ or die "$path cannot be replaced. Unmount what is mounted there\n";
+      -d _ or die "$path cannot be replaced. Unmount what is mounted there, or move what is excluded\n";
       print $folders "$path\0";
       my %names = map { $_ => 1 } names("$place/$path"), names("$new/$path");
       list("$path/$_") for sort keys %names;
@@ -177,7 +187,7 @@ case $step in
   change)
     # Here $2 is the folder of what was prepared that is to be the place's. The disk has all of
     # it before anybody is told so, and before the old data go.
-    disks=$(with_disks 'print scalar @disks')
+    disks=$(with_disks 'print @disks + @excluded')
     if [ "$disks" -gt 0 ]; then
       printf '.\0' | merge "$2"
       exit

@@ -7,6 +7,7 @@ import community.cloudy.base.Printable;
 import community.cloudy.containers.backup.Coverage;
 import community.cloudy.containers.backup.Schedules;
 import community.cloudy.services.spi.json.Doc;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -41,9 +42,11 @@ final class BackupChoicesEndpoint {
   record BackupPlacesChoose(
       @Doc("Whether they are left out of backups.") boolean off,
       @Doc(
-              value = "Paths of host folders or names of external volumes; without any, all.",
+              value =
+                  "Host folders, volumes, or folders in them; without any, all host folders and external volumes.",
               max = 128)
-          List<String> places) {}
+          List<String> places,
+      @Doc("Whether the folders that have a CACHEDIR.TAG now are among them.") boolean caches) {}
 
   record BackupPlacesChosen(
       @Doc("The places that the owner wants in no backup.") List<String> declined) {}
@@ -77,7 +80,11 @@ final class BackupChoicesEndpoint {
     return calls.answer(
         host -> {
           Coverage coverage = host.apps().backups().coverage();
-          coverage.choose(stack, asked.places(), !asked.off());
+          List<String> places = new ArrayList<>(asked.places());
+          if (asked.caches()) {
+            places.addAll(coverage.caches(stack));
+          }
+          coverage.choose(stack, places, !asked.off());
           var unused = host.apps().schedules().cover(stack);
           return new BackupPlacesChosen(
               coverage.of(stack).declined().stream().map(Printable::of).toList());

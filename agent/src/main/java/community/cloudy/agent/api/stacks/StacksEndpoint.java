@@ -137,7 +137,8 @@ final class StacksEndpoint {
   record StackPlace(
       @Doc("A volume or a folder of the node.") String place,
       @Doc("Bytes on the disk; -1 where they could not be counted.") long size,
-      @Doc("Whether backups hold it. What they do not is never removed with the stack.")
+      @Doc(
+              "Whether backups hold it. Host folders and external volumes are never removed with the stack.")
           boolean saved) {
     static StackPlace of(Backups.Kept kept) {
       return new StackPlace(Printable.of(kept.place()), kept.size(), kept.saved());

@@ -9,6 +9,7 @@ import community.cloudy.containers.backup.repository.Night;
 import community.cloudy.containers.backup.repository.Snapshot;
 import community.cloudy.containers.data.Carrier;
 import community.cloudy.containers.data.Exchanges;
+import community.cloudy.containers.data.Exclusions;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.data.Script;
 import community.cloudy.containers.data.Sizes;
@@ -95,7 +96,7 @@ final class UnpackedReplica {
             Difference difference = new Difference(night)) {
           List<Place> places = keys(before).stream().map(it -> Place.folder(it, "")).toList();
           Optional<String> id = Optional.of(from.saved().orElseThrow().id());
-          difference.compare(engine, pipes, places, id, false, Progress.NONE);
+          difference.compare(engine, pipes, places, Exclusions.NONE, id, false, Progress.NONE);
           write(
               night,
               from.name(),

@@ -5,6 +5,7 @@ import community.cloudy.containers.backup.Manifest;
 import community.cloudy.containers.backup.archive.Opened;
 import community.cloudy.containers.backup.archive.Spot;
 import community.cloudy.containers.data.Carrier;
+import community.cloudy.containers.data.Exclusions;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.data.Script;
 import community.cloudy.containers.engine.Engine;
@@ -55,6 +56,7 @@ public final class Difference implements AutoCloseable {
       Engine engine,
       Path pipes,
       List<Place> live,
+      Exclusions excluded,
       Optional<String> saved,
       boolean reread,
       Progress progress)
@@ -66,7 +68,8 @@ public final class Difference implements AutoCloseable {
     if (known.isPresent()) {
       present = known.get().name();
     } else {
-      try (Carrier carrier = Carrier.at(engine, live, paths, pipes, backup.tools())) {
+      try (Carrier carrier =
+          Carrier.at(engine, live, paths, pipes, backup.tools().excluding(excluded))) {
         present = scratch.take(carrier, stack, reread, progress);
       }
     }

@@ -72,9 +72,7 @@ record Folders(Map<String, Folder> all) {
    *     mapping may not have moved their time again
    */
   static Folders in(Carrier carrier, List<String> roots, Optional<String> mark) throws IOException {
-    List<String> find = new ArrayList<>(List.of("find"));
-    find.addAll(roots);
-    find.addAll(List.of("-name", Carrier.UNFINISHED, "-prune", "-o"));
+    List<String> find = carrier.find(roots);
     // The list of such a file's pieces may not fit into the heap, so restic is left to do all.
     find.addAll(List.of("-size", "+50G", "-exec", "false", "{}", "+", "-o"));
     mark.ifPresent(

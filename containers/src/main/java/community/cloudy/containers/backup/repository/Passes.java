@@ -75,7 +75,7 @@ final class Passes implements AutoCloseable {
     places.add(Place.folder("stage", stage.folder().toString()));
     List<String> all = new ArrayList<>(targets);
     all.add(Night.beside(what.stack()));
-    carrier = Carrier.at(engine, places, all, pipes, repository.tools());
+    carrier = Carrier.at(engine, places, all, pipes, repository.tools().excluding(what.excluded()));
     skipping = new Skipping(repository, what.stack(), carrier, targets);
   }
 
@@ -214,6 +214,7 @@ final class Passes implements AutoCloseable {
             appRuns ? runner.inContainer("--json") : runner.urgentlyInContainer("--json"));
     argv.addAll(List.of("backup", "--host", stack));
     argv.addAll(List.of("--exclude", Night.home(stack) + "/**/" + Carrier.UNFINISHED));
+    carrier.excluded().forEach(it -> argv.add("--exclude=" + it));
     argv.addAll(List.of(options));
     argv.add(Night.home(stack));
     progress.report(step, 0, Progress.UNKNOWN);

@@ -8,6 +8,7 @@ import community.cloudy.containers.backup.archive.Opened;
 import community.cloudy.containers.backup.repository.Difference;
 import community.cloudy.containers.backup.repository.Night;
 import community.cloudy.containers.data.Exchanges;
+import community.cloudy.containers.data.Exclusions;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.engine.Engine;
 import java.io.IOException;
@@ -36,6 +37,7 @@ record DataRestore(
     Opened backup,
     List<Manifest.Data> data,
     List<Place> places,
+    Exclusions excluded,
     Optional<List<String>> damaged,
     Progress progress) {
   private static final Logger LOG = LoggerFactory.getLogger(DataRestore.class);
@@ -67,7 +69,8 @@ record DataRestore(
                         .filter(it -> it.volume().equals(place.key()))
                         .limit(1))
             .toList();
-    return new DataRestore(engine, pipes, backup, data, saved, damaged, progress);
+    return new DataRestore(
+        engine, pipes, backup, data, saved, backup.manifest().excluded(), damaged, progress);
   }
 
   static List<Place> saved(List<Place> places, Manifest manifest) {
@@ -134,7 +137,7 @@ record DataRestore(
     try {
       Difference difference = new Difference(night);
       try {
-        difference.compare(engine, pipes, compared, saved, reread, progress);
+        difference.compare(engine, pipes, compared, excluded, saved, reread, progress);
         return Optional.of(difference);
       } catch (IOException | RuntimeException e) {
         difference.close();

@@ -12,6 +12,7 @@ import community.cloudy.containers.backup.SavedStack;
 import community.cloudy.containers.data.DataEntry;
 import community.cloudy.containers.data.DataPlan;
 import community.cloudy.containers.data.DeclaredMounts;
+import community.cloudy.containers.data.Exclusions;
 import community.cloudy.containers.data.HostWrites;
 import community.cloudy.containers.data.LinkedFolders;
 import community.cloudy.containers.data.Moved;
@@ -50,6 +51,7 @@ final class RestoreTargets {
   private final List<Target> all = new ArrayList<>();
   private final List<String> unmounted = new ArrayList<>();
   private final List<String> created = new ArrayList<>();
+  private Exclusions excluded = Exclusions.NONE;
 
   /**
    * One place of the backup.
@@ -117,6 +119,7 @@ final class RestoreTargets {
         }
       }
     }
+    excluded = now.excludedIn(all.stream().map(Target::place).toList());
   }
 
   /** Returns the engine's name for a volume of the stack's own. */
@@ -197,6 +200,14 @@ final class RestoreTargets {
   /** Returns the places that get the backup's data. */
   List<Target> written() {
     return all.stream().filter(it -> overwrite || !it.occupied()).toList();
+  }
+
+  /**
+   * Returns the folders that stay: those that the backup lacks, and those that the one before the
+   * restore will.
+   */
+  Exclusions leftAlone(Manifest backup) {
+    return backup.kind().isReplica() ? Exclusions.NONE : backup.excluded().and(excluded);
   }
 
   /** Returns the occupied places among them, which must be saved first. */

@@ -15,6 +15,7 @@ import community.cloudy.containers.backup.Restored;
 import community.cloudy.containers.backup.archive.Archive;
 import community.cloudy.containers.backup.archive.Opened;
 import community.cloudy.containers.data.Exchanges;
+import community.cloudy.containers.data.Exclusions;
 import community.cloudy.containers.data.LinkedFolders;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.engine.ComposeLabels;
@@ -418,9 +419,11 @@ public final class Restoring {
     List<Manifest.Data> data = written.stream().map(RestoreTargets.Target::data).toList();
     List<Place> places = written.stream().map(RestoreTargets.Target::place).toList();
     boolean hasFolder = places.stream().anyMatch(it -> it.key().equals(Place.STACK_FOLDER));
-    Exchanges made = stacks.forBackups().exchange(stack, places, archive.tools(), progress);
+    Exclusions excluded = targets.orElseThrow().leftAlone(archive.manifest());
+    Exchanges made =
+        stacks.forBackups().exchange(stack, places, archive.tools().excluding(excluded), progress);
     try {
-      new DataRestore(engine, stacks.work(), archive, data, places, damaged, progress)
+      new DataRestore(engine, stacks.work(), archive, data, places, excluded, damaged, progress)
           .run(
               made,
               purpose,

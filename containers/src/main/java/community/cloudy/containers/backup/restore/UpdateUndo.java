@@ -163,7 +163,12 @@ public final class UpdateUndo implements UpdateBackups {
           // The stack's record keeps its note until this has ended, so a crash leads here again.
           Exchanges again =
               Exchanges.begin(
-                  stacks.work(), engine, stack, restore.places(), backup.tools(), note -> {});
+                  stacks.work(),
+                  engine,
+                  stack,
+                  restore.places(),
+                  backup.tools().excluding(restore.excluded()),
+                  note -> {});
           try {
             restore.run(
                 again,

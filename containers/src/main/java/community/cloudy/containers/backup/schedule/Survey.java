@@ -40,7 +40,7 @@ public record Survey(
     stacks.storage().requireVolumes(stack);
     DataPlan plan = coverage.plan(stack, files);
     List<Place> wanted = plan.saved();
-    Counting counting = new Counting(wanted);
+    Counting counting = new Counting(wanted, plan.excludedIn(wanted));
     List<Place> places = wanted.stream().filter(it -> fits(stack, plan, it, counting)).toList();
     if (BackupKind.of(reason).undoesUpdate()) {
       requireAll(stack, plan, places);
@@ -72,7 +72,7 @@ public record Survey(
   /** Returns about how many bytes a stack's data have grown since its last good backup. */
   long growth(String stack) {
     DataPlan plan = coverage.plan(stack);
-    Counting counting = new Counting(plan.saved());
+    Counting counting = new Counting(plan.saved(), plan.excludedIn(plan.saved()));
     Map<Place, Census> census = census(stack, counting);
     census.keySet().removeIf(it -> !fits(stack, plan, it, counting));
     return Baseline.bytes(census.values())
