@@ -13,7 +13,6 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -355,19 +354,6 @@ public final class Carrier implements AutoCloseable {
   /** Deletes all that is in a place; what is mounted in it stays. */
   public void empty(int index) throws IOException {
     run("find", path(index), "-xdev", "-mindepth", "1", "-delete");
-  }
-
-  /**
-   * Makes way for files that a user of the node will write into a place: the folders that lead to
-   * them are theirs, and what is there of those names goes.
-   */
-  void makeWay(int index, Collection<String> files, Set<String> folders, int user, int group)
-      throws IOException {
-    List<String> theirs = new ArrayList<>(List.of(path(index)));
-    folders.forEach(folder -> theirs.add(path(index) + "/" + folder));
-    runOn(theirs, "mkdir", "--parents");
-    runOn(theirs, "chown", "--no-dereference", user + ":" + group);
-    runOn(files.stream().map(file -> path(index) + "/" + file).toList(), "rm", "--force", "--");
   }
 
   /** Runs a program with {@code paths} after its other arguments. */

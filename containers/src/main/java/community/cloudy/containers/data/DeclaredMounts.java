@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -75,6 +76,15 @@ public record DeclaredMounts(Yaml.Fields run) {
   /** Returns those that a container may write. */
   public Set<Path> writable() {
     return folders(all().stream().filter(it -> !it.readOnly()));
+  }
+
+  /**
+   * Returns which files of a stack's folder are the app's data. Mounting the whole folder makes
+   * none so: the Compose file is among them.
+   */
+  public Predicate<String> appFiles(Path home) {
+    List<Path> parts = writable().stream().filter(it -> !home.startsWith(it)).toList();
+    return file -> parts.stream().anyMatch(home.resolve(file)::startsWith);
   }
 
   /** Returns the host path of a mount, unless it is in the engine's own folder or in memory. */

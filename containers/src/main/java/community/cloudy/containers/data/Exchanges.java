@@ -17,12 +17,10 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -190,33 +188,11 @@ public final class Exchanges {
   }
 
   /**
-   * Puts all that was prepared in its place.
+   * Puts what was prepared in its place, or only the paths in {@code lists}.
    *
-   * @param roots which folder of what was laid there is to be each place's
-   * @param files those of the stack itself: they are written anew by whoever owns its folder
+   * @param root which folder of what was laid there is to be the place's
    */
-  public void change(List<String> roots, Collection<String> files) throws IOException {
-    for (int i = 0; i < roots.size(); i++) {
-      change(i, roots.get(i), Optional.empty(), files);
-    }
-  }
-
-  /** Does the same for one place, or for only the paths in {@code lists}. */
-  public void change(int index, String root, Optional<String> lists, Collection<String> files)
-      throws IOException {
-    Place place = note.places().get(index);
-    if (place.key().equals(Place.STACK_FOLDER)) {
-      Path folder = Path.of(place.source());
-      int user = (int) Files.getAttribute(folder, "unix:uid");
-      int group = (int) Files.getAttribute(folder, "unix:gid");
-      change(index, root, lists);
-      carrier().makeWay(index, files, folders(files), user, group);
-    } else {
-      change(index, root, lists);
-    }
-  }
-
-  private void change(int index, String root, Optional<String> lists) throws IOException {
+  public void change(int index, String root, Optional<String> lists) throws IOException {
     if (lists.isPresent()) {
       new Exchange(carrier(), index).merge(root, lists.get());
     } else {
@@ -233,17 +209,6 @@ public final class Exchanges {
    */
   public Optional<byte[]> add(int index, String root, byte[] path) throws IOException {
     return new Exchange(carrier(), index).add(root, path);
-  }
-
-  /** Returns the folders on the way to {@code files}, the outermost first. */
-  private static Set<String> folders(Collection<String> files) {
-    Set<String> folders = new TreeSet<>();
-    for (String file : files) {
-      for (int at = file.indexOf('/'); at >= 0; at = file.indexOf('/', at + 1)) {
-        folders.add(file.substring(0, at));
-      }
-    }
-    return folders;
   }
 
   /** Puts everything back as it was. Nothing of the stack may run. */

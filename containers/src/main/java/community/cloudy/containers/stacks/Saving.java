@@ -78,6 +78,11 @@ public interface Saving {
     return false;
   }
 
+  /** Tells whether those data include the stack's folder, with the files that the app writes. */
+  default boolean restoresFolder() {
+    return false;
+  }
+
   /** Is called when the change has succeeded. */
   default void done() {}
 

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
@@ -78,6 +79,13 @@ public record StackFiles(SortedMap<String, byte[]> content) {
     TreeMap<String, byte[]> fewer = new TreeMap<>(content);
     fewer.remove(path);
     return new StackFiles(fewer);
+  }
+
+  /** Returns those whose names pass. */
+  public StackFiles only(Predicate<String> names) {
+    TreeMap<String, byte[]> rest = new TreeMap<>(content);
+    rest.keySet().removeIf(names.negate());
+    return new StackFiles(rest);
   }
 
   /** Returns these with another name for one of them. */

@@ -7,6 +7,7 @@ import community.cloudy.containers.Mounted;
 import community.cloudy.containers.compose.ProjectFile;
 import community.cloudy.containers.data.DataPlan;
 import community.cloudy.containers.data.DeclaredMounts;
+import community.cloudy.containers.data.FolderOwner;
 import community.cloudy.containers.data.HostWrites;
 import community.cloudy.containers.data.LinkedFolders;
 import community.cloudy.containers.data.SystemFolders;
@@ -246,6 +247,20 @@ public final class StackStorage {
       holds.requireDisks(name);
       HostWrites.createFolder(engine, folder.get());
       writeAdopted(name, files);
+    }
+  }
+
+  /** Makes a folder that has just got a backup's files and owners usable for the agent. */
+  public void folderRestored(String name, FolderOwner before, StackFiles files, Yaml.Fields run)
+      throws IOException {
+    DeclaredMounts mounts = new DeclaredMounts(run);
+    if (store.journal(name).adopted().isEmpty()) {
+      before.takeBack(engine, files.content().keySet(), mounts.writable());
+    }
+    StackFiles own = files.only(mounts.appFiles(before.folder()).negate());
+    before.allow(engine, FolderOwner.of(store.work()).user(), own.content().keySet());
+    if (!Files.isWritable(before.folder())) {
+      writeBack(name, own);
     }
   }
 

@@ -134,7 +134,7 @@ final class UnpackedReplica {
         for (int i = 0; i < data.size(); i++) {
           Opened.Data one = source.apply(data.get(i));
           exchanges.prepare(i, one.filling());
-          exchanges.change(i, one.root(), lists.apply(data.get(i).volume()), List.of());
+          exchanges.change(i, one.root(), lists.apply(data.get(i).volume()));
         }
         exchanges.confirm();
       } finally {

@@ -14,7 +14,6 @@ import community.cloudy.containers.engine.Engine;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -92,15 +91,13 @@ record DataRestore(
    * @param fallback the backup that the places get if the exchange cannot be moved back
    * @param present a backup of the places as they are now
    * @param requireSpace throws unless there is space to unpack everything
-   * @param files the stack's own
    */
   void run(
       Exchanges exchanges,
       Purpose purpose,
       Optional<Manifest> fallback,
       Optional<Manifest> present,
-      Runnable requireSpace,
-      Collection<String> files)
+      Runnable requireSpace)
       throws IOException {
     List<Place> compared = fallback.map(it -> saved(places, it)).orElse(List.of());
     Optional<Difference> found =
@@ -110,7 +107,7 @@ record DataRestore(
             purpose == Purpose.RESTORE);
     if (found.isEmpty()) {
       requireSpace.run();
-      exchange(exchanges, it -> backup.data(it, damaged), key -> Optional.empty(), files);
+      exchange(exchanges, it -> backup.data(it, damaged), key -> Optional.empty());
       return;
     }
     try (Difference difference = found.get()) {
@@ -120,7 +117,7 @@ record DataRestore(
         exchanges.discard(
             places.indexOf(place), difference.mountedLists(place.key()).orElseThrow());
       }
-      exchange(exchanges, it -> difference.data(it, damaged), difference::mountedLists, files);
+      exchange(exchanges, it -> difference.data(it, damaged), difference::mountedLists);
     }
   }
 
@@ -203,8 +200,7 @@ record DataRestore(
   private void exchange(
       Exchanges exchanges,
       Function<Manifest.Data, Opened.Data> source,
-      Function<String, Optional<String>> lists,
-      Collection<String> files)
+      Function<String, Optional<String>> lists)
       throws IOException {
     List<String> roots = new ArrayList<>();
     long done = 0;
@@ -217,7 +213,7 @@ record DataRestore(
       done += data.get(i).part().size();
     }
     for (int i = 0; i < data.size(); i++) {
-      exchanges.change(i, roots.get(i), lists.apply(places.get(i).key()), files);
+      exchanges.change(i, roots.get(i), lists.apply(places.get(i).key()));
     }
   }
 }

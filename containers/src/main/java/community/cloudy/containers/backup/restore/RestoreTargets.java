@@ -197,6 +197,11 @@ final class RestoreTargets {
         .map(disk -> folder);
   }
 
+  /** Tells whether the stack's folder is among the targets. */
+  boolean hasHome() {
+    return all.stream().anyMatch(it -> it.place().key().equals(Place.STACK_FOLDER));
+  }
+
   /** Returns the places that get the backup's data. */
   List<Target> written() {
     return all.stream().filter(it -> overwrite || !it.occupied()).toList();

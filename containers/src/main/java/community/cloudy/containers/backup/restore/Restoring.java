@@ -16,6 +16,7 @@ import community.cloudy.containers.backup.archive.Archive;
 import community.cloudy.containers.backup.archive.Opened;
 import community.cloudy.containers.data.Exchanges;
 import community.cloudy.containers.data.Exclusions;
+import community.cloudy.containers.data.FolderOwner;
 import community.cloudy.containers.data.LinkedFolders;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.engine.ComposeLabels;
@@ -30,7 +31,6 @@ import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.Stacks;
 import community.cloudy.containers.tenants.TenantSandbox;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -391,6 +391,11 @@ public final class Restoring {
       public boolean restores() {
         return true;
       }
+
+      @Override
+      public boolean restoresFolder() {
+        return targets.orElseThrow().hasHome();
+      }
     };
   }
 
@@ -418,21 +423,26 @@ public final class Restoring {
     }
     List<Manifest.Data> data = written.stream().map(RestoreTargets.Target::data).toList();
     List<Place> places = written.stream().map(RestoreTargets.Target::place).toList();
-    boolean hasFolder = places.stream().anyMatch(it -> it.key().equals(Place.STACK_FOLDER));
+
     Exclusions excluded = targets.orElseThrow().leftAlone(archive.manifest());
     Exchanges made =
         stacks.forBackups().exchange(stack, places, archive.tools().excluding(excluded), progress);
     try {
+      Optional<FolderOwner> owner =
+          targets.orElseThrow().hasHome()
+              ? Optional.of(FolderOwner.of(stacks.queries().home(stack)))
+              : Optional.empty();
       new DataRestore(engine, stacks.work(), archive, data, places, excluded, damaged, progress)
           .run(
               made,
               purpose,
               fallback,
               present,
-              () -> targets.orElseThrow().checkSpace(archive.manifest(), floor, written),
-              hasFolder ? files().content().keySet() : Set.of());
-      if (hasFolder && !Files.isWritable(stacks.queries().home(stack))) {
-        stacks.storage().writeAdopted(stack, files());
+              () -> targets.orElseThrow().checkSpace(archive.manifest(), floor, written));
+      if (owner.isPresent()) {
+        stacks
+            .storage()
+            .folderRestored(stack, owner.get(), files(), targets.orElseThrow().links().run());
       }
     } catch (IOException e) {
       throw failed(e);

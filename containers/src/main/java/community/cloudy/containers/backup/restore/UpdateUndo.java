@@ -175,8 +175,7 @@ public final class UpdateUndo implements UpdateBackups {
                 DataRestore.Purpose.RECOVERY,
                 Optional.of(backup.manifest()),
                 Optional.empty(),
-                () -> {},
-                List.of());
+                () -> {});
             again.confirm();
           } catch (IOException e) {
             throw Shelf.failed(Message.of("action-put-back-data", stack), e);

@@ -153,6 +153,8 @@ public final class AppliedStacks {
         .names(newest(name, journal))
         .ifPresentOrElse(names::addAll, () -> names.addAll(journal.sources()));
     names.addAll(more);
+    names.removeAll(
+        new WritableFiles(name, store).beyondVersions(folder, names, newest(name, journal)));
     TreeMap<String, byte[]> content = new TreeMap<>();
     names.forEach(file -> folder.read(file).ifPresent(bytes -> content.put(file, bytes)));
     return new StackFiles(content);

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Observes what the {@link DataPlan} of a stack is made of. */
@@ -25,9 +26,13 @@ public record DataPlans(StackStore store, AppliedStacks applied, Engine engine) 
   public DataPlan of(String name) {
     Journal journal = store.journal(name);
     StackFolder folder = store.folder(name, journal);
+    Set<String> files = applied.current(name, journal).content().keySet();
+    WritableFiles writable = new WritableFiles(name, store);
+    int version = applied.newest(name, journal);
     boolean hasData =
-        folder.holdsMoreThan(applied.current(name, journal).content().keySet())
-            || new WritableFiles(name, store).areWritten(applied.newest(name, journal));
+        folder.holdsMoreThan(files)
+            || writable.areWritten(version)
+            || writable.haveOtherOwners(files, version);
     Map<String, List<Mount>> mounts =
         DataFacts.mountsOf(engine, engine.containers().list(Map.of(ComposeLabels.PROJECT, name)));
     return DataPlan.of(

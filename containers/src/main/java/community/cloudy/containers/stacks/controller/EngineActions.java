@@ -151,7 +151,7 @@ final class EngineActions implements StackActions {
     if (context.record().operation().has(Flag.STARTED) && context.record().previous() != 0) {
       keepWritten(context.record());
     }
-    writeFiles(version);
+    writeFiles(version, saving.restoresFolder());
     if (context.record().up()) {
       runtime.bringUp(
           version,
@@ -168,8 +168,11 @@ final class EngineActions implements StackActions {
     noteOutcome(version, "applied");
   }
 
-  private void writeFiles(int version) {
-    store.folder(name, store.journal(name)).write(new WritableFiles(name, store).toWrite(version));
+  private void writeFiles(int version, boolean folderRestored) {
+    WritableFiles files = new WritableFiles(name, store);
+    store
+        .folder(name, store.journal(name))
+        .write(folderRestored ? files.toWriteAfterRestore(version) : files.toWrite(version));
     new StackStorage(store, applied, holds, engine).dropProjectFile(name, version);
   }
 

@@ -164,7 +164,9 @@ public final class Updates {
         .journal(name)
         .adopted()
         .ifPresent(it -> new ProjectFolder(name, it).requireAccepts(files));
-    if (!files.content().isEmpty()) {
+    requireNoData(name, files);
+    if (!files.content().isEmpty()
+        || !beyondVersions(name, store.journal(name).applied()).isEmpty()) {
       keepWhatTheAppWrote(name, files.content().keySet(), by);
     }
     Journal journal = store.journal(name);
@@ -326,18 +328,39 @@ public final class Updates {
     Versions versions = store.versions(name);
     Map<String, byte[]> written = new WritableFiles(name, store).changed(journal.applied());
     written.keySet().removeAll(given);
-    if (!written.isEmpty()) {
+    StackFiles applied = versions.files(journal.applied());
+    List<String> outgrown = beyondVersions(name, journal.applied());
+    if (!written.isEmpty() || !outgrown.isEmpty()) {
       new WritableFiles(name, store).noteWritten(written.keySet());
       int version =
           newVersions.keep(
               name,
               journal,
-              versions.files(journal.applied()).with(written),
+              applied.with(written).only(it -> !outgrown.contains(it)),
               versions.runText(journal.applied()),
               versions.images(journal.applied()),
               by);
       versions.outcome(version, "applied");
       controllers.of(name).update(it -> it.withApplied(version));
+    }
+  }
+
+  private List<String> beyondVersions(String name, int version) {
+    return version == 0 ? List.of() : beyondVersions(name, store.versions(name).files(version));
+  }
+
+  private List<String> beyondVersions(String name, StackFiles files) {
+    Journal journal = store.journal(name);
+    return new WritableFiles(name, store)
+        .beyondVersions(store.folder(name, journal), files.content().keySet(), journal.applied());
+  }
+
+  /** An empty database that was uploaded once must not replace the app's, which no version has. */
+  private void requireNoData(String name, StackFiles files) {
+    List<String> data = beyondVersions(name, files);
+    if (!data.isEmpty()) {
+      throw new StackException(
+          RefusedException.Code.CONFLICT, Message.of("files-are-data", String.join(", ", data)));
     }
   }
 
@@ -358,6 +381,7 @@ public final class Updates {
   }
 
   public void replace(String name, StackFiles files, String by, Saving saving, Progress progress) {
+    keepWhatTheAppWrote(name, Set.of(), by);
     change(name, store.journal(name).up(true), files, true, by, saving, progress);
   }
 
@@ -374,6 +398,7 @@ public final class Updates {
     }
     keepWhatTheAppWrote(name, Set.of(), "cloudy");
     store.versions(name).require(version);
+    requireNoData(name, store.versions(name).files(version));
     WritableFiles files = new WritableFiles(name, store);
     int applied = store.journal(name).applied();
     Set<String> replaced = files.changed(version).keySet();

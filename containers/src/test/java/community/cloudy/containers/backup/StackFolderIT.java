@@ -1,0 +1,98 @@
+package community.cloudy.containers.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import community.cloudy.containers.Dockerd;
+import community.cloudy.containers.Progress;
+import community.cloudy.containers.policy.Grant;
+import community.cloudy.containers.stacks.StackFiles;
+import community.cloudy.gossip.serf.host.Exec;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A stack's folder, in which its own files and the app's data meet. */
+final class StackFolderIT {
+  @TempDir static Path temp;
+  private static SavingNode node;
+
+  @BeforeAll
+  static void start() throws Exception {
+    node = SavingNode.withRepository(temp);
+  }
+
+  @AfterAll
+  static void stop() throws IOException {
+    if (node != null) {
+      node.close();
+    }
+  }
+
+  private static String compose(String mounts) {
+    return """
+        services:
+          app:
+            image: %s
+            network_mode: none
+            entrypoint: [sh, -c, "trap 'exit 0' TERM; sleep 10000 & wait"]
+            volumes: [%s]
+        """
+        .formatted(Dockerd.BUSYBOX, mounts);
+  }
+
+  private static Path create(String name, String mounts, String file) {
+    node.stacks()
+        .create(name, StackFiles.of(compose(mounts)).with(file, "uploaded"), "anna", Progress.NONE);
+    return node.stacks().queries().home(name).resolve(file);
+  }
+
+  private static String save(String stack) {
+    return node.backups().create(stack, "asked", Progress.NONE).id();
+  }
+
+  private static void restore(String id, Grant... allow) {
+    node.backups().restore(id, Optional.empty(), true, List.of(allow), "anna", Progress.NONE);
+  }
+
+  @Test
+  void anUploadedFileAndItsFolderComeBackWithTheOwnerThatTheAppGaveThem() throws Exception {
+    Path file = create("wiki", "'./config:/config'", "config/settings.ini");
+    Exec.run("chown", "-R", "1000", file.getParent().toString());
+    String id = save("wiki");
+    node.stacks().remove("wiki", false, Progress.NONE);
+
+    restore(id);
+
+    assertThat(Exec.run("stat", "-c", "%u", "" + file, "" + file.getParent()).lines())
+        .containsExactly("1000", "1000");
+  }
+
+  @Test
+  void anUploadedFileThatOutgrowsVersionsIsSavedAndNeverOverwritten() throws Exception {
+    Path file = create("ledger", "'./app.db:/app.db'", "app.db");
+    Files.write(file, new byte[1 << 20]);
+    String id = save("ledger");
+    Files.write(file, new byte[2 << 20]);
+
+    restore(id);
+
+    assertThatThrownBy(
+            () ->
+                node.stacks()
+                    .update(
+                        "ledger",
+                        StackFiles.NONE.with("app.db", ""),
+                        Optional.empty(),
+                        "anna",
+                        Progress.NONE))
+        .hasMessageContaining("would overwrite data");
+    assertThat(file).hasSize(1 << 20);
+  }
+}
