@@ -41,7 +41,14 @@ final class BackupOccasions {
             .forBackups()
             .backUp(
                 stack,
-                () -> saveSurveyed(stack, reason, stacks.files(stack), List.of(), true, progress));
+                () ->
+                    saveSurveyed(
+                        stack,
+                        reason,
+                        stacks.forBackups().filesInUse(stack, progress),
+                        List.of(),
+                        true,
+                        progress));
     backups.tenants().trim(made, progress);
     return made;
   }

@@ -125,6 +125,17 @@ public final class BackupSteps {
         });
   }
 
+  /**
+   * Returns the files that go with a stack's data: those in its folder, without edits that its
+   * containers lack.
+   */
+  public StackFiles filesInUse(String name, Progress progress) {
+    StackFiles files = stacks.files(name);
+    Optional<StackFiles> running = updates.adopted().beforeUnappliedEdits(name);
+    running.ifPresent(any -> progress.warn(Message.of("backup-without-edits", name, name)));
+    return running.orElse(files);
+  }
+
   /** Tells whether a stack stands still only because it is being saved. */
   public boolean isSaved(String name) {
     return controllers.isQuiesced(name);

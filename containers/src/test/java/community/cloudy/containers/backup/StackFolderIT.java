@@ -95,4 +95,14 @@ final class StackFolderIT {
         .hasMessageContaining("would overwrite data");
     assertThat(file).hasSize(1 << 20);
   }
+
+  @Test
+  void anEditThatWasNeverAppliedIsNotPairedWithTheData() throws Exception {
+    Path file = create("notes", "'./data:/data'", "note").resolveSibling(StackFiles.COMPOSE);
+    Files.writeString(file, compose("'./other:/data'"));
+
+    restore(save("notes"));
+
+    assertThat(file).content().contains("./data:/data");
+  }
 }

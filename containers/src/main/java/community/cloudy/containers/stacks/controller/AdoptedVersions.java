@@ -4,7 +4,9 @@ import community.cloudy.base.Message;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.compose.EnvHistory;
 import community.cloudy.containers.engine.ContainerDetail;
+import community.cloudy.containers.policy.PolicyException;
 import community.cloudy.containers.policy.Yaml;
+import community.cloudy.containers.stacks.StackException;
 import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.deploy.Deployment;
 import community.cloudy.containers.stacks.model.Adoption;
@@ -14,6 +16,7 @@ import community.cloudy.containers.stacks.store.Journal;
 import community.cloudy.containers.stacks.store.StackStore;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** Records what an adopted project runs, so that its first update can be rolled back. */
@@ -114,16 +117,52 @@ public final class AdoptedVersions {
     return journal.with(journal.state().withApplied(version));
   }
 
+  /**
+   * Returns the files that a stack's containers were made of, if its folder has edits that they
+   * lack.
+   */
+  public Optional<StackFiles> beforeUnappliedEdits(String name) {
+    Journal journal = store.journal(name);
+    int version = stacks.newest(name, journal);
+    if (journal.swarm() || !store.versions(name).numbers().contains(version)) {
+      return Optional.empty();
+    }
+    StackFiles running =
+        store
+            .versions(name)
+            .files(version)
+            .only(new WritableFiles(name, store).appFiles(version).negate());
+    StackFiles now = stacks.current(name, journal);
+    return Optional.of(now.with(running.content()))
+        .filter(
+            it ->
+                !it.hash().equals(now.hash())
+                    && runsAs(name, version)
+                    && !runsAsEdited(name, journal));
+  }
+
+  private boolean runsAsEdited(String name, Journal journal) {
+    try {
+      return runsAsInFolder(name, journal);
+    } catch (StackException | PolicyException e) {
+      // A file that is half edited restores nothing.
+      return false;
+    }
+  }
+
   boolean isAdopted(String name, int version) {
     return version != 0 && store.versions(name).get(version).outcome().equals(ADOPTED);
   }
 
   private boolean runsAsAdopted(String name, Journal journal) {
     int version = stacks.newest(name, journal);
-    return isAdopted(name, version)
-        && comparison(name, controllers.runtime(name).images().model(version))
-            .differences(containers(name))
-            .isEmpty();
+    return isAdopted(name, version) && runsAs(name, version);
+  }
+
+  private boolean runsAs(String name, int version) {
+    return comparison(name, controllers.runtime(name).images().model(version))
+        .differences(containers(name))
+        .isEmpty();
   }
 
   private boolean runsAsInFolder(String name, Journal journal) {

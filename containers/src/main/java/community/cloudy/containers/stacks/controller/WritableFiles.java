@@ -140,7 +140,7 @@ record WritableFiles(String name, StackStore store) {
     return store.folder(name, store.journal(name));
   }
 
-  private Predicate<String> appFiles(int version) {
+  Predicate<String> appFiles(int version) {
     Versions versions = store.versions(name);
     return appFiles(
         versions.numbers().contains(version)
