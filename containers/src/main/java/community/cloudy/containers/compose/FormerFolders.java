@@ -29,13 +29,15 @@ public record FormerFolders(List<Path> folders) {
         text.lines().filter(it -> it.matches("/[^\\x00]+")).map(Path::of).toList());
   }
 
-  /** Returns the file's content for {@code files} that name {@code folder}; else nothing. */
+  /**
+   * Returns the file's content for {@code files} that depend on where {@code folder} is; else
+   * nothing.
+   */
   public static Optional<String> noting(Path folder, Map<String, byte[]> files) {
     String path = folder.toString();
     String fromHome = path.replaceFirst("^" + HostFolders.HOME + "/", "~/");
-    if (files.values().stream()
-        .map(it -> new String(it, UTF_8))
-        .noneMatch(text -> text.contains(path) || text.contains(fromHome))) {
+    if (files.entrySet().stream()
+        .noneMatch(it -> names(it.getKey(), new String(it.getValue(), UTF_8), path, fromHome))) {
       return Optional.empty();
     }
     String before = new String(files.getOrDefault(NAME, new byte[0]), UTF_8);
@@ -43,6 +45,22 @@ public record FormerFolders(List<Path> folders) {
         Stream.concat(before.lines(), Stream.of(path))
             .distinct()
             .collect(Collectors.joining("\n", "", "\n")));
+  }
+
+  private static boolean names(String file, String text, String path, String fromHome) {
+    return text.contains(path)
+        || text.contains(fromHome)
+        || (file.matches(".*\\.(ya?ml|env)") && text.contains("../"));
+  }
+
+  /**
+   * Returns what a path beside {@code folder}, such as {@code ../shared}, meant when the files were
+   * written.
+   */
+  Optional<Path> beside(Path path, Path folder) {
+    return folders.stream()
+        .findFirst()
+        .map(first -> first.resolve(folder.relativize(path)).normalize());
   }
 
   /** Returns where a path within one of them is in {@code folder}. */

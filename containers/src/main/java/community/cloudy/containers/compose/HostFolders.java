@@ -112,7 +112,12 @@ final class HostFolders {
       demand(path, mount.target());
       return Optional.of(entry);
     }
-    String source = source(path);
+    boolean inUse = exceptions.reach(path) || isThere.test(own(path));
+    String source =
+        source(
+            mount.source().startsWith(".") && !inUse
+                ? former.beside(path, folder).orElse(path)
+                : path);
     demand(Path.of(source), mount.target());
     return Optional.of(source.equals(mount.source()) ? entry : with(entry, mount, source));
   }
@@ -157,7 +162,7 @@ final class HostFolders {
     if (system || exceptions.reach(path)) {
       return path.toString();
     }
-    Path own = folder.resolve("folders").resolve(path.toString().substring(1));
+    Path own = own(path);
     if (isThere.test(path) && !isThere.test(own)) {
       return path.toString();
     }
@@ -170,6 +175,10 @@ final class HostFolders {
         "%s is not on this node: its files are in the stack's folder, in %s. Allow bind:%s to have them there."
             .formatted(path, folder.relativize(own), path));
     return own.toString();
+  }
+
+  private Path own(Path path) {
+    return folder.resolve("folders").resolve(path.toString().substring(1));
   }
 
   private static Yaml with(Yaml entry, Mount mount, String source) {

@@ -3,6 +3,7 @@ package community.cloudy.containers.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import community.cloudy.base.SafeFile;
 import community.cloudy.containers.Dockerd;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.policy.Grant;
@@ -104,5 +105,25 @@ final class StackFolderIT {
     restore(save("notes"));
 
     assertThat(file).content().contains("./data:/data");
+  }
+
+  @Test
+  void aFolderBesideAnAdoptedProjectComesBackWhereItWas() throws Exception {
+    Path project = Files.createDirectories(temp.resolve("opt/radio"));
+    Path song =
+        Files.writeString(
+            Files.createDirectories(temp.resolve("opt/shared")).resolve("song"), "la");
+    Files.writeString(project.resolve("docker-compose.yml"), compose("'../shared:/shared'"));
+    node.compose(project, "up", "-d");
+    Grant grant = new Grant(Grant.Kind.BIND, song.getParent().toString());
+    node.stacks().grant("radio", grant, "anna");
+    node.stacks().adopt("radio", "anna");
+    String id = save("radio");
+    node.stacks().remove("radio", false, Progress.NONE);
+    SafeFile.deleteTree(temp.resolve("opt"));
+
+    restore(id, grant);
+
+    assertThat(song).hasContent("la");
   }
 }
