@@ -61,7 +61,7 @@ record PlaceNames(Engine engine, String stack, Path home, DataPlan plan) {
 
   private Optional<DataEntry> around(Path path) {
     return plan.shown().stream()
-        .filter(it -> it.status().isSaved() && it.subfolder(path).isPresent())
+        .filter(it -> it.status() == DataEntry.Status.SAVED && it.subfolder(path).isPresent())
         .min(Comparator.comparingInt(it -> it.subfolder(path).orElseThrow().getNameCount()));
   }
 

@@ -2,6 +2,7 @@ package community.cloudy.containers.data;
 
 import community.cloudy.containers.data.DataEntry.Owner;
 import community.cloudy.containers.data.DataEntry.Status;
+import community.cloudy.containers.policy.HostPaths;
 import community.cloudy.containers.policy.Yaml;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,10 +47,10 @@ public record DataPlan(
         earlier.stream()
             .filter(it -> it.status() == Status.SAVED && it.contains(entry))
             .findFirst();
-    if (entry.status() == Status.UNSAFE_LINK
-        || entry.status() == Status.READ_ONLY
-        || entry.isHome()) {
+    if (entry.status() == Status.UNSAFE_LINK || entry.isHome()) {
       return entry.status();
+    } else if (entry.status() == Status.READ_ONLY) {
+      return outer.isPresent() ? Status.INSIDE_SAVED : Status.READ_ONLY;
     } else if (entry.owner() != Owner.OTHERS && !rules.lists(entry.place())) {
       return Status.UNLISTED;
     } else if (!Collections.disjoint(rules.excluded(), entry.spellings())) {
@@ -87,14 +88,19 @@ public record DataPlan(
 
   /** Returns the entries that people are shown as the stack's data. */
   public List<DataEntry> shown() {
-    return present()
-        .filter(it -> it.owner() != Owner.OTHERS || it.status() != Status.READ_ONLY)
-        .toList();
+    return present().filter(it -> !isSystemInput(it)).toList();
+  }
+
+  /** Each box has its own, such as {@code /etc/localtime}. */
+  private static boolean isSystemInput(DataEntry it) {
+    return it.owner() == Owner.OTHERS
+        && it.status() == Status.READ_ONLY
+        && (HostPaths.isPublic(it.name()) || SystemFolders.holdsNoData(it.name()));
   }
 
   /** Tells whether a change of the stack could change any data. */
   public boolean hasData() {
-    return !shown().isEmpty();
+    return present().anyMatch(it -> it.status() != Status.READ_ONLY);
   }
 
   /** Returns what a backup holds. */

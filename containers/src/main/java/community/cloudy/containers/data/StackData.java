@@ -32,6 +32,10 @@ public record StackData(List<Place> own, List<Place> others) {
   public static StackData of(DataPlan plan) {
     Map<Boolean, List<Place>> theirs =
         plan.shown().stream()
+            .filter(
+                it ->
+                    it.owner() != DataEntry.Owner.OTHERS
+                        || it.status() != DataEntry.Status.READ_ONLY)
             .collect(
                 Collectors.partitioningBy(
                     it -> it.owner() == DataEntry.Owner.OTHERS,

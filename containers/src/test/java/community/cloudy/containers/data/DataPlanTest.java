@@ -286,6 +286,7 @@ final class DataPlanTest {
         .hasSize(outside)
         .allMatch(it -> it.status() == Status.READ_ONLY && plan.target(it.place().key()).isEmpty());
     assertThat(plan.notReplicated()).hasSize(outside);
+    assertThat(plan.leftOutOf(plan.saved())).hasSize(outside);
   }
 
   @ParameterizedTest
