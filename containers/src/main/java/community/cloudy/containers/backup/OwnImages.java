@@ -53,7 +53,9 @@ public record OwnImages(Engine engine, Stacks stacks) {
       Progress progress)
       throws IOException {
     List<ImagePin> pins =
-        what.composeFile().isEmpty() ? List.of() : stacks.pinnedImages().of(what.stack());
+        what.composeFile().isEmpty()
+            ? List.of()
+            : stacks.pinnedImages().of(what.stack(), what.files());
     List<Manifest.Image> written = new ArrayList<>();
     for (List<ImagePin> same : withoutSource(pins, what.reason())) {
       ImagePin pin = same.get(0);

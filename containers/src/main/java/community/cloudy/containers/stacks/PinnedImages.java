@@ -15,6 +15,7 @@ import community.cloudy.containers.stacks.deploy.StackImages;
 import community.cloudy.containers.stacks.store.StackStore;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -47,6 +48,14 @@ public final class PinnedImages {
   public List<ImagePin> of(String name) {
     stacks.managed(name);
     return versions(name).current();
+  }
+
+  /** Returns the same for a backup of {@code files}, in which somebody may have edited a tag. */
+  public List<ImagePin> of(String name, StackFiles files) {
+    boolean areApplied =
+        stacks.appliedFiles(name).content().entrySet().stream()
+            .allMatch(it -> Arrays.equals(it.getValue(), files.content().get(it.getKey())));
+    return areApplied ? of(name) : versions(name).currentAsNamed();
   }
 
   /** Records the images of stacks that an earlier release took down; a start does so for others. */

@@ -174,6 +174,38 @@ final class PinnedImagesIT {
     }
   }
 
+  /** Replaces the containers as an owner does who goes on using Compose. */
+  private static void upByHand(String repository) throws Exception {
+    Path home = stacks.queries().home("app");
+    Files.writeString(
+        home.resolve(StackFiles.COMPOSE), APP.formatted("image: " + image(repository)));
+    docker("rm", "-f", node.dockerd().container("app", "app"));
+    node.compose(home, "-p", "app", "up", "-d");
+  }
+
+  @Test
+  void anImageThatWasStartedByHandIsTheOneThatIsSavedAndStartedAgain() throws Exception {
+    release("manual", "one");
+    stacks.create("app", files("manual"), "ana", progress);
+    release("manual", "two");
+    upByHand("manual");
+    String two = imageId();
+    assertThat(new ImagePins(node.engine(), stacks).ids("app")).containsValue(two);
+
+    docker("kill", node.dockerd().container("app", "app"));
+    stacks.down("app", progress);
+    stacks.up("app", progress);
+    assertThat(imageId()).isEqualTo(two);
+
+    release("edited", "three");
+    upByHand("edited");
+    docker("kill", node.dockerd().container("app", "app"));
+    String backup = backUp();
+    release("edited", "four");
+    restore(backup);
+    assertThat(read("app", "/mark")).isEqualTo("three");
+  }
+
   @Test
   void aRestoreFetchesItsImageFirstAndLeavesTheTagToOthers() throws Exception {
     release("first", "one");

@@ -11,6 +11,7 @@ import community.cloudy.containers.engine.Container;
 import community.cloudy.containers.engine.ContainerApi;
 import community.cloudy.containers.engine.ContainerState;
 import community.cloudy.containers.engine.Engine;
+import community.cloudy.containers.engine.EngineException;
 import community.cloudy.containers.engine.ExecResult;
 import community.cloudy.containers.lifecycle.Undo;
 import community.cloudy.containers.policy.Scope;
@@ -35,6 +36,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The one class that starts, stops and pauses a stack's containers; {@link Deployment} and {@link
@@ -42,6 +45,7 @@ import java.util.stream.Stream;
  * start, and throws if they must not.
  */
 public record StackRuntime(String name, StackStore store, AppliedStacks applied, Engine engine) {
+  private static final Logger log = LoggerFactory.getLogger(StackRuntime.class);
   private static final Duration HOOK_TIMEOUT = Duration.ofMinutes(10);
   private static final int MAX_HOOK_OUTPUT = 4096;
 
@@ -313,7 +317,17 @@ public record StackRuntime(String name, StackStore store, AppliedStacks applied,
     }
   }
 
+  /** Only the containers know of an update by hand. A failure must not keep them running. */
+  private void noteImages() {
+    try {
+      images().adopt();
+    } catch (StackException | EngineException e) {
+      log.warn("images not noted stack={} reason={}", name, e.getMessage());
+    }
+  }
+
   void down(Progress progress) {
+    noteImages();
     Journal journal = store.journal(name);
     progress.report(Message.of("step-stop"), 0, Progress.UNKNOWN);
     if (journal.swarm()) {

@@ -3,11 +3,13 @@ package community.cloudy.containers.stacks.controller;
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException.Code;
 import community.cloudy.containers.Progress;
-import community.cloudy.containers.engine.ComposeLabels;
+import community.cloudy.containers.engine.Container;
+import community.cloudy.containers.engine.ContainerState;
 import community.cloudy.containers.engine.EngineException;
 import community.cloudy.containers.engine.Image;
 import community.cloudy.containers.engine.ImageApi;
 import community.cloudy.containers.engine.ImageReference;
+import community.cloudy.containers.engine.KeptName;
 import community.cloudy.containers.lifecycle.Action;
 import community.cloudy.containers.lifecycle.Operation;
 import community.cloudy.containers.lifecycle.StackRecord;
@@ -21,6 +23,7 @@ import community.cloudy.containers.stacks.deploy.StackImages;
 import community.cloudy.containers.stacks.store.Journal;
 import community.cloudy.containers.stacks.store.StackStore;
 import community.cloudy.containers.stacks.store.Versions;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -51,7 +54,10 @@ public record VersionImages(
     return Deployment.model(versions().runText(version));
   }
 
-  /** Returns the images that last ran on the stack's data. Only reads, so it needs no turn. */
+  /**
+   * Returns the images that last ran on the stack's data: its containers', which somebody may have
+   * replaced by hand, or else those on record. Only reads, so it needs no turn.
+   */
   public List<ImagePin> current() {
     Journal journal = store.journal(stack);
     StackRecord record = journal.state();
@@ -71,36 +77,79 @@ public record VersionImages(
                           images, it.service(), it.name(), images.inspect(it.name()), false)));
     } else {
       Yaml.Fields model = model(record.applied());
+      for (Container container : started(journal).values()) {
+        String service = container.service();
+        ImagePin recorded = pins.get(service);
+        // A version without a record goes by its tag if the container's image was deleted.
+        boolean differs =
+            recorded == null
+                ? images.isHere(container.imageId())
+                : !recorded.id().equals(container.imageId());
+        if (differs && Deployment.services(model).contains(service)) {
+          pins.put(service, pin(container, name(model, service), isBuilt(model, service)));
+        }
+      }
       for (String service : unpinned(model, pins)) {
-        inUse(journal, model, service).ifPresent(pin -> pins.put(service, pin));
+        tagged(model, service)
+            // The Swarm asked the registry, so the tag here may be older than what runs.
+            .filter(
+                it ->
+                    !journal.swarm() || (images.isHere(it.name()) && images.isOnlyHere(it.name())))
+            .ifPresent(pin -> pins.put(service, pin));
       }
     }
     return List.copyOf(pins.values());
   }
 
-  /** Finds the image of a service that has no pin: its container's, or else its tag's. */
-  private Optional<ImagePin> inUse(Journal journal, Yaml.Fields model, String service) {
-    if (journal.swarm()) {
-      // The Swarm asked the registry, so the tag here may be older than what runs.
-      return tagged(model, service)
-          .filter(it -> images.isHere(it.name()) && images.isOnlyHere(it.name()));
-    }
-    return applied.containers(stack).stream()
-        .filter(
-            it ->
-                !journal.state().owes(Action.RECREATE)
-                    && service.equals(it.labels().get(ComposeLabels.SERVICE)))
-        .flatMap(it -> images.find(it.imageId()).stream())
-        .findFirst()
-        .map(image -> pin(model, service, image))
-        .or(() -> tagged(model, service));
+  /** Returns the same by the names that the containers were given, which edited files have. */
+  public List<ImagePin> currentAsNamed() {
+    Map<String, Container> started = started(store.journal(stack));
+    return current().stream()
+        .map(
+            pin ->
+                Optional.ofNullable(started.get(pin.service()))
+                    .filter(
+                        it -> !pin.built() && it.imageId().equals(pin.id()) && isRenamed(it, pin))
+                    .map(it -> pin(it, it.image(), false))
+                    .orElse(pin))
+        .toList();
   }
 
-  /** Records the images of an applied version that has none, as those of earlier releases. */
+  /** An id, a kept name and the same digest at a mirror are names that no file has. */
+  private static boolean isRenamed(Container container, ImagePin pin) {
+    String name = container.image();
+    return !name.matches("(sha256:)?[0-9a-f]{12,64}")
+        && !KeptName.is(name)
+        && !name.replaceFirst(".*@", "").equals(pin.name().replaceFirst(".*@", ""));
+  }
+
+  /** Returns each service's newest container that has run, unless it is another version's. */
+  private Map<String, Container> started(Journal journal) {
+    StackRecord record = journal.state();
+    Map<String, Container> newest = new TreeMap<>();
+    if (!journal.swarm() && record.intended() == 0 && !record.owes(Action.RECREATE)) {
+      applied.containers(stack).stream()
+          .filter(it -> it.state() != ContainerState.CREATED)
+          // The update of a stack that is down replaces no container.
+          .filter(it -> record.up() || !wasApplied(it))
+          .sorted(Comparator.comparing(Container::created))
+          .forEach(it -> newest.put(it.service(), it));
+    }
+    return newest;
+  }
+
+  private boolean wasApplied(Container container) {
+    return versions().list().stream()
+        .filter(it -> it.outcome().equals("applied"))
+        .flatMap(it -> versions().images(it.number()).stream())
+        .anyMatch(it -> it.id().equals(container.imageId()));
+  }
+
+  /** Records the current images for the applied version, so that no older one meets its data. */
   public void adopt() {
     if (store.exists(stack)) {
       StackRecord record = store.journal(stack).state();
-      if (record.applied() != 0 && !record.unfinished()) {
+      if (record.applied() != 0 && record.intended() == 0) {
         note(record.applied(), current());
       }
     }
@@ -302,6 +351,16 @@ public record VersionImages(
 
   private ImagePin pin(Yaml.Fields model, String service, Image image) {
     return ImagePin.of(images, service, name(model, service), image, isBuilt(model, service));
+  }
+
+  /** A container can outlive its image, which a backup then names as left out. */
+  private ImagePin pin(Container container, String name, boolean built) {
+    String service = container.service();
+    return images
+        .find(container.imageId())
+        .map(image -> ImagePin.of(images, service, name, image, built))
+        .orElseGet(
+            () -> new ImagePin(service, name, container.imageId(), "", built, images.machine()));
   }
 
   private String name(Yaml.Fields model, String service) {
