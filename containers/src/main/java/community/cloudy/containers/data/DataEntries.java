@@ -180,8 +180,8 @@ final class DataEntries {
             setOf(source, path, location),
             volume.map(it -> existing.containsKey(it.source())).orElse(true),
             writable,
-            // A replica holds a volume of the stack even if that is read-only.
-            writable || (!followed && owner != Owner.OTHERS) ? status : Status.READ_ONLY,
+            // Replicas and older backups hold a volume even if it is read-only.
+            writable || (!followed && volume.isPresent()) ? status : Status.READ_ONLY,
             seen));
   }
 

@@ -77,7 +77,7 @@ public record DataEntry(
   public boolean isReadable() {
     return exists
         && status != Status.UNSAFE_LINK
-        && status != Status.READ_ONLY
+        && (writable || !name.isAbsolute())
         && (folder().isEmpty() || facts.type() != PathFacts.Type.ABSENT);
   }
 

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import community.cloudy.base.SafeFile;
 import community.cloudy.containers.Dockerd;
 import community.cloudy.containers.Progress;
+import community.cloudy.containers.data.DataEntry;
 import community.cloudy.containers.data.Moved;
 import community.cloudy.containers.policy.Grant;
 import community.cloudy.containers.policy.PolicyException;
@@ -16,6 +17,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -124,6 +126,41 @@ final class PlacesIT {
     coverage.choose("cinema", List.of(), true);
     assertThat(coverage.plan("cinema").saved()).hasSize(1);
     assertThat(coverage.of("cinema").missing()).as("until the next backup").hasSize(1);
+  }
+
+  @Test
+  void aFolderWithASynchronisedSubfolderIsNotRolledBack() throws Exception {
+    Path camera = Files.createDirectories(temp.resolve("camera"));
+    create("camera", camera, "'" + camera + ":/photos'", "");
+    assertThat(node.stacks().dataPlan("camera").notRolledBack()).isEmpty();
+
+    Files.createDirectories(camera.resolve("phone/.stfolder"));
+
+    assertThat(node.stacks().dataPlan("camera").notRolledBack())
+        .extracting(DataEntry::name)
+        .containsExactly(camera);
+  }
+
+  @Test
+  void whatADiskWouldMakeFailIsRefusedWhileTheAppRuns() throws Exception {
+    Path disk = Files.createDirectories(temp.resolve("stuck"));
+    Exec.run("mount", "-t", "tmpfs", "stuck", disk.toString());
+    try {
+      create("stuck", disk, "'./data:/data', '" + disk + ":/disk'", "");
+      String id = save("stuck");
+      String container = node.dockerd().docker("ps", "-q", "-f", "name=stuck");
+      Optional<Instant> started = node.engine().containers().inspect(container).startedAt();
+      Exec.run("mount", "-o", "remount,ro", disk.toString());
+      Exec.run("mount", "--bind", disk.toString(), node.stacks().queries().home("stuck") + "/data");
+
+      assertThatThrownBy(() -> restore(id, true, List.of())).hasMessageContaining("is read-only");
+      assertThatThrownBy(() -> node.stacks().remove("stuck", false, Progress.NONE))
+          .hasMessageContaining("a disk is mounted inside");
+      assertThat(node.engine().containers().inspect(container).startedAt()).isEqualTo(started);
+    } finally {
+      Exec.run(
+          "umount", "--lazy", disk.toString(), node.stacks().queries().home("stuck") + "/data");
+    }
   }
 
   @Test

@@ -118,6 +118,7 @@ final class StackFolderIT {
     Grant grant = new Grant(Grant.Kind.BIND, song.getParent().toString());
     node.stacks().grant("radio", grant, "anna");
     node.stacks().adopt("radio", "anna");
+    node.stacks().down("radio", Progress.NONE);
     String id = save("radio");
     node.stacks().remove("radio", false, Progress.NONE);
     SafeFile.deleteTree(temp.resolve("opt"));

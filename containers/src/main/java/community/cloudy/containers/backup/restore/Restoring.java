@@ -189,7 +189,15 @@ public final class Restoring {
     List<Place> left = left(mayReplace);
     Function<List<Place>, Optional<Manifest>> first =
         shared ->
-            Optional.of(Stream.concat(left.stream(), shared.stream()).distinct().toList())
+            Optional.of(
+                    Stream.concat(
+                            left.stream()
+                                .filter(
+                                    it ->
+                                        shared.stream()
+                                            .noneMatch(other -> other.key().equals(it.key()))),
+                            shared.stream())
+                        .toList())
                 .filter(it -> !it.isEmpty())
                 .flatMap(save);
     Optional<IntPredicate> free = copy ? Optional.of(free()) : Optional.empty();

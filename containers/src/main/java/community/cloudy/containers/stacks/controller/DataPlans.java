@@ -35,10 +35,14 @@ public record DataPlans(StackStore store, AppliedStacks applied, Engine engine) 
             || writable.haveOtherOwners(files, version);
     Map<String, List<Mount>> mounts =
         DataFacts.mountsOf(engine, engine.containers().list(Map.of(ComposeLabels.PROJECT, name)));
-    return DataPlan.of(
-        name,
-        applied.run(name, journal),
-        facts(name, folder.path(), hasData, mounts, LinkedFolders.NONE));
+    Yaml.Fields run = applied.run(name, journal);
+    if (mounts.isEmpty()
+        && run.fields().isEmpty()
+        && store.versions(name).numbers().contains(version)) {
+      // It was adopted, never applied, and taken down since.
+      run = applied.placed(name, version);
+    }
+    return DataPlan.of(name, run, facts(name, folder.path(), hasData, mounts, LinkedFolders.NONE));
   }
 
   /**
