@@ -35,6 +35,11 @@ public record PublishedPort(String address, int port, int containerPort, Protoco
 
   /** Returns whether anybody who reaches the node reaches it. */
   public boolean isOnAllAddresses() {
+    return meansAll(address);
+  }
+
+  /** Tells whether Docker publishes on all addresses when it is given this one. */
+  public static boolean meansAll(String address) {
     return address.isEmpty() || address.equals("0.0.0.0") || address.equals("::");
   }
 }

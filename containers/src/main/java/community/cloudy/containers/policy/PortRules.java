@@ -66,7 +66,7 @@ final class PortRules {
     if (judging.scope().swarm()) {
       return new SwarmRules(judging).address(key);
     }
-    boolean everywhere = address.isEmpty() || address.equals("0.0.0.0") || address.equals("::");
+    boolean everywhere = PublishedPort.meansAll(address);
     if (judging.scope().exceptions().allow(Kind.ADDRESS, everywhere ? "0.0.0.0" : address)) {
       return everywhere ? "0.0.0.0" : address;
     }

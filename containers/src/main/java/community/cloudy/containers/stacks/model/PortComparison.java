@@ -21,7 +21,7 @@ record PortComparison(String name, Yaml.Fields service, List<PublishedPort> made
   /** A port of the node is 0 if the engine chooses it. */
   private record Binding(String address, int published, int target, String protocol) {
     boolean isOnAllAddresses() {
-      return List.of("", "0.0.0.0", "::").contains(address);
+      return PublishedPort.meansAll(address);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package community.cloudy.containers.stacks.model;
 
+import community.cloudy.containers.engine.PublishedPort;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,7 +67,7 @@ final class TakenPorts {
 
   /** Tells whether {@code port} can be had on {@code address}. */
   boolean isFree(String address, int port) {
-    boolean everywhere = address.isEmpty() || address.equals("0.0.0.0") || address.equals("::");
+    boolean everywhere = PublishedPort.meansAll(address);
     return taken.stream()
         .noneMatch(
             one ->
