@@ -3,6 +3,7 @@ package community.cloudy.agent.health;
 import community.cloudy.base.Message;
 import community.cloudy.base.Printable;
 import community.cloudy.containers.backup.Coverage;
+import community.cloudy.containers.backup.OwnImages;
 import community.cloudy.containers.backup.Schedules;
 import community.cloudy.services.spi.Issue;
 import community.cloudy.services.spi.restore.OffSite;
@@ -80,6 +81,7 @@ public record Verdict(
             places.declined().stream(),
             newest.stream()
                 .flatMap(it -> it.leftOut().stream())
+                .filter(place -> !place.startsWith(OwnImages.LEFT_OUT))
                 .map(place -> place.replaceFirst("^the volume ", "")))
         .filter(place -> !places.missing().containsKey(place))
         .distinct()

@@ -191,7 +191,7 @@ final class BackupFindingsTest {
         verdict(
             "photos",
             app -> {
-              app.leftOut = List.of("the volume cache", "/srv");
+              app.leftOut = List.of("the volume cache", "/srv", "the image shop:1");
               app.places = new Coverage.State(false, Set.of(), Map.of("/srv", 5L << 20));
             });
     assertThat(verdict.leftOut()).containsExactly("cache");

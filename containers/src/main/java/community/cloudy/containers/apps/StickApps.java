@@ -5,6 +5,7 @@ import community.cloudy.base.RefusedException.Code;
 import community.cloudy.base.SafeFile;
 import community.cloudy.containers.FileTrouble;
 import community.cloudy.containers.Progress;
+import community.cloudy.containers.SavedImage;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.engine.ImageReference;
 import community.cloudy.gossip.discovery.store.Sha256;
@@ -201,6 +202,9 @@ public record StickApps(Engine engine, Supplier<List<Path>> disks) implements Ot
         FileOutputStream out = new FileOutputStream(part.toFile())) {
       tar.transferTo(out);
       out.getFD().sync();
+      if (!SavedImage.isComplete(part)) {
+        throw new AppException(Code.CONFLICT, Message.of("image-export-incomplete", image));
+      }
       return Files.move(part, file, StandardCopyOption.REPLACE_EXISTING);
     } finally {
       Files.deleteIfExists(part);

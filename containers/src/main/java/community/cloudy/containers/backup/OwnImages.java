@@ -36,6 +36,9 @@ public record OwnImages(Engine engine, Stacks stacks) {
   // How long the engine may take for one: a small box unpacks some megabytes a second.
   static final Duration LONG = Duration.ofHours(6);
 
+  /** What a manifest puts before the name of an image that it lacks. */
+  public static final String LEFT_OUT = "the image ";
+
   /** All images of a stack, and those of them that are in its backup. */
   public record Written(List<ImagePin> pins, List<Manifest.Image> saved) {}
 
@@ -63,23 +66,12 @@ public record OwnImages(Engine engine, Stacks stacks) {
       long size = here.map(Image::size).orElse(-1L);
       // A registry's outage must not fill the disk. The repository needs the space twice at first.
       boolean fits = pin.digest().isEmpty() || 2 * size < room.getAsLong();
-      Optional<String> name = here.filter(any -> fits).map(any -> tag(pin));
-      Optional<InputStream> given = name.flatMap(this::given);
-      if (given.isEmpty()) {
-        leftOut.add(new Manifest.LeftOut("the image " + pin.name(), size));
-        continue;
-      }
-      try (InputStream tar = new ReproducibleImageTar(given.get())) {
-        Manifest.Part part =
-            parts.add(
-                Manifest.IMAGES + written.size() + ".tar",
-                tar,
-                done -> progress.report(Message.of("step-save-image", pin.name()), done, size));
-        List<String> built = same.stream().filter(ImagePin::built).map(ImagePin::service).toList();
-        written.add(
-            new Manifest.Image(
-                part, name.orElseThrow(), pin.id(), built, here.orElseThrow().architecture()));
-      }
+      Optional<Manifest.Image> saved =
+          here.isPresent() && fits
+              ? save(same, here.get(), parts, Manifest.IMAGES + written.size() + ".tar", progress)
+              : Optional.empty();
+      saved.ifPresentOrElse(
+          written::add, () -> leftOut.add(new Manifest.LeftOut(LEFT_OUT + pin.name(), size)));
     }
     return new Written(pins, written);
   }
@@ -117,9 +109,24 @@ public record OwnImages(Engine engine, Stacks stacks) {
         : engine.images().keep(pin.name(), pin.id());
   }
 
-  private Optional<InputStream> given(String name) {
+  private Optional<Manifest.Image> save(
+      List<ImagePin> same, Image image, Parts parts, String partName, Progress progress)
+      throws IOException {
+    ImagePin pin = same.get(0);
+    String name = tag(pin);
+    List<String> built = same.stream().filter(ImagePin::built).map(ImagePin::service).toList();
     try {
-      return Optional.of(engine.images().save(name, LONG));
+      Optional<Manifest.Part> part =
+          parts.addImage(
+              partName,
+              () -> new ReproducibleImageTar(engine.images().save(name, LONG)),
+              done ->
+                  progress.report(Message.of("step-save-image", pin.name()), done, image.size()));
+      if (part.isEmpty()) {
+        LOG.warn("image not saved name={} reason=incomplete export", name);
+        progress.warn(Message.of("image-export-incomplete", pin.name()));
+      }
+      return part.map(it -> new Manifest.Image(it, name, pin.id(), built, image.architecture()));
     } catch (EngineException e) {
       LOG.warn("image not saved name={} reason={}", name, e.getMessage());
       return Optional.empty();

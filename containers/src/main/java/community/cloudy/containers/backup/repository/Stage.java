@@ -1,6 +1,7 @@
 package community.cloudy.containers.backup.repository;
 
 import community.cloudy.base.SafeFile;
+import community.cloudy.containers.SavedImage;
 import community.cloudy.containers.backup.Manifest;
 import community.cloudy.containers.backup.archive.Parts;
 import java.io.IOException;
@@ -8,7 +9,9 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 
 /**
  * What goes into the repository beside the data of a stack: its files, its own images and the
@@ -26,6 +29,20 @@ record Stage(Path folder) implements Parts, AutoCloseable {
     try (OutputStream out = Files.newOutputStream(file)) {
       return Parts.copy(name, content, out, written);
     }
+  }
+
+  /** A file can be taken back, which spares the engine a second export. */
+  @Override
+  public Optional<Manifest.Part> addImage(
+      String name, Supplier<InputStream> image, LongConsumer written) throws IOException {
+    try (InputStream tar = image.get()) {
+      Manifest.Part part = add(name, tar, written);
+      if (SavedImage.isComplete(folder.resolve(name))) {
+        return Optional.of(part);
+      }
+    }
+    Files.delete(folder.resolve(name));
+    return Optional.empty();
   }
 
   void add(Manifest manifest) throws IOException {
