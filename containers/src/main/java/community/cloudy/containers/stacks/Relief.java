@@ -6,6 +6,7 @@ import community.cloudy.containers.Progress;
 import community.cloudy.containers.engine.ContainerHealth;
 import community.cloudy.containers.lifecycle.Hold;
 import community.cloudy.containers.stacks.controller.AppliedStacks;
+import community.cloudy.containers.stacks.controller.LayerPolicy;
 import community.cloudy.containers.stacks.controller.StackController;
 import community.cloudy.containers.stacks.controller.StackControllers;
 import community.cloudy.containers.stacks.controller.StackQueue.Turn;
@@ -104,7 +105,8 @@ public final class Relief {
     boolean unused = answer(name, Optional.of(reason));
     if (stacks.keeps(name)
         && (controllers.of(name).record().up() || !applied.containers(name).isEmpty())) {
-      stacks.forceDown(name, Progress.NONE);
+      // Two nodes must never both run it.
+      stacks.down(name, LayerPolicy.DISCARD, Progress.NONE);
     }
   }
 

@@ -19,6 +19,7 @@ import community.cloudy.containers.policy.Refusal;
 import community.cloudy.containers.stacks.controller.AdoptedVersions.Adoptable;
 import community.cloudy.containers.stacks.controller.Allowances;
 import community.cloudy.containers.stacks.controller.AppliedStacks;
+import community.cloudy.containers.stacks.controller.LayerPolicy;
 import community.cloudy.containers.stacks.controller.Overview;
 import community.cloudy.containers.stacks.controller.StackController;
 import community.cloudy.containers.stacks.controller.StackControllers;
@@ -461,19 +462,12 @@ public final class Stacks {
    */
   public void down(String name, Progress progress) {
     managed(name);
-    applied.layers().requireNone(name);
-    forceDown(name, progress);
+    down(name, LayerPolicy.PROTECT, progress);
   }
 
-  /** Takes it down whatever is in its containers: two nodes must never both run it. */
-  void forceDown(String name, Progress progress) {
-    controllers.inTurn(
-        name,
-        Turn.TAKE_DOWN,
-        stack -> {
-          stack.down(progress);
-          log.info("stack down name={}", name);
-        });
+  void down(String name, LayerPolicy layers, Progress progress) {
+    controllers.of(name).down(layers, progress);
+    log.info("stack down name={}", name);
   }
 
   /**

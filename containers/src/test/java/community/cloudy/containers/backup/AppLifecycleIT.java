@@ -1,6 +1,7 @@
 package community.cloudy.containers.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import community.cloudy.containers.Dockerd;
@@ -185,6 +186,16 @@ final class AppLifecycleIT {
     stacks.restore();
     assertThat(dockerd.docker("diff", container)).contains("notes.sqlite");
     assertThat(stacks.get("notes").problem()).contains("app:/db");
+    List<Runnable> requests =
+        List.of(
+            () -> stacks.down("notes", Progress.NONE),
+            () -> stacks.apply("notes", "anna", Progress.NONE),
+            () -> stacks.rollback("notes", 1, "anna", Progress.NONE),
+            () -> stacks.remove("notes", true, Progress.NONE),
+            () -> stacks.up("notes", Progress.NONE));
+    assertThat(requests)
+        .allSatisfy(it -> assertThatThrownBy(it::run).hasMessageContaining("app:/db"));
+    assertThat(stacks.queries().versions("notes")).hasSize(1);
 
     assertThat(stacks.storage().layers().setDisposable("notes", true)).containsExactly("app");
     stacks.up("notes", Progress.NONE);

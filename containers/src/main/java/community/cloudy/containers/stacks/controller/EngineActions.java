@@ -87,6 +87,11 @@ final class EngineActions implements StackActions {
   }
 
   @Override
+  public void requireNoLayerData() {
+    applied.layers().requireNone(name);
+  }
+
+  @Override
   public void pause() {
     runtime.pause();
   }
@@ -112,7 +117,7 @@ final class EngineActions implements StackActions {
       case DOWN -> runtime.down(progress);
       case UNPAUSE -> runtime.unpause();
       case RESUME -> runtime.resume(context.starting(), progress);
-      case RECREATE -> runtime.bringUp(record.applied(), false, context.starting(), progress);
+      case RECREATE -> recreate(context);
       case RUN_HOOK -> runtime.run(Objects.requireNonNull(record.undo().hook()));
       case UNDO_EXCHANGE -> undoExchange(record, progress);
       case CONFIRM_EXCHANGE -> exchange(record).confirm();
@@ -143,6 +148,13 @@ final class EngineActions implements StackActions {
       runtime.down(context.progress());
       throw new StackException(Code.CONFLICT, port.told(), e);
     }
+  }
+
+  /** An undo leaves its cause as the stack's problem; {@code up} clears that. */
+  private void recreate(Context context) {
+    boolean undoes = !context.record().problem().isEmpty();
+    runtime.recreate(
+        undoes ? LayerPolicy.DISCARD : LayerPolicy.PROTECT, context.starting(), context.progress());
   }
 
   private void apply(Context context) {

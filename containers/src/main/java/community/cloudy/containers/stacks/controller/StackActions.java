@@ -39,6 +39,9 @@ public interface StackActions {
 
   boolean hasData();
 
+  /** Throws if removing the containers would delete data. */
+  void requireNoLayerData();
+
   /** Performs an action; returns false if START found the stack up, or PUT_BACK has no backup. */
   boolean perform(Action action, Context context);
 

@@ -229,10 +229,42 @@ public final class StackController {
     update(it -> Transitions.abandoned(it, it.operation().failure()));
   }
 
-  /** Runs an operation to its end. If it fails it is undone, and the reason is thrown. */
-  void run(Operation operation, Saving saving, Progress progress) {
-    request(it -> it.with(operation), saving, progress);
-    saving.done();
+  /** An operation that is ready to run; {@code succeeded} is called after it. */
+  record Request(Operation operation, Saving saving, Runnable succeeded) {
+    Request(Operation operation, Saving saving) {
+      this(operation, saving, () -> {});
+    }
+  }
+
+  /**
+   * Runs an operation to its end. If it fails it is undone, and the reason is thrown.
+   *
+   * @param planning pulls images and stores versions, so it is called only if the containers may go
+   */
+  void run(LayerPolicy layers, Supplier<Request> planning, Progress progress) {
+    removeContainers(
+        Turn.CHANGE,
+        layers,
+        () -> {
+          Request planned = planning.get();
+          request(it -> it.with(planned.operation()), planned.saving(), progress);
+          planned.saving().done();
+          planned.succeeded().run();
+        });
+  }
+
+  /** The refusal comes before the turn, because taking that may cancel somebody's update. */
+  private void removeContainers(Turn turn, LayerPolicy layers, Runnable work) {
+    if (layers == LayerPolicy.PROTECT) {
+      actions.requireNoLayerData();
+    }
+    boolean unused =
+        turn(
+            turn,
+            () -> {
+              work.run();
+              return true;
+            });
   }
 
   void up(Progress progress) {
@@ -254,13 +286,18 @@ public final class StackController {
         .owing(Action.RECREATE, true);
   }
 
-  /** Takes it down at once. An unfinished operation goes on afterwards. */
-  public void down(Progress progress) {
-    update(it -> it.withUp(false).owing(Action.DOWN, true));
-    wakeup.soon();
-    repay(Action.UNPAUSE, progress);
-    repay(Action.DOWN, progress);
-    obstacle = "";
+  /** Takes it down at once, in a turn of its own. An unfinished operation goes on afterwards. */
+  public void down(LayerPolicy layers, Progress progress) {
+    removeContainers(
+        Turn.TAKE_DOWN,
+        layers,
+        () -> {
+          update(it -> it.withUp(false).owing(Action.DOWN, true));
+          wakeup.soon();
+          repay(Action.UNPAUSE, progress);
+          repay(Action.DOWN, progress);
+          obstacle = "";
+        });
   }
 
   private void request(UnaryOperator<StackRecord> change, Saving saving, Progress progress) {

@@ -229,23 +229,22 @@ public record StackRuntime(String name, StackStore store, AppliedStacks applied,
       policies().running();
       return false;
     }
-    if (hasMoved(journal, run)) {
-      keepLayerData(progress);
-    }
-    bringUp(journal.applied(), false, starting, progress);
+    recreate(LayerPolicy.PROTECT, starting, progress);
     return true;
   }
 
-  /**
-   * Other addresses need new containers. The old ones stop, since their ports may have to close.
-   */
-  private void keepLayerData(Progress progress) {
-    try {
-      applied.layers().requireNone(name);
-    } catch (StackException e) {
-      stop(progress);
-      throw e;
+  /** Brings the applied version up, which needs new containers if its addresses have changed. */
+  void recreate(LayerPolicy layers, Runnable starting, Progress progress) {
+    if (layers == LayerPolicy.PROTECT && hasMoved()) {
+      try {
+        applied.layers().requireNone(name);
+      } catch (StackException e) {
+        // The old ports may have to close.
+        stop(progress);
+        throw e;
+      }
     }
+    bringUp(store.journal(name).applied(), false, starting, progress);
   }
 
   /**

@@ -22,6 +22,7 @@ import community.cloudy.containers.stacks.ProjectFolder;
 import community.cloudy.containers.stacks.Saving;
 import community.cloudy.containers.stacks.StackException;
 import community.cloudy.containers.stacks.StackFiles;
+import community.cloudy.containers.stacks.controller.StackController.Request;
 import community.cloudy.containers.stacks.deploy.Deployment;
 import community.cloudy.containers.stacks.deploy.StackImages;
 import community.cloudy.containers.stacks.model.CopiedStack;
@@ -43,6 +44,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
+import java.util.function.Supplier;
 
 /** Turns a request's files into a version, and has the stack's controller apply it. */
 public final class Updates {
@@ -206,22 +208,26 @@ public final class Updates {
       String by,
       Saving saving,
       Progress progress) {
-    stacks.layers().requireNone(name);
-    resolved.notes().forEach(progress::note);
-    resolved.run().ifPresent(saving::judged);
-    Journal known = adopted.withWhatOthersMade(name, journal, by, progress);
-    Yaml.Fields model = Deployment.model(resolved.text());
-    StackFiles all = newVersions.whole(name, known, files, resolved);
-    images(name).adopt();
-    // Before the operation, whose backup stops the stack.
-    List<ImagePin> pins = images(name).choose(known, model, all, saving, progress);
     run(
         name,
-        known,
-        newVersions.keep(name, known, all, resolved.text(), pins, by),
-        files.content().keySet(),
-        saving,
-        progress);
+        progress,
+        () -> {
+          resolved.notes().forEach(progress::note);
+          resolved.run().ifPresent(saving::judged);
+          Journal known = adopted.withWhatOthersMade(name, journal, by, progress);
+          Yaml.Fields model = Deployment.model(resolved.text());
+          StackFiles all = newVersions.whole(name, known, files, resolved);
+          images(name).adopt();
+          // Before the operation, whose backup stops the stack.
+          List<ImagePin> pins = images(name).choose(known, model, all, saving, progress);
+          return applying(
+              name,
+              known,
+              newVersions.keep(name, known, all, resolved.text(), pins, by),
+              files.content().keySet(),
+              saving,
+              progress);
+        });
   }
 
   private VersionImages images(String name) {
@@ -236,24 +242,32 @@ public final class Updates {
 
   /** Brings the applied files up with other images, as a new version. */
   public void renew(String name, List<ImagePin> pins, String by, Saving saving, Progress progress) {
-    stacks.layers().requireNone(name);
-    keepWhatTheAppWrote(name, Set.of(), by);
-    Journal journal = store.journal(name).up(true);
-    Versions versions = store.versions(name);
-    int version =
-        newVersions.keep(
-            name,
-            journal,
-            versions.files(journal.applied()),
-            versions.runText(journal.applied()),
-            pins,
-            by);
-    controllers.runtime(name).fetch(version, progress);
-    run(name, journal, version, Set.of(), saving, progress);
+    run(
+        name,
+        progress,
+        () -> {
+          keepWhatTheAppWrote(name, Set.of(), by);
+          Journal journal = store.journal(name).up(true);
+          Versions versions = store.versions(name);
+          int version =
+              newVersions.keep(
+                  name,
+                  journal,
+                  versions.files(journal.applied()),
+                  versions.runText(journal.applied()),
+                  pins,
+                  by);
+          controllers.runtime(name).fetch(version, progress);
+          return applying(name, journal, version, Set.of(), saving, progress);
+        });
   }
 
-  /** Applies a version, whose files named {@code given} replace what the app has written. */
-  private void run(
+  private void run(String name, Progress progress, Supplier<Request> planning) {
+    controllers.of(name).run(LayerPolicy.PROTECT, planning, progress);
+  }
+
+  /** Plans to apply a version, whose files named {@code given} replace what the app has written. */
+  private Request applying(
       String name,
       Journal journal,
       int version,
@@ -277,19 +291,22 @@ public final class Updates {
             saving.keepsImages(),
             backup -> keepLateWrites(name, journal.applied(), version, given, progress),
             () -> {});
-    controllers.of(name).run(operation, updates ? keeping : saving, progress);
-    if (staysStopped) {
-      controllers.of(name).upAfterHold();
-      progress.note(Message.of("tenant-restored-stopped", name).toString());
-    }
-    if (operation.kind() == Operation.Kind.UPDATE) {
-      warnIfTied(name, progress);
-      warnIfDataStayBehind(name, mounted, progress);
-      saving
-          .backup()
-          .filter(any -> !journal.up())
-          .ifPresent(id -> progress.warn(Message.of("update-not-tried", name, id)));
-    }
+    Runnable succeeded =
+        () -> {
+          if (staysStopped) {
+            controllers.of(name).upAfterHold();
+            progress.note(Message.of("tenant-restored-stopped", name).toString());
+          }
+          if (operation.kind() == Operation.Kind.UPDATE) {
+            warnIfTied(name, progress);
+            warnIfDataStayBehind(name, mounted, progress);
+            saving
+                .backup()
+                .filter(any -> !journal.up())
+                .ifPresent(id -> progress.warn(Message.of("update-not-tried", name, id)));
+          }
+        };
+    return new Request(operation, updates ? keeping : saving, succeeded);
   }
 
   /** A renamed volume is a new and empty one to Compose. */
@@ -390,8 +407,10 @@ public final class Updates {
   }
 
   public void rollback(String name, int version, Saving saving, Progress progress) {
-    stacks.layers().requireNone(name);
+    run(name, progress, () -> rollingBack(name, version, saving, progress));
+  }
 
+  private Request rollingBack(String name, int version, Saving saving, Progress progress) {
     images(name).adopt();
     if (store.journal(name).up()) {
       controllers.runtime(name).fetch(version, progress);
@@ -405,7 +424,7 @@ public final class Updates {
     if (!replaced.isEmpty() && files.areWritten(applied)) {
       progress.warn(Message.of("rollback-replaces-files", String.join(", ", replaced), applied));
     }
-    run(
+    return applying(
         name,
         store.journal(name),
         version,
@@ -432,7 +451,10 @@ public final class Updates {
     }
     // Its first start failed: try again, with what its tags mean by now.
     store.versions(name).images(version, List.of());
-    run(name, journal.up(true), version, Set.of(), Saving.NONE, progress);
+    run(
+        name,
+        progress,
+        () -> applying(name, journal.up(true), version, Set.of(), Saving.NONE, progress));
   }
 
   /** Moves its volumes to a disk; {@code allow} lets the stack have their folder there. */
@@ -443,8 +465,10 @@ public final class Updates {
       throw Moves.refusal(name, Message.of("move-only-own"));
     }
     controllers.holds().requireDisks(name);
-    stacks.layers().requireNone(name);
+    run(name, progress, () -> moving(name, disk, allow, progress));
+  }
 
+  private Request moving(String name, Path disk, Consumer<Path> allow, Progress progress) {
     DataPlan plan = stacks.plans().of(name);
     List<Place> volumes = stacks.moves().volumes(name, plan, disk);
     Path folder = Moves.folder(disk, name, clock.instant());
@@ -457,10 +481,13 @@ public final class Updates {
           stacks.moves().copy(name, volumes, disk, folder, progress);
           allow.accept(folder);
         };
-    stack.run(
+    return new Request(
         Operation.of(Operation.Kind.MOVE, 0).withPlaces(volumes, folder.toString()),
         Saving.first(copy),
-        progress);
+        () -> noteUnmoved(plan, progress));
+  }
+
+  private static void noteUnmoved(DataPlan plan, Progress progress) {
     plan.shown().stream()
         .filter(it -> !plan.movable().contains(it))
         .forEach(
@@ -474,20 +501,20 @@ public final class Updates {
 
   /** Removes it after {@code first}, which may back it up. */
   public void remove(String name, boolean keepData, Runnable first, Progress progress) {
-    StackController stack = controllers.of(name);
-    if (keepData) {
-      stacks.layers().requireNone(name);
-    }
-    stack.admitRemoval(keepData, progress);
+    LayerPolicy layers = keepData ? LayerPolicy.PROTECT : LayerPolicy.DISCARD;
+    controllers.of(name).run(layers, () -> removing(name, keepData, first, progress), progress);
+  }
+
+  private Request removing(String name, boolean keepData, Runnable first, Progress progress) {
+    controllers.of(name).admitRemoval(keepData, progress);
     DataPlan plan = stacks.plans().of(name);
     if (!keepData) {
       checkDeletion(name, plan, progress);
     }
     List<Place> own = plan.removed().stream().map(DataEntry::place).toList();
-    stack.run(
+    return new Request(
         Operation.of(Operation.Kind.REMOVE, 0).with(Flag.KEEPS_DATA, keepData).withPlaces(own, ""),
-        Saving.first(first),
-        progress);
+        Saving.first(first));
   }
 
   /** A mount point cannot be deleted, and the removal would never end. */

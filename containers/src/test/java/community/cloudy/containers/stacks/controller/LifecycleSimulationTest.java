@@ -116,6 +116,21 @@ final class LifecycleSimulationTest {
   }
 
   @Test
+  void dataInAContainerRefuseEveryRequestButAFailoverBeforeAnyStep() {
+    SimulatedBox box = new SimulatedBox(Map.of());
+    box.layerData = true;
+    for (Request request :
+        List.of(Request.DOWN, Request.UPDATE, Request.RESTORE, Request.MOVE, Request.REMOVE)) {
+      attempt(box, () -> ask(box, request, 2));
+      assertThat(box.answer).isEqualTo("data in a container");
+    }
+    assertThat(box.points).isZero();
+
+    box.controller.down(LayerPolicy.DISCARD, Progress.NONE);
+    assertThat(box.running).isFalse();
+  }
+
+  @Test
   void retriesBackOffUpToTenMinutes() {
     AtomicLong seconds = new AtomicLong();
     Wakeup wakeup = new Wakeup(() -> TimeUnit.SECONDS.toNanos(seconds.get()));
@@ -212,13 +227,13 @@ final class LifecycleSimulationTest {
   private static void ask(SimulatedBox box, Request request, int version) {
     StackController stack = box.controller;
     switch (request) {
-      case DOWN -> stack.down(Progress.NONE);
+      case DOWN -> stack.down(LayerPolicy.PROTECT, Progress.NONE);
       case BACKUP -> backUp(box, new Quiesce.Stop(true));
       case BACKUP_PAUSED -> backUp(box, new Quiesce.Pause());
       case BACKUP_BY_HOOKS -> backUp(box, new Quiesce.Hooks(HOOK, Optional.of(HOOK)));
       case REMOVE -> {
         stack.admitRemoval(true, Progress.NONE);
-        stack.run(Operation.of(Operation.Kind.REMOVE, 0), saving(box, () -> {}), Progress.NONE);
+        run(box, Operation.of(Operation.Kind.REMOVE, 0), saving(box, () -> {}));
       }
       default -> {
         stack.admit(Progress.NONE);
@@ -238,18 +253,18 @@ final class LifecycleSimulationTest {
       case UP -> {
         // As in Updates: a stack whose first start failed is applied again.
         if (stack.record().applied() == 0) {
-          stack.run(update.with(Flag.BRINGS_UP, true), Saving.NONE, Progress.NONE);
+          run(box, update.with(Flag.BRINGS_UP, true), Saving.NONE);
         } else {
           stack.up(Progress.NONE);
         }
       }
-      case UPDATE, BAD_UPDATE -> stack.run(update, saving(box, () -> {}), Progress.NONE);
-      case BAD_UPDATE_WITHOUT_BACKUP -> stack.run(update, Saving.NONE, Progress.NONE);
+      case UPDATE, BAD_UPDATE -> run(box, update, saving(box, () -> {}));
+      case BAD_UPDATE_WITHOUT_BACKUP -> run(box, update, Saving.NONE);
       case MOVE ->
-          stack.run(
+          run(
+              box,
               Operation.of(Operation.Kind.MOVE, 0),
-              Saving.first(() -> stack.halt(Progress.NONE)),
-              Progress.NONE);
+              Saving.first(() -> stack.halt(Progress.NONE)));
       default ->
           restore(
               box,
@@ -260,6 +275,11 @@ final class LifecycleSimulationTest {
     }
   }
 
+  private static void run(SimulatedBox box, Operation operation, Saving saving) {
+    box.controller.run(
+        LayerPolicy.PROTECT, () -> new StackController.Request(operation, saving), Progress.NONE);
+  }
+
   private static void restore(SimulatedBox box, Operation.Kind kind, int version) {
     Operation restore =
         Operation.of(kind, version)
@@ -268,10 +288,7 @@ final class LifecycleSimulationTest {
     if (box.load().isEmpty()) {
       box.save(StackRecord.NEW.with(restore), true);
     }
-    box.controller.run(
-        restore,
-        saving(box, () -> box.exchange(new SimulatedBox.Data(1, Set.of()))),
-        Progress.NONE);
+    run(box, restore, saving(box, () -> box.exchange(new SimulatedBox.Data(1, Set.of()))));
   }
 
   private static String backUp(SimulatedBox box, Quiesce how) {

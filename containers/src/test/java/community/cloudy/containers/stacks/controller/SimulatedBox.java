@@ -55,6 +55,7 @@ final class SimulatedBox implements StackActions {
   long nanos;
   boolean running = true;
   boolean paused;
+  boolean layerData;
   boolean backupMode;
   boolean halfExchanged;
   private StackRecord onDisk = StackRecord.NEW.withUp(true).withApplied(1);
@@ -271,5 +272,12 @@ final class SimulatedBox implements StackActions {
   public void run(Undo.Hook hook) {
     backupMode = true;
     point("in backup mode");
+  }
+
+  @Override
+  public void requireNoLayerData() {
+    if (layerData) {
+      throw new StackException(StackException.Code.CONFLICT, "data in a container");
+    }
   }
 }
