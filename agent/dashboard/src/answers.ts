@@ -386,6 +386,8 @@ export interface BackupSchedule {
 
 export interface BackupSchedules {
   schedules: BackupSchedule[];
+  /** The stacks that cannot be read, and so cannot be backed up. */
+  unreadable: BackupUnreadable[];
 }
 
 export interface BackupSheet {
@@ -398,6 +400,11 @@ export interface BackupSheet {
   code: string;
   /** All of the sheet, with the key of off-site backups, as a text to print. */
   text: string;
+}
+
+export interface BackupUnreadable {
+  stack: string;
+  problem: string;
 }
 
 export interface BackupVerdict {

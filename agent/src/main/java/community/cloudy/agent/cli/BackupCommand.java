@@ -25,7 +25,10 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -443,6 +446,10 @@ final class BackupCommand implements Runnable {
     JsonNode answer = cloudy.client().get(SCHEDULES);
     Table table =
         cloudy.table(answer, "STACK", "DAY", "AT", "KEPT (DAYS/WEEKS/MONTHS)", "LAST", "PROBLEM");
+    Map<String, String> unreadable = new TreeMap<>();
+    answer
+        .path("unreadable")
+        .forEach(it -> unreadable.put(it.path("stack").asText(), it.path("problem").asText()));
     for (JsonNode schedule : answer.path("schedules")) {
       table.add(
           schedule.path("stack").asText(),
@@ -454,8 +461,11 @@ final class BackupCommand implements Runnable {
               + "/"
               + schedule.path("monthly").asText(),
           schedule.path("last").asText(),
-          schedule.path("problem").asText());
+          Objects.requireNonNullElse(
+              unreadable.remove(schedule.path("stack").asText()),
+              schedule.path("problem").asText()));
     }
+    unreadable.forEach((stack, problem) -> table.add(stack, "never", "", "", "", problem));
     table.print();
   }
 

@@ -3,6 +3,7 @@ package community.cloudy.agent.health;
 import community.cloudy.agent.api.call.Node;
 import community.cloudy.agent.backup.RecoverySheet;
 import community.cloudy.agent.containers.ContainerHost;
+import community.cloudy.base.Message;
 import community.cloudy.containers.backup.BackupException;
 import community.cloudy.containers.backup.Backups;
 import community.cloudy.containers.backup.Form;
@@ -15,6 +16,7 @@ import community.cloudy.services.spi.restore.OffSite;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -34,6 +36,7 @@ public record BackupEvidence(Node node) {
     Schedules schedules = host.apps().schedules();
     List<Schedules.Entry> entries = schedules.list();
     List<Schedules.Unsaved> unsaved = schedules.unsaved();
+    Map<String, Message> unreadable = schedules.unreadable();
     List<SavedStack> saved = backups.list();
     Integrity.Report integrity = backups.integrity().report();
     Optional<OffSite> offSite = node.modules().offSite();
@@ -48,7 +51,8 @@ public record BackupEvidence(Node node) {
               entries.stream().filter(it -> it.schedule().stack().equals(stack)).findFirst(),
               unsaved.stream().filter(it -> it.stack().equals(stack)).findFirst(),
               backups.coverage().of(stack),
-              host.stacks().storage().layers().problem(stack),
+              Optional.ofNullable(unreadable.get(stack))
+                  .or(() -> host.stacks().storage().layers().problem(stack)),
               schedules.loss(stack),
               saved.stream()
                   .filter(it -> it.stack().equals(stack))
@@ -80,7 +84,7 @@ public record BackupEvidence(Node node) {
   private static boolean hasData(Verdict it) {
     return it.schedule().isPresent()
         || it.unsaved().isPresent()
-        || it.inContainer().isPresent()
+        || it.obstacle().isPresent()
         || !it.places().missing().isEmpty()
         || !it.places().declined().isEmpty();
   }

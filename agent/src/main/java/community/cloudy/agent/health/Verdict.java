@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * @param schedule how it is backed up by itself
  * @param unsaved why it is not, if it has data
  * @param places what was decided of its host folders
- * @param inContainer which of its data are in a container, and so in no backup
+ * @param obstacle why no backup can hold its data: it is unreadable, or they are in a container
  * @param loss files that vanished or changed since a pinned backup
  * @param newest its newest backup on this box
  * @param copy its newest copy off the box
@@ -36,7 +36,7 @@ public record Verdict(
     Optional<Schedules.Entry> schedule,
     Optional<Schedules.Unsaved> unsaved,
     Coverage.State places,
-    Optional<Message> inContainer,
+    Optional<Message> obstacle,
     Optional<Schedules.Loss> loss,
     Optional<Local> newest,
     Optional<OffSite.Held> copy,
@@ -98,8 +98,8 @@ public record Verdict(
    * lack: neither may hide the other.
    */
   List<Finding> findings() {
-    if (inContainer.isPresent()) {
-      Issue issue = Issue.failing("backup " + stack, inContainer.get(), now);
+    if (obstacle.isPresent()) {
+      Issue issue = Issue.failing("backup " + stack, obstacle.get(), now);
       return Stream.concat(Stream.of(Finding.of(issue, Map.of("stack", stack))), failure().stream())
           .toList();
     }

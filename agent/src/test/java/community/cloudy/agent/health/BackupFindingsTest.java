@@ -33,7 +33,7 @@ final class BackupFindingsTest {
     Coverage.State places = new Coverage.State(false, Set.of(), Map.of());
     Optional<Schedules.Loss> loss = Optional.empty();
     Optional<Instant> made = Optional.of(NIGHT);
-    Optional<Message> inContainer = Optional.empty();
+    Optional<Message> obstacle = Optional.empty();
     Optional<DayOfWeek> day = Optional.empty();
     List<String> leftOut = List.of();
     boolean damaged;
@@ -55,7 +55,7 @@ final class BackupFindingsTest {
         Optional.of(new Schedules.Entry(schedule, app.last, app.problem, true)),
         app.unsaved,
         app.places,
-        app.inContainer,
+        app.obstacle,
         app.loss,
         app.made.map(
             it -> new Verdict.Local(it, app.damaged, app.read, app.leftOut, app.exceedsCopy)),
@@ -93,7 +93,7 @@ final class BackupFindingsTest {
     lacks(
         "backup-loss",
         app -> app.loss = Optional.of(new Schedules.Loss(List.of("pics"), "id", NIGHT, false)));
-    lacks("module-alert", app -> app.inContainer = Optional.of(Message.uncoded("db:/data")));
+    lacks("module-alert", app -> app.obstacle = Optional.of(Message.uncoded("db:/data")));
     lacks("backup-missed", app -> app.problem = "no room");
     lacks("backup-damaged", app -> app.damaged = true);
     lacks(

@@ -13,9 +13,8 @@ import community.cloudy.containers.backup.schedule.NotNowException;
 import community.cloudy.containers.backup.schedule.QuietHour;
 import community.cloudy.containers.backup.schedule.Retries;
 import community.cloudy.containers.backup.schedule.Saver;
-import community.cloudy.containers.engine.EngineException;
+import community.cloudy.containers.backup.schedule.UnreadableStacks;
 import community.cloudy.containers.lifecycle.StackRecord;
-import community.cloudy.containers.stacks.StackException;
 import community.cloudy.containers.stacks.StackListener;
 import community.cloudy.containers.stacks.Stacks;
 import java.io.IOException;
@@ -69,6 +68,7 @@ public final class Schedules {
   private final Supplier<ZoneId> zone;
   private final RandomGenerator random;
   private final Choices choices;
+  private final UnreadableStacks unreadable;
   private final Retries retries = new Retries();
   private final Map<String, Entry> entries = new TreeMap<>();
   private final Map<String, Look> looks = new ConcurrentHashMap<>();
@@ -133,6 +133,7 @@ public final class Schedules {
     this.clock = clock;
     this.zone = zone;
     this.random = random;
+    unreadable = new UnreadableStacks(stacks);
     saver = new Saver(backups, room, clock, zone);
     for (ScheduleFormat.Stored one :
         this.file.readOrClose(ScheduleFormat::parse).orElse(List.of())) {
@@ -199,6 +200,11 @@ public final class Schedules {
                             size ->
                                 new Unsaved(look.getKey(), size, choices.isOpen(look.getKey()))))
             .toList();
+  }
+
+  /** Returns why stacks cannot be backed up, whether or not they have data or a schedule. */
+  public Map<String, Message> unreadable() {
+    return unreadable.all();
   }
 
   /** Tells whether each stack without a schedule was looked at, if there are any. */
@@ -327,11 +333,10 @@ public final class Schedules {
   public Optional<Schedule> cover(String stack) {
     if (of(stack).isEmpty()) {
       try {
-        Look look = look(stack);
-        if (look.size().isPresent()) {
+        if (unreadable.check(stack, () -> look(stack)).flatMap(Look::size).isPresent()) {
           chooseHour(stack);
         }
-      } catch (StackException | EngineException | BackupException e) {
+      } catch (BackupException e) {
         // Nobody asked for it, so nothing else fails for that.
         LOG.debug("stack not scheduled name={} reason={}", stack, e.getMessage());
       }
@@ -523,7 +528,11 @@ public final class Schedules {
     Instant before = clock.instant().minus(LOOK_AGAIN);
     layersChecked.keySet().retainAll(names);
     for (String stack : names) {
-      if (layersChecked.getOrDefault(stack, Instant.MIN).isBefore(before)) {
+      boolean isDue = layersChecked.getOrDefault(stack, Instant.MIN).isBefore(before);
+      if (isDue || unreadable().containsKey(stack)) {
+        Optional<?> unused = unreadable.check(stack, () -> backups.coverage().plan(stack));
+      }
+      if (isDue) {
         layersChecked.put(stack, clock.instant());
         stacks.storage().layers().check(stack);
       }

@@ -175,4 +175,9 @@ public final class StackQueries {
   public boolean isRestored(String name) {
     return controllers.isSeen(name);
   }
+
+  /** Tells whether anything is being done to a stack now. */
+  public boolean isBusy(String name) {
+    return controllers.find(name).filter(it -> !it.queue().isFree()).isPresent();
+  }
 }

@@ -3,13 +3,18 @@ package community.cloudy.containers.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import community.cloudy.base.Message;
 import community.cloudy.containers.Dockerd;
 import community.cloudy.containers.Progress;
+import community.cloudy.containers.backup.schedule.UnreadableStacks;
+import community.cloudy.containers.engine.Engine;
+import community.cloudy.containers.engine.EngineConfig;
 import community.cloudy.containers.stacks.Saving;
 import community.cloudy.containers.stacks.StackFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -17,6 +22,7 @@ import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -140,6 +146,38 @@ final class EachNightIT {
     schedules.remove("clock");
 
     assertThat(schedules.unsaved()).extracting(Schedules.Unsaved::stack).contains("clock");
+  }
+
+  @Test
+  void aStackThatCannotBeReadIsNamedUntilItCan() throws IOException {
+    Schedules schedules = ofNewNode();
+    unchanged.remove("wiki");
+    Path file = node.stacks().queries().home("wiki").resolve("compose.yaml");
+    // Root reads any file, but the agent follows no link.
+    Path moved = Files.move(file, state.resolve("moved"));
+    Files.createSymbolicLink(file, moved);
+    assertThat(node.stacks().alone("wiki", () -> schedules.cover("wiki"))).isEmpty();
+    assertThat(schedules.unreadable()).as("during an operation").isEmpty();
+
+    pass(schedules, Duration.ZERO);
+    Map<String, Message> unreadable = schedules.unreadable();
+    Files.move(moved, file, StandardCopyOption.REPLACE_EXISTING);
+    assertThat(unreadable).containsOnlyKeys("wiki");
+    assertThat(unreadable.toString()).contains("Could not read compose.yaml");
+
+    pass(schedules, Duration.ofMinutes(1));
+    assertThat(schedules.unreadable()).isEmpty();
+    assertThat(schedules.of("wiki")).isPresent();
+  }
+
+  @Test
+  void dockersOutageMakesNoStackUnreadable() {
+    UnreadableStacks unreadable = new UnreadableStacks(node.stacks());
+    try (Engine absent =
+        Engine.at(EngineConfig.of("unix://" + state.resolve("none")), clock, new Random(1))) {
+      assertThat(unreadable.check("clock", () -> absent.volumes().list())).isEmpty();
+    }
+    assertThat(unreadable.all()).isEmpty();
   }
 
   @Test

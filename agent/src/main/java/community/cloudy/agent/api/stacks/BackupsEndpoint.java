@@ -156,7 +156,12 @@ final class BackupsEndpoint {
 
   record BackupId(String id) {}
 
-  record BackupSchedules(List<BackupSchedule> schedules) {}
+  record BackupSchedules(
+      List<BackupSchedule> schedules,
+      @Doc("The stacks that cannot be read, and so cannot be backed up.")
+          List<BackupUnreadable> unreadable) {}
+
+  record BackupUnreadable(String stack, String problem) {}
 
   record BackupSchedule(
       String stack,
@@ -348,7 +353,10 @@ final class BackupsEndpoint {
     return calls.answer(
         host ->
             new BackupSchedules(
-                host.apps().schedules().list().stream().map(BackupSchedule::of).toList()));
+                host.apps().schedules().list().stream().map(BackupSchedule::of).toList(),
+                host.apps().schedules().unreadable().entrySet().stream()
+                    .map(it -> new BackupUnreadable(it.getKey(), it.getValue().toString()))
+                    .toList()));
   }
 
   CompletableFuture<Reply> schedule(Call call) {
