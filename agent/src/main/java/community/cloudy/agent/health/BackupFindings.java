@@ -5,6 +5,7 @@ import community.cloudy.agent.api.call.Node;
 import community.cloudy.agent.backup.RecoverySheet;
 import community.cloudy.agent.containers.AppsHost;
 import community.cloudy.agent.containers.ContainerHost;
+import community.cloudy.base.Printable;
 import community.cloudy.containers.backup.BackupDisk;
 import community.cloudy.containers.backup.BackupException;
 import community.cloudy.containers.backup.Integrity;
@@ -110,7 +111,23 @@ final class BackupFindings {
     }
     apps.ifPresent(it -> found.addAll(events(it, node.clock().instant().minus(TOLD))));
     apps.ifPresent(it -> found.addAll(rolledBack(it.backups().rolledBack())));
+    for (Verdict verdict : verdicts) {
+      node.containers()
+          .flatMap(it -> killed(verdict.stack(), it.stacks().forBackups().killed(verdict.stack())))
+          .ifPresent(found::add);
+    }
     return List.copyOf(found);
+  }
+
+  /** Nobody reads the warnings of a nightly job. */
+  static Optional<Finding> killed(String stack, List<String> services) {
+    return services.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new Finding(
+                "backup " + stack,
+                Diagnosis.BACKUP_KILLED,
+                Map.of("stack", stack, "services", Printable.plain(String.join(", ", services)))));
   }
 
   /** Returns one for each stack. The backups are its only record, so no crash can lose it. */

@@ -223,6 +223,10 @@ public enum Diagnosis {
       State.FAILING,
       Message.of("doctor-backup-damaged"),
       Message.of("doctor-backup-damaged-fix", "stack")),
+  BACKUP_KILLED(
+      State.WARNING,
+      Message.of("doctor-backup-killed", "services"),
+      Message.of("doctor-backup-killed-fix", "stack")),
   BACKUP_ROT(
       State.WARNING, Message.of("doctor-backup-rot", "time"), Message.of("doctor-backup-rot-fix")),
   BACKUPS_INCOMPLETE(

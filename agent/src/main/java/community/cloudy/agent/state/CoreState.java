@@ -114,6 +114,7 @@ final class CoreState {
           decision("awaits-data", UNCHECKED),
           decision("moving", UNCHECKED),
           cache("backup-due.json", JSON),
+          cache("kills.json", JSON),
           cache("maintenance.json", JSON),
           cache("layers", TEXT),
           cache("restart-policies", TEXT),

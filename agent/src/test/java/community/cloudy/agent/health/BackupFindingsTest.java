@@ -118,6 +118,14 @@ final class BackupFindingsTest {
   }
 
   @Test
+  void aKillIsAWarningThatNamesTheService() {
+    Finding found = BackupFindings.killed("photos", List.of("db")).orElseThrow();
+    assertThat(found.state()).isEqualTo(Finding.State.WARNING);
+    assertThat(found.evidence().toString()).contains("killed", "db");
+    assertThat(BackupFindings.killed("photos", List.of())).isEmpty();
+  }
+
+  @Test
   void severalAreAsOfTheOldestAndWhatIsDeclinedIsNamed() {
     assertThat(
             said(

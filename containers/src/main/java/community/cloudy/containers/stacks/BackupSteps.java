@@ -13,6 +13,7 @@ import community.cloudy.containers.stacks.controller.StackControllers;
 import community.cloudy.containers.stacks.controller.StackQueue.Turn;
 import community.cloudy.containers.stacks.controller.Updates;
 import community.cloudy.containers.stacks.controller.Wishes;
+import community.cloudy.containers.stacks.deploy.Kills;
 import community.cloudy.containers.stacks.store.StackStore;
 import java.io.IOException;
 import java.time.Duration;
@@ -271,5 +272,10 @@ public final class BackupSteps {
     } else {
       store.removeEmptyHome(name);
     }
+  }
+
+  /** Returns the services that had to be killed when the stack was last stopped. */
+  public List<String> killed(String name) {
+    return Kills.file(store.state(name)).get().services();
   }
 }

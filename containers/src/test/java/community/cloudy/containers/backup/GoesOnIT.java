@@ -10,6 +10,7 @@ import community.cloudy.containers.Noting;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.engine.Container;
 import community.cloudy.containers.stacks.ContainerCommand;
+import community.cloudy.containers.stacks.Saving;
 import community.cloudy.containers.stacks.StackException;
 import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.gossip.serf.host.Exec;
@@ -223,11 +224,26 @@ final class GoesOnIT {
             .formatted(Dockerd.BUSYBOX);
     node.stacks().create("slow", StackFiles.of(compose), "anna", Progress.NONE);
     List<String> notes = new ArrayList<>();
+    long begun = System.nanoTime();
     node.backups().create("slow", "asked", new Noting(notes));
+    assertThat(Duration.ofNanos(System.nanoTime() - begun))
+        .as("the deaf one does not get five minutes")
+        .isLessThan(Duration.ofMinutes(3));
+    assertThat(node.stacks().forBackups().killed("slow")).containsExactly("deaf", "limited");
     for (String id : node.dockerd().docker("ps", "-q", "-f", "name=slow").lines().toList()) {
       node.engine().containers().remove(id, true, false);
     }
     String written = node.inVolume("slow_data", "ls");
+    node.stacks()
+        .update(
+            "slow",
+            SavingNode.standIn("'data:/data'", "data: {}"),
+            Optional.empty(),
+            "anna",
+            Saving.NONE,
+            Progress.NONE);
+    node.backups().create("slow", "asked", Progress.NONE);
+    assertThat(node.stacks().forBackups().killed("slow")).isEmpty();
     node.stacks().remove("slow", false, Progress.NONE);
 
     assertThat(written.lines()).containsExactly("slow", "wrapped");

@@ -21,6 +21,7 @@ import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.StackFolder;
 import community.cloudy.containers.stacks.StackStorage;
 import community.cloudy.containers.stacks.UpdateBackups;
+import community.cloudy.containers.stacks.deploy.Kills;
 import community.cloudy.containers.stacks.deploy.StalePort;
 import community.cloudy.containers.stacks.store.Journal;
 import community.cloudy.containers.stacks.store.StackStore;
@@ -99,6 +100,8 @@ final class EngineActions implements StackActions {
   @Override
   public void run(Undo.Hook hook) {
     runtime.run(hook);
+    // Its backups stop nothing, so no later one would end the warning.
+    runtime.noteKills(Kills.NONE);
   }
 
   @Override

@@ -21,6 +21,7 @@ import community.cloudy.containers.stacks.ImagePin;
 import community.cloudy.containers.stacks.StackException;
 import community.cloudy.containers.stacks.deploy.Deployment;
 import community.cloudy.containers.stacks.deploy.DerivedAddresses;
+import community.cloudy.containers.stacks.deploy.Kills;
 import community.cloudy.containers.stacks.deploy.Made;
 import community.cloudy.containers.stacks.deploy.Projects;
 import community.cloudy.containers.stacks.deploy.StackImages;
@@ -312,8 +313,18 @@ public record StackRuntime(String name, StackStore store, AppliedStacks applied,
     if (journal.swarm()) {
       applied.swarm().remove(name);
     } else {
-      stoppingDeployment(journal).stop(name, applied.run(name, journal), progress);
+      Kills earlier = Kills.file(store.state(name)).get();
+      Kills kills =
+          stoppingDeployment(journal).stop(name, applied.run(name, journal), earlier, progress);
+      // A version that is being undone says nothing of the one that stays.
+      if (journal.state().intended() == 0) {
+        noteKills(kills);
+      }
     }
+  }
+
+  void noteKills(Kills kills) {
+    Kills.file(store.state(name)).change(any -> kills);
   }
 
   /** Only the containers know of an update by hand. A failure must not keep them running. */

@@ -419,12 +419,17 @@ public final class Deployment {
 
   /** Stops a project's containers; {@code run} is empty if we do not have its file. */
   public void stop(String project, Yaml.Fields run, Progress progress) {
-    new Stopper(engine, project, run, stopPatience, progress).stop();
+    Kills unused = stop(project, run, Kills.NONE, progress);
+  }
+
+  /** Does the same after {@code earlier} kills, and returns those of this stop. */
+  public Kills stop(String project, Yaml.Fields run, Kills earlier, Progress progress) {
+    return new Stopper(engine, project, run, stopPatience, earlier, progress).stop();
   }
 
   public void down(Compose.Project project, Yaml.Fields run, Progress progress) {
     if (Starter.suits(run)) {
-      new Stopper(engine, project.name(), run, stopPatience, progress).down();
+      new Stopper(engine, project.name(), run, stopPatience, Kills.NONE, progress).down();
     } else {
       stop(project.name(), run, progress);
       compose.down(project, false);

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -36,18 +37,28 @@ import org.slf4j.LoggerFactory;
  *
  * @param run what the containers were made of
  * @param patience for a service that is shutting down, and whose file gives no time
+ * @param earlier the kills of the last stop
  * @param progress is warned of each kill
  */
 record Stopper(
-    Engine engine, String project, Yaml.Fields run, Duration patience, Progress progress) {
+    Engine engine,
+    String project,
+    Yaml.Fields run,
+    Duration patience,
+    Kills earlier,
+    Progress progress) {
   private static final Logger log = LoggerFactory.getLogger(Stopper.class);
   private static final int AT_ONCE = 16;
   private static final int KILLED = 137;
   private static final Duration DOCKERS_GRACE = Duration.ofSeconds(10);
 
   /** Stops its services, and removes nothing. */
-  void stop() {
-    orFail(() -> stop(new Projects(engine).containers(project)));
+  Kills stop() {
+    try {
+      return stop(new Projects(engine).containers(project));
+    } catch (EngineException e) {
+      throw failed(Message.from(e), e);
+    }
   }
 
   /** Stops and removes all its containers, and the networks that were made for it alone. */
@@ -55,7 +66,7 @@ record Stopper(
     orFail(
         () -> {
           List<Container> all = engine.containers().list(Map.of(ComposeLabels.PROJECT, project));
-          stop(all);
+          Kills unused = stop(all);
           for (Container container : all) {
             unlessGone(() -> engine.containers().remove(container.id(), true, false));
           }
@@ -65,7 +76,8 @@ record Stopper(
         });
   }
 
-  private void stop(List<Container> containers) {
+  private Kills stop(List<Container> containers) {
+    Map<String, String> killed = new TreeMap<>();
     List<Container> left = new ArrayList<>(containers);
     List<Message> kills = new ArrayList<>();
     ExecutorService threads = Executors.newFixedThreadPool(AT_ONCE);
@@ -76,8 +88,12 @@ record Stopper(
         for (Container container : now) {
           begun.add(threads.submit(() -> stop(container)));
         }
-        for (Future<Optional<Message>> one : begun) {
-          one.get().ifPresent(kills::add);
+        for (int i = 0; i < now.size(); i++) {
+          Optional<Message> kill = begun.get(i).get();
+          if (kill.isPresent()) {
+            kills.add(kill.get());
+            killed.put(now.get(i).id(), now.get(i).service());
+          }
         }
         left.removeAll(now);
       }
@@ -85,6 +101,7 @@ record Stopper(
         // A job keeps only its last warning.
         progress.warn(Message.join(" ", kills));
       }
+      return earlier.after(killed);
     } catch (ExecutionException e) {
       throw e.getCause() instanceof RuntimeException reason ? reason : failed(Message.from(e), e);
     } catch (InterruptedException e) {
@@ -134,15 +151,16 @@ record Stopper(
 
   /** Returns how long it was given: waiting is of no use if it ignores the signal. */
   private Duration stopPatiently(String id) throws InterruptedException {
+    Duration most = earlier.patience(id, patience);
     ExecutorService thread = Executors.newSingleThreadExecutor();
-    Future<?> stopping = thread.submit(() -> engine.containers().stop(id, patience));
+    Future<?> stopping = thread.submit(() -> engine.containers().stop(id, most));
     thread.shutdown();
     try {
       boolean inVain =
           !thread.awaitTermination(DOCKERS_GRACE.toSeconds(), TimeUnit.SECONDS)
               && killIfIgnoring(id);
       stopping.get();
-      return inVain ? DOCKERS_GRACE : patience;
+      return inVain ? DOCKERS_GRACE : most;
     } catch (ExecutionException e) {
       throw e.getCause() instanceof RuntimeException reason ? reason : failed(Message.from(e), e);
     } finally {

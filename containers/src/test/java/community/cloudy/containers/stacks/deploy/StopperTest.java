@@ -6,8 +6,10 @@ import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.containers.engine.Network;
 import community.cloudy.containers.policy.Yaml;
 import community.cloudy.containers.policy.YamlReader;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -30,5 +32,17 @@ final class StopperTest {
     Yaml.Fields run = YamlReader.read("compose.yaml", "networks: " + declared);
 
     assertThat(Stopper.isOwn(network, "shop", run)).isEqualTo(isOwn);
+  }
+
+  @Test
+  void onlyAContainerThatWasKilledTwiceInARowIsNotAwaitedForMinutes() {
+    Duration usual = Duration.ofMinutes(5);
+    Kills once = Kills.NONE.after(Map.of("1", "db"));
+    Kills twice = once.after(Map.of("1", "db"));
+
+    assertThat(once.patience("1", usual)).isEqualTo(usual);
+    assertThat(twice.patience("1", usual)).hasSeconds(30);
+    assertThat(twice.patience("2", usual)).isEqualTo(usual);
+    assertThat(twice.after(Map.of())).isEqualTo(Kills.NONE);
   }
 }
