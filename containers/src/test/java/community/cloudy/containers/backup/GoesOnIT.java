@@ -9,6 +9,7 @@ import community.cloudy.containers.Dockerd;
 import community.cloudy.containers.Noting;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.engine.Container;
+import community.cloudy.containers.policy.Grant;
 import community.cloudy.containers.stacks.ContainerCommand;
 import community.cloudy.containers.stacks.Saving;
 import community.cloudy.containers.stacks.StackException;
@@ -252,5 +253,31 @@ final class GoesOnIT {
         .asString()
         .contains("limited of slow was killed after 1 s", "deaf of slow was killed after 10 s")
         .doesNotContain("slow of", "wrapped of");
+  }
+
+  @Test
+  void aRestoreThatLacksAnExternalNetworkIsRefusedBeforeAnythingChanges() throws Exception {
+    String compose =
+        """
+        services: {app: {image: "stand-in:1", networks: [front], volumes: ["data:/data"]}}
+        networks: {front: {external: true, name: proxy}}
+        volumes: {data: {}}
+        """;
+    node.dockerd().docker("network", "create", "proxy");
+    node.stacks().grant("joined", new Grant(Grant.Kind.NETWORK, "proxy"), "anna");
+    node.stacks().create("joined", StackFiles.of(compose), "anna", Progress.NONE);
+    node.stacks().down("joined", Progress.NONE);
+    String id = node.backups().create("joined", "asked", Progress.NONE).id();
+    node.dockerd().docker("network", "rm", "proxy");
+    Runnable restore =
+        () -> node.backups().restore(id, Optional.empty(), true, "anna", Progress.NONE);
+
+    assertThatThrownBy(restore::run).hasMessageContaining("docker network create proxy");
+    assertThat(node.stacks().queries().versions("joined")).hasSize(1);
+
+    node.dockerd().docker("network", "create", "proxy");
+    restore.run();
+    node.stacks().remove("joined", false, Progress.NONE);
+    node.dockerd().docker("network", "rm", "proxy");
   }
 }

@@ -25,6 +25,7 @@ import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.controller.StackController.Request;
 import community.cloudy.containers.stacks.deploy.Deployment;
 import community.cloudy.containers.stacks.deploy.StackImages;
+import community.cloudy.containers.stacks.deploy.StackNetworks;
 import community.cloudy.containers.stacks.model.CopiedStack;
 import community.cloudy.containers.stacks.model.Neighbours;
 import community.cloudy.containers.stacks.model.Obstacles;
@@ -213,6 +214,9 @@ public final class Updates {
         progress,
         () -> {
           resolved.notes().forEach(progress::note);
+          if (saving.restores()) {
+            resolved.run().ifPresent(it -> new StackNetworks(engine, name, it).requireExternal());
+          }
           resolved.run().ifPresent(saving::judged);
           Journal known = adopted.withWhatOthersMade(name, journal, by, progress);
           Yaml.Fields model = Deployment.model(resolved.text());

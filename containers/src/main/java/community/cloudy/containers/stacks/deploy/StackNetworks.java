@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,6 +44,43 @@ public record StackNetworks(Engine engine, String project, Yaml.Fields run) {
                 prepare(declared, SubnetPool.prefixFor(containers), existing, removeContainers);
               }
             });
+  }
+
+  /**
+   * Refuses unless the external networks are here. None is created, because a backup does not know
+   * its driver and subnet, and it may be one that another stack has to create.
+   */
+  public void requireExternal() {
+    List<Network> existing = engine.networks().list();
+    List<String> missing =
+        Deployment.expected(run).stream()
+            .flatMap(it -> external(run.object("services").object(it)))
+            .filter(
+                name ->
+                    existing.stream()
+                        .noneMatch(it -> it.name().equals(name) || it.id().equals(name)))
+            .distinct()
+            .toList();
+    if (!missing.isEmpty()) {
+      throw new StackException(
+          StackException.Code.CONFLICT,
+          Message.of(
+              "external-network-missing", project, String.join(", ", missing), missing.get(0)));
+    }
+  }
+
+  private Stream<String> external(Yaml.Fields service) {
+    return Stream.concat(
+        joined(service).stream()
+            .map(key -> new Declared(key, run.object("networks").object(key)))
+            .filter(Declared::isExternal)
+            .map(Declared::name),
+        service
+            .text("network_mode")
+            .filter(
+                it ->
+                    !it.matches("|default|bridge|host|none|.*:.*") && !it.startsWith(project + "_"))
+            .stream());
   }
 
   private void prepare(
