@@ -69,6 +69,26 @@ public record ImagePins(Engine engine, Stacks stacks) {
     return pins;
   }
 
+  /** Returns the id of the newest backup of data that these images worked with. */
+  public static Optional<String> newestWith(Backups backups, String stack, List<ImagePin> images) {
+    List<String> ids = images.stream().map(ImagePin::id).toList();
+    try {
+      return backups.list().stream()
+          .filter(it -> it.stack().equals(stack))
+          .map(SavedStack::id)
+          .filter(
+              id -> {
+                Manifest saved = backups.manifest(id);
+                return saved.kind().canBeNewest()
+                    && saved.pins().stream().map(ImagePin::id).toList().equals(ids);
+              })
+          .findFirst();
+    } catch (BackupException e) {
+      // It is only advice, and must not hide the failure that it is added to.
+      return Optional.empty();
+    }
+  }
+
   /** For a replica of an earlier release, has each name mean its image, or throws why it cannot. */
   public void get(Parcel.Copy copy, Opened opened, String stack, Progress progress)
       throws IOException {

@@ -17,6 +17,9 @@ public interface UpdateBackups {
    */
   Optional<String> find(String stack, Instant since);
 
+  /** Returns the id of the newest backup of data that these images worked with. */
+  Optional<String> newestWith(String stack, List<ImagePin> images);
+
   /**
    * Backs up the stopped stack as a failed update left it, with every place of the backup {@code
    * before}, and returns the new backup's id.

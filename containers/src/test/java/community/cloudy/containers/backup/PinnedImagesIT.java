@@ -207,6 +207,23 @@ final class PinnedImagesIT {
   }
 
   @Test
+  void aRollbackThatFailsOnMigratedDataNamesTheBackupOfThatVersion() throws Exception {
+    release("before", "one");
+    release("after", "two");
+    String refusesNewerData =
+        APP.formatted("image: " + image("before"))
+            .replace("grep -v bad /mark", "! grep two /data/seen");
+    stacks.create("app", StackFiles.of(refusesNewerData), "ana", progress);
+    Saving update = saving();
+    stacks.update("app", files("after"), Optional.empty(), "ana", update, progress);
+
+    nextStartExits.set(true);
+    assertThatThrownBy(() -> stacks.rollback("app", 1, "ana", saving(), progress))
+        .hasMessageContainingAll(
+            "Version 2 is back", "backup restore " + update.backup().orElseThrow() + " --replace");
+  }
+
+  @Test
   void aRestoreFetchesItsImageFirstAndLeavesTheTagToOthers() throws Exception {
     release("first", "one");
     release("second", "two");

@@ -8,6 +8,7 @@ import community.cloudy.containers.backup.BackupKind;
 import community.cloudy.containers.backup.Backups;
 import community.cloudy.containers.backup.Content;
 import community.cloudy.containers.backup.DiskFloor;
+import community.cloudy.containers.backup.ImagePins;
 import community.cloudy.containers.backup.SavedStack;
 import community.cloudy.containers.backup.Shelf;
 import community.cloudy.containers.backup.archive.Opened;
@@ -16,6 +17,7 @@ import community.cloudy.containers.data.DataPlan;
 import community.cloudy.containers.data.Exchanges;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.engine.Engine;
+import community.cloudy.containers.stacks.ImagePin;
 import community.cloudy.containers.stacks.Quiesce;
 import community.cloudy.containers.stacks.StackException;
 import community.cloudy.containers.stacks.StackFiles;
@@ -66,6 +68,11 @@ public final class UpdateUndo implements UpdateBackups {
       // Without a backup the failed version stays, with its data.
       return Optional.empty();
     }
+  }
+
+  @Override
+  public Optional<String> newestWith(String stack, List<ImagePin> images) {
+    return ImagePins.newestWith(backups, stack, images);
   }
 
   @Override

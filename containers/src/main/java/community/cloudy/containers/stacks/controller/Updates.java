@@ -411,7 +411,28 @@ public final class Updates {
   }
 
   public void rollback(String name, int version, Saving saving, Progress progress) {
-    run(name, progress, () -> rollingBack(name, version, saving, progress));
+    int applied = store.journal(name).applied();
+    try {
+      run(name, progress, () -> rollingBack(name, version, saving, progress));
+    } catch (StackException e) {
+      throw namingBackup(e, name, version, applied);
+    }
+  }
+
+  /** Older images may have failed on data that newer ones migrated. */
+  private StackException namingBackup(
+      StackException failure, String name, int version, int applied) {
+    boolean hasRun = failure.isUnwell() || store.journal(name).applied() != applied;
+    List<ImagePin> older = store.versions(name).images(version);
+    if (!hasRun || older.equals(store.versions(name).images(applied))) {
+      return failure;
+    }
+    return store
+        .backups()
+        .flatMap(it -> it.newestWith(name, older))
+        .map(id -> Message.of("rollback-needs-backup", failure, version, id))
+        .map(it -> new StackException(failure.reason(), it, failure).unwell(failure.isUnwell()))
+        .orElse(failure);
   }
 
   private Request rollingBack(String name, int version, Saving saving, Progress progress) {
