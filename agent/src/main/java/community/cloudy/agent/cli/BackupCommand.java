@@ -11,6 +11,7 @@ import community.cloudy.containers.backup.BackupKind;
 import community.cloudy.containers.backup.SavedStack;
 import community.cloudy.services.spi.cli.CliException;
 import community.cloudy.services.spi.cli.FollowedJob;
+import community.cloudy.services.spi.cli.Questions;
 import community.cloudy.services.spi.cli.RequestPath;
 import community.cloudy.services.spi.cli.Table;
 import community.cloudy.services.spi.json.Json;
@@ -29,6 +30,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -362,6 +366,12 @@ final class BackupCommand implements Runnable {
     if (allow != null) {
       allow.forEach(body.putArray("allow")::add);
     }
+    if (as.isPresent() && !overwrite && !keep && StackDecision.someoneIsThere(cloudy)) {
+      confirmClone(
+          as.get(),
+          cloudy.client().get(path(id)),
+          question -> new Questions(cloudy, false).agree("--keep-shared", question, false));
+    }
     as.ifPresent(name -> body.put("as", name));
     if (takeOver) {
       body.put("take_over", true);
@@ -384,6 +394,22 @@ final class BackupCommand implements Runnable {
           Cloudy.FAILED,
           "Others may use the files there, so they were left as they are. To replace them: cloudy backup restore %s --replace --overwrite-shared"
               .formatted(id));
+    }
+  }
+
+  /** A clone has its own volumes, but the original's host folders and external volumes. */
+  static void confirmClone(String clone, JsonNode backup, Predicate<String> agrees) {
+    String original = backup.path("stack").asText();
+    String shared =
+        Stream.concat(
+                backup.path("data").findValuesAsText("shared").stream(),
+                backup.path("left_out").findValuesAsText("place").stream()
+                    .filter(it -> it.startsWith("/")))
+            .collect(Collectors.joining(", "));
+    String question =
+        "%s may write to the live files of %s in %s. Go on?".formatted(clone, original, shared);
+    if (!clone.equals(original) && !shared.isEmpty() && !agrees.test(Printable.of(question))) {
+      throw new CliException(Cloudy.FAILED, "Nothing was restored.");
     }
   }
 

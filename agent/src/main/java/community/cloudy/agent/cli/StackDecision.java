@@ -87,7 +87,7 @@ final class StackDecision {
       boolean asked = code(refusal).equals("variable-needs-value");
       hopeless |= refusal.path("exceptions").isEmpty() && !asked;
     }
-    if (plan.path("allowed").asBoolean() || hopeless || !someoneIsThere()) {
+    if (plan.path("allowed").asBoolean() || hopeless || !someoneIsThere(cloudy)) {
       return false;
     }
     Questions questions = new Questions(cloudy, false);
@@ -104,7 +104,7 @@ final class StackDecision {
     return questions.agree("--allow", "Allow all of it?", false);
   }
 
-  private boolean someoneIsThere() {
+  static boolean someoneIsThere(Cloudy cloudy) {
     return !cloudy.wantsJson()
         && cloudy.in() == System.in
         && Optional.ofNullable(System.console()).isPresent();
