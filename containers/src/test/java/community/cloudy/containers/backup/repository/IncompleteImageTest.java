@@ -57,6 +57,7 @@ final class IncompleteImageTest {
       String listed, String entries, boolean saved) throws IOException {
     byte[] tar = tar(listed, entries);
     Stage stage = new Stage(folder);
+    @SuppressWarnings("UnnecessaryMethodReference") // It has the addImage of archives.
     Parts appendOnly = stage::add;
     for (Parts parts : List.of(stage, appendOnly)) {
       assertThat(
