@@ -125,11 +125,15 @@ record GeneratedStack(Path root, Origin origin, List<String> services, List<Moun
       }
     }
     Collections.shuffle(writable, new Random((seed - 1) / 3));
-    for (int i = (int) (seed % 3); i < writable.size(); i += 3) {
-      mounts.add(writable.get(i));
+    Origin origin = Origin.values()[(int) (seed % 3)];
+    for (int i = 0; i < writable.size(); i++) {
+      // Only a created stack counts the files in a mounted folder among its own.
+      if (i % 3 == seed % 3 || (origin == Origin.CREATED && writable.get(i).is(Kind.UPLOADED))) {
+        mounts.add(writable.get(i));
+      }
     }
     mounts.removeIf(it -> !wanted.test(it.name()));
-    return new GeneratedStack(root, Origin.values()[(int) (seed % 3)], services, mounts);
+    return new GeneratedStack(root, origin, services, mounts);
   }
 
   List<Mount> mounts(Predicate<Mount> wanted) {

@@ -37,11 +37,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * and {@code -Dstacks.mounts='host-.*'} keeps only the mounts with such names.
  */
 final class GeneratedStacksIT {
-  /**
-   * A restore still changes the owner of uploaded files, and writes to a read-only bound volume.
-   */
-  private static final String MOUNTS =
-      System.getProperty("stacks.mounts", "(?!uploaded|bound.*-ro).*");
+  private static final String MOUNTS = System.getProperty("stacks.mounts", ".*");
 
   private static final String WRITE =
       """
