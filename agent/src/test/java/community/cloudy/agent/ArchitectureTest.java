@@ -87,6 +87,19 @@ final class ArchitectureTest {
   static final ArchRule backupsAreUsedThroughTheirFace =
       hidesItsSubpackages("community.cloudy.containers.backup");
 
+  /** A witness that asked the plan, or read what the plan is made of, would share its mistakes. */
+  @ArchTest
+  static final ArchRule theWitnessOfBackupsKnowsNoPlan =
+      noClasses()
+          .that()
+          .resideInAPackage("community.cloudy.containers.backup.witness")
+          .should()
+          .dependOnClassesThat()
+          .haveNameMatching(
+              "community.cloudy.containers.(?!engine|backup.witness)(?!(.*[.])?(App|Carrier"
+                  + "|ComposeLabels|HostFiles|Links|Manifest|Opened|Place|Script|StackFiles"
+                  + "|SystemFolders|Tools|UnnamedVolumes)([$].*)?$).*");
+
   private static ArchRule hidesItsSubpackages(String face) {
     return noClasses()
         .that()

@@ -178,8 +178,12 @@ public final class Coverage {
     }
   }
 
-  /** Notes what a new backup lacks. */
-  public void saved(String stack, Manifest manifest) {
+  /**
+   * Notes what a new backup lacks.
+   *
+   * @param unsaved the spellings of each place that the witness has not found in it
+   */
+  public void saved(String stack, Manifest manifest, Map<String, List<String>> unsaved) {
     Map<String, Long> missing = new TreeMap<>();
     for (DataEntry entry :
         manifest.leftOut().isEmpty() ? List.<DataEntry>of() : shared(plan(stack))) {
@@ -187,6 +191,12 @@ public final class Coverage {
           .filter(it -> it.place().equals(entry.label()) && entry.status() != Status.EXCLUDED)
           .forEach(it -> missing.put(entry.name().toString(), it.size()));
     }
+    unsaved.forEach(
+        (place, spellings) -> {
+          if (spellings.stream().noneMatch(missing::containsKey)) {
+            missing.put(place, Sizes.UNKNOWN);
+          }
+        });
     noteMissing(stack, missing);
   }
 

@@ -105,7 +105,7 @@ public final class Shelf {
    *
    * @throws BackupException if there is none, or it has no manifest
    */
-  Opened open(String id) {
+  public Opened open(String id) {
     Optional<Snapshot> kept = kept(id);
     try {
       return kept.isPresent() ? new Night(repository, kept.get()) : Archive.open(path(id));

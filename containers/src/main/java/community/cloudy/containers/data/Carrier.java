@@ -40,6 +40,9 @@ public final class Carrier implements AutoCloseable {
   /** The folder in a place where a restoring is prepared, which no backup holds. */
   public static final String UNFINISHED = Exchange.FOLDER;
 
+  /** It cannot write to the places that it sees below this folder. */
+  public static final String READ_ONLY = "/read-only";
+
   private static final String ROOM = "/cloudy";
   private static final String PIPES = "/tmp";
   private static final int MAX_OUTPUT = 16 * 1024;

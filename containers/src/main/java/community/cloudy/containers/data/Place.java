@@ -41,7 +41,7 @@ public record Place(Kind kind, String key, String source) {
 
   Mount at(String target) {
     Mount.Kind mounted = kind == Kind.VOLUME ? Mount.Kind.VOLUME : Mount.Kind.BIND;
-    return new Mount(mounted, source, target, false, Map.of());
+    return new Mount(mounted, source, target, target.startsWith(Carrier.READ_ONLY + "/"), Map.of());
   }
 
   /** Returns it as a person would call it. */

@@ -40,7 +40,7 @@ public final class UnnamedVolumes {
   }
 
   /** Returns the name in the Compose file of what a service sees at {@code target}. */
-  static String key(String service, String target) {
+  public static String key(String service, String target) {
     String plain = plain(target);
     // Two paths that read alike stay two volumes.
     String mark =

@@ -25,8 +25,11 @@ import java.nio.file.Path;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
@@ -310,6 +313,11 @@ public final class Archive implements Opened {
 
   /** Tells of all that a place has; of paths within it. */
   void list(Manifest.Data place, Consumer<SavedEntry> seen) throws IOException {
+    list(place, seen, () -> false);
+  }
+
+  private void list(Manifest.Data place, Consumer<SavedEntry> seen, BooleanSupplier enough)
+      throws IOException {
     try (InputStream in = read(place.part())) {
       TarHeads heads = new TarHeads(in);
       for (Optional<TarHeads.Head> head = heads.next(); head.isPresent(); head = heads.next()) {
@@ -319,8 +327,23 @@ public final class Archive implements Opened {
         if (name.startsWith(place.root() + "/")) {
           seen.accept(entry(head.get(), name.substring(place.root().length() + 1)));
         }
+        if (enough.getAsBoolean()) {
+          return;
+        }
       }
     }
+  }
+
+  @Override
+  public Set<Entry> existing(Set<Entry> wanted) throws IOException {
+    Set<Entry> found = new HashSet<>(wanted);
+    for (Manifest.Data place : wanted.stream().map(Entry::place).distinct().toList()) {
+      Set<Entry> unseen = new HashSet<>(wanted);
+      unseen.removeIf(it -> !it.place().equals(place) || it.path().isEmpty());
+      list(place, it -> unseen.remove(new Entry(place, it.path())), unseen::isEmpty);
+      found.removeAll(unseen);
+    }
+    return found;
   }
 
   private static SavedEntry entry(TarHeads.Head head, String path) {

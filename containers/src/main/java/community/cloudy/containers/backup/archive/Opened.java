@@ -10,6 +10,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** A backup that is open to be read, in whatever form it is kept. */
 public interface Opened extends AutoCloseable {
@@ -60,6 +61,12 @@ public interface Opened extends AutoCloseable {
    * @param path within the place
    */
   boolean has(Manifest.Data place, String path) throws IOException;
+
+  /** A file, folder or link, by its path within a place; the place itself has an empty one. */
+  record Entry(Manifest.Data place, String path) {}
+
+  /** Returns those of some entries that it has. */
+  Set<Entry> existing(Set<Entry> wanted) throws IOException;
 
   /** Writes a file that it {@link #has}. */
   void write(Manifest.Data place, String path, OutputStream out) throws IOException;

@@ -1,5 +1,8 @@
 package community.cloudy.containers.backup.repository;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.MappingIterator;
+import community.cloudy.base.Mappers;
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
 import community.cloudy.containers.BoundedTar;
@@ -20,10 +23,14 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
@@ -303,6 +310,30 @@ public final class Night implements Opened {
       checkFolders();
     }
     return there.filter(it -> it.kind() == SavedEntry.Kind.FILE).isPresent();
+  }
+
+  @Override
+  public Set<Entry> existing(Set<Entry> wanted) throws IOException {
+    Map<String, Entry> byPath = new HashMap<>();
+    for (Entry entry : wanted) {
+      byPath.put(
+          Path.of(place(manifest.stack(), entry.place().volume()), entry.path()).toString(), entry);
+    }
+    // Without a path restic would list everything.
+    if (byPath.isEmpty()) {
+      return Set.of();
+    }
+    List<String> arguments = new ArrayList<>(List.of("--json", snapshot.name()));
+    arguments.addAll(byPath.keySet());
+    Set<Entry> found = new HashSet<>();
+    try (InputStream in = output("ls", arguments.toArray(String[]::new));
+        MappingIterator<JsonNode> nodes = Mappers.STRICT.readerFor(JsonNode.class).readValues(in)) {
+      while (nodes.hasNextValue()) {
+        Optional.ofNullable(byPath.get(nodes.nextValue().path("path").asText()))
+            .ifPresent(found::add);
+      }
+    }
+    return found;
   }
 
   /** Tells of a place what {@link NightFiles#list} does. */

@@ -9,6 +9,7 @@ import community.cloudy.containers.backup.DiskFloor;
 import community.cloudy.containers.backup.Form;
 import community.cloudy.containers.backup.SavedStack;
 import community.cloudy.containers.backup.Shelf;
+import community.cloudy.containers.backup.witness.BackupWitness;
 import community.cloudy.containers.data.Census;
 import community.cloudy.containers.data.Counting;
 import community.cloudy.containers.data.DataPlan;
@@ -48,12 +49,20 @@ public record Survey(
       stacks.storage().layers().check(stack);
     }
 
+    BackupWitness witness =
+        new BackupWitness(
+            engine,
+            stacks.queries().home(stack),
+            stacks.work(),
+            files,
+            coverage.of(stack).declined());
     SavedStack saved = save.apply(places, counting);
     Map<Place, Census> census = counting.counted();
     census.keySet().retainAll(places);
     plan.vanished().forEach(place -> census.put(place, NOTHING));
     Baseline.file(stacks, stack).changeIfIntact(it -> it.after(saved.made(), reason, census));
-    coverage.saved(stack, shelf.manifest(saved.id()));
+    coverage.saved(
+        stack, shelf.manifest(saved.id()), witness.unsaved(() -> shelf.open(saved.id())));
     return saved;
   }
 
