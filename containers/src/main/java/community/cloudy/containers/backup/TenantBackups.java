@@ -29,9 +29,7 @@ public final class TenantBackups {
   private static final Logger LOG = LoggerFactory.getLogger(TenantBackups.class);
   private static final int MAX_BACKUPS = 200;
 
-  /** Other backups may be the only ones of data that were replaced or removed. */
   private final Backups backups;
-
   private final Repository repository;
   private final Stacks stacks;
   private final Map<Integer, Measured> measured = new ConcurrentHashMap<>();
@@ -128,6 +126,7 @@ public final class TenantBackups {
             it ->
                 !it.id().equals(made.id())
                     && Optional.ofNullable(about.get(it.id()))
+                        // Others may be the only backups of replaced or removed data.
                         .filter(one -> BackupKind.of(one.reason()).isRoutine())
                         .isPresent(),
             own.stream().filter(this::isPinned).map(SavedStack::id).collect(Collectors.toSet()));
