@@ -62,7 +62,7 @@ public final class UnnamedVolumes {
   }
 
   /** Returns the names that the engine made up of volumes which {@code run} goes on using. */
-  private static Map<String, String> kept(Yaml.Fields run) {
+  static Map<String, String> kept(Yaml.Fields run) {
     Map<String, String> kept = new TreeMap<>();
     Yaml.Fields volumes = run.object("volumes");
     for (String key : volumes.fields().keySet()) {
