@@ -51,6 +51,16 @@ public record DeclaredMounts(Yaml.Fields run) {
     return new DeclaredVolume(key, name, declared.isExternal(), options(key));
   }
 
+  DeclaredMounts withOptions(String key, Map<String, String> options) {
+    Yaml.Fields written = new Yaml.Fields(0, Map.of());
+    for (Map.Entry<String, String> option : options.entrySet()) {
+      written = written.with(option.getKey(), Yaml.quoted(option.getValue()));
+    }
+    Yaml.Fields volumes = run.object("volumes");
+    return new DeclaredMounts(
+        run.with("volumes", volumes.with(key, volumes.object(key).with("driver_opts", written))));
+  }
+
   private Set<String> keys() {
     return run.object("volumes").fields().keySet();
   }

@@ -47,16 +47,10 @@ public final class Moved {
   /** Returns the folders that {@link #placed} wrote into {@code run}, by volume. */
   public static Map<Place, Path> in(String stack, Yaml.Fields run) {
     Map<Place, Path> moved = new LinkedHashMap<>();
-    Yaml.Fields volumes = run.object("volumes");
-    for (String key : volumes.fields().keySet()) {
-      String name = volumes.object(key).text("name").orElse(stack + "_" + key);
-      volumes
-          .object(key)
-          .object("driver_opts")
-          .text("device")
-          .map(Path::of)
-          .filter(folder -> folder.endsWith(name) && disk(folder).isPresent())
-          .ifPresent(folder -> moved.put(Place.volume(key, name), folder));
+    for (DeclaredMounts.DeclaredVolume volume : new DeclaredMounts(run).volumes(stack)) {
+      DeclaredMounts.device(volume.options())
+          .filter(folder -> folder.endsWith(volume.name()) && disk(folder).isPresent())
+          .ifPresent(folder -> moved.put(Place.volume(volume.key(), volume.name()), folder));
     }
     return moved;
   }
@@ -84,26 +78,25 @@ public final class Moved {
 
   /** Returns what is to be executed with the folders of such volumes: Compose wants to be told. */
   public static Yaml.Fields placed(Engine engine, String stack, Yaml.Fields run) {
-    Yaml.Fields volumes = run.object("volumes");
-    if (volumes.fields().isEmpty()) {
+    DeclaredMounts model = new DeclaredMounts(run);
+    List<String> own =
+        model.volumes(stack).stream()
+            .filter(it -> !it.external())
+            .map(DeclaredMounts.DeclaredVolume::key)
+            .toList();
+    if (own.isEmpty()) {
       return run;
     }
     for (Volume volume : engine.volumes().list()) {
       String key = volume.labels().getOrDefault(ComposeLabels.VOLUME, "");
       Optional<Path> folder = folder(volume);
-      boolean isDeclared =
-          stack.equals(volume.labels().get(ComposeLabels.PROJECT))
-              && volumes.get(key).isPresent()
-              && volumes.object(key).get("external").isEmpty();
-      if (folder.isPresent() && isDeclared) {
-        Yaml.Fields options = new Yaml.Fields(0, Map.of());
-        for (Map.Entry<String, String> option : options(folder.get()).entrySet()) {
-          options = options.with(option.getKey(), Yaml.quoted(option.getValue()));
-        }
-        volumes = volumes.with(key, volumes.object(key).with("driver_opts", options));
+      if (folder.isPresent()
+          && own.contains(key)
+          && stack.equals(volume.labels().get(ComposeLabels.PROJECT))) {
+        model = model.withOptions(key, options(folder.get()));
       }
     }
-    return run.with("volumes", volumes);
+    return model.run();
   }
 
   /** Deletes a folder that held a volume's data; nothing happens where its disk is missing. */

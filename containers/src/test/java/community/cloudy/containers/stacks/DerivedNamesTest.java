@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import community.cloudy.containers.data.LinkedFolders;
+import community.cloudy.containers.data.ScratchPlaces;
 import community.cloudy.containers.lifecycle.StackRecord;
 import community.cloudy.containers.policy.Yaml;
 import community.cloudy.containers.policy.YamlReader;

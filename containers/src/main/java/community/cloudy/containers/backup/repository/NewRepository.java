@@ -65,7 +65,8 @@ public record NewRepository(Restic restic) {
   private void replaceKey(Path made) throws IOException {
     Restic there = new Restic(restic.program(), made, restic.key(), restic.work());
     String password = Files.readString(restic.key()).strip();
-    Origin.replaceKeys(made, ResticKey.of(there.run("cat", "masterkey", "--no-lock"), password));
+    ResticKey key = ResticKey.of(there.run("cat", "masterkey", "--no-lock"), password);
+    Origin.replaceKeys(made, key.name(), key.bytes());
     String unused = there.run("cat", "config", "--no-lock");
   }
 

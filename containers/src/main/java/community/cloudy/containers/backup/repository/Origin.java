@@ -1,7 +1,6 @@
 package community.cloudy.containers.backup.repository;
 
 import community.cloudy.base.SafeFile;
-import community.cloudy.containers.backup.ResticKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -79,9 +78,9 @@ public record Origin(Path folder) {
   }
 
   /** Has {@code key} alone open an empty repository. */
-  static void replaceKeys(Path repository, ResticKey key) throws IOException {
+  static void replaceKeys(Path repository, String name, byte[] key) throws IOException {
     removeKeys(repository);
-    write(repository.resolve(KEYS).resolve(key.name()), key.bytes(), SHARED);
+    write(repository.resolve(KEYS).resolve(name), key, SHARED);
   }
 
   private static void removeKeys(Path repository) throws IOException {

@@ -234,7 +234,7 @@ public final class Restoring {
           .tryOut(
               stack,
               composeFile,
-              scratch().places().addTo(files()),
+              scratch().addTo(files()),
               shown,
               by,
               saving(shared -> Optional.empty()),

@@ -8,8 +8,9 @@ import community.cloudy.containers.backup.archive.Opened;
 import community.cloudy.containers.data.Carrier;
 import community.cloudy.containers.data.HostWrites;
 import community.cloudy.containers.data.Place;
+import community.cloudy.containers.data.ScratchPlaces;
 import community.cloudy.containers.engine.Engine;
-import community.cloudy.containers.stacks.ScratchPlaces;
+import community.cloudy.containers.stacks.StackFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -24,7 +25,13 @@ public record ScratchData(Engine engine, Opened backup, Path home) {
     return backup.manifest().data().stream().filter(it -> !it.shared().isEmpty()).toList();
   }
 
-  ScratchPlaces places() {
+  /** Returns the files of a restore test that mounts the copies. */
+  StackFiles addTo(StackFiles files) {
+    ScratchPlaces places = places();
+    return places.sources().isEmpty() ? files : files.with(ScratchPlaces.FILE, places.text());
+  }
+
+  private ScratchPlaces places() {
     return new ScratchPlaces(
         shared().stream().map(it -> it.shared().replaceFirst("^the volume ", "")).toList());
   }

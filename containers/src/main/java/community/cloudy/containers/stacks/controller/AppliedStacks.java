@@ -22,6 +22,7 @@ import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.StackFolder;
 import community.cloudy.containers.stacks.deploy.Deployment;
 import community.cloudy.containers.stacks.deploy.Projects;
+import community.cloudy.containers.stacks.deploy.ServiceNames;
 import community.cloudy.containers.stacks.deploy.StackImages;
 import community.cloudy.containers.stacks.deploy.Swarm;
 import community.cloudy.containers.stacks.model.SitePorts;
@@ -177,8 +178,8 @@ public final class AppliedStacks {
     Yaml.Fields run = Deployment.model(store.versions(name).runText(journal.applied()));
     Set<String> jobs = Deployment.jobs(run, journal.ended());
     return journal.swarm()
-        ? swarm.services(name, Deployment.expected(run), jobs::contains)
-        : Projects.services(containers, Deployment.services(run), jobs::contains);
+        ? swarm.services(name, ServiceNames.expected(run), jobs::contains)
+        : Projects.services(containers, ServiceNames.all(run), jobs::contains);
   }
 
   /** Returns the containers that the Swarm has of a stack. */
@@ -191,7 +192,7 @@ public final class AppliedStacks {
   /** Tells whether all that should run does; what a Swarm was given, it looks after by itself. */
   boolean isUp(String name, Journal journal, Yaml.Fields run) {
     return journal.swarm()
-        ? swarm.services(name, Deployment.expected(run), service -> true).stream()
+        ? swarm.services(name, ServiceNames.expected(run), service -> true).stream()
             .noneMatch(service -> service.state() == ServiceState.State.ABSENT)
         : deployment().isUp(name, run, journal.ended());
   }

@@ -24,6 +24,7 @@ import community.cloudy.containers.stacks.deploy.DerivedAddresses;
 import community.cloudy.containers.stacks.deploy.Kills;
 import community.cloudy.containers.stacks.deploy.Made;
 import community.cloudy.containers.stacks.deploy.Projects;
+import community.cloudy.containers.stacks.deploy.ServiceNames;
 import community.cloudy.containers.stacks.deploy.StackImages;
 import community.cloudy.containers.stacks.model.SitePorts;
 import community.cloudy.containers.stacks.store.Journal;
@@ -97,7 +98,7 @@ public record StackRuntime(String name, StackStore store, AppliedStacks applied,
                   applied
                       .swarm()
                       .deploy(name, run, scope.folder().orElseThrow(), store.making(name)),
-              () -> applied.swarm().services(name, Deployment.expected(run), service -> true),
+              () -> applied.swarm().services(name, ServiceNames.expected(run), service -> true),
               patience,
               progress));
       return;

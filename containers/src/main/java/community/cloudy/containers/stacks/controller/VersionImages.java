@@ -19,6 +19,7 @@ import community.cloudy.containers.stacks.Saving;
 import community.cloudy.containers.stacks.StackException;
 import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.deploy.Deployment;
+import community.cloudy.containers.stacks.deploy.ServiceNames;
 import community.cloudy.containers.stacks.deploy.StackImages;
 import community.cloudy.containers.stacks.store.Journal;
 import community.cloudy.containers.stacks.store.StackStore;
@@ -85,7 +86,7 @@ public record VersionImages(
             recorded == null
                 ? images.isHere(container.imageId())
                 : !recorded.id().equals(container.imageId());
-        if (differs && Deployment.services(model).contains(service)) {
+        if (differs && ServiceNames.all(model).contains(service)) {
           pins.put(service, pin(container, name(model, service), isBuilt(model, service)));
         }
       }
@@ -197,7 +198,7 @@ public record VersionImages(
 
   /** A backup's files may have been edited, and not applied. */
   private boolean fits(ImagePin pin, Yaml.Fields model) {
-    return Deployment.services(model).contains(pin.service())
+    return ServiceNames.all(model).contains(pin.service())
         && (isBuilt(model, pin.service())
             ? pin.built()
             : pin.name().equals(name(model, pin.service())));
@@ -378,7 +379,7 @@ public record VersionImages(
   }
 
   private static List<String> unpinned(Yaml.Fields model, Map<String, ImagePin> pins) {
-    return Deployment.services(model).stream().filter(it -> !pins.containsKey(it)).toList();
+    return ServiceNames.all(model).stream().filter(it -> !pins.containsKey(it)).toList();
   }
 
   private static boolean isBuilt(Yaml.Fields model, String service) {

@@ -201,11 +201,12 @@ public final class Deployment {
           project,
           skipped.isEmpty()
               ? List.of()
-              : expected(run).stream().filter(it -> !skipped.contains(it)).toList());
+              : ServiceNames.expected(run).stream().filter(it -> !skipped.contains(it)).toList());
     } catch (StackException e) {
       // What did not start, or ended too soon for those that wait for it, says more than Compose.
       Optional<Container> ended =
-          Projects.services(projects.containers(project.name()), expected(run)).stream()
+          Projects.services(projects.containers(project.name()), ServiceNames.expected(run))
+              .stream()
               .flatMap(service -> service.containers().stream())
               .filter(c -> c.state() == ContainerState.EXITED && !ServiceState.endedWell(c))
               .findFirst();
@@ -253,19 +254,6 @@ public final class Deployment {
     return new Yaml.Fields(0, whole);
   }
 
-  public static Set<String> services(Yaml.Fields model) {
-    return model.object("services").fields().keySet();
-  }
-
-  /** Returns the services without containers that a profile leaves out. */
-  public static List<String> expected(Yaml.Fields model) {
-    return services(model).stream()
-        .filter(name -> model.object("services").object(name).get("profiles").isEmpty())
-        .filter(
-            name -> !model.object("services").object(name).text("scale").orElse("1").equals("0"))
-        .toList();
-  }
-
   /** Removes every container of a project that the policy refuses, and says so. */
   private void judgeMade(String project, Scope scope) {
     List<Container> made = projects.containers(project);
@@ -288,7 +276,10 @@ public final class Deployment {
   private Set<String> settle(
       String project, Yaml.Fields model, Duration patience, Progress progress) {
     Supplier<List<ServiceState>> look =
-        () -> Projects.services(probed(project), expected(model)).stream().map(restarts).toList();
+        () ->
+            Projects.services(probed(project), ServiceNames.expected(model)).stream()
+                .map(restarts)
+                .toList();
     return settle(project, look, patience, progress);
   }
 
@@ -349,7 +340,7 @@ public final class Deployment {
     List<Container> made = projects.containers(project);
     Set<String> addresses = DerivedAddresses.of(run);
     return spaces.areShared(made, run)
-        && Projects.services(made, expected(run), jobs(run, ended)::contains).stream()
+        && Projects.services(made, ServiceNames.expected(run), jobs(run, ended)::contains).stream()
             .allMatch(
                 service ->
                     service.state() != ServiceState.State.ABSENT
@@ -401,11 +392,11 @@ public final class Deployment {
       Duration patience,
       Progress progress) {
     boolean whole =
-        Projects.services(projects.containers(project.name()), expected(run)).stream()
+        Projects.services(projects.containers(project.name()), ServiceNames.expected(run)).stream()
             .noneMatch(service -> service.state() == ServiceState.State.ABSENT);
     if (whole) {
       Set<String> skipped = new HashSet<>(ended);
-      services(run).forEach(it -> skipped.removeAll(Starter.needs(run, it).keySet()));
+      ServiceNames.all(run).forEach(it -> skipped.removeAll(Starter.needs(run, it).keySet()));
       start(project, run, skipped, progress);
       Set<String> unused = settle(project.name(), run, patience, progress);
     }

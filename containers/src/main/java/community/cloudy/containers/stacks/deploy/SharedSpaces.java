@@ -80,14 +80,14 @@ final class SharedSpaces {
    */
   Compose.Project named(Compose.Project project, Yaml.Fields model) {
     Set<String> alone = alone(model);
-    if (!compose.isClassic() || alone.equals(Deployment.services(model))) {
+    if (!compose.isClassic() || alone.equals(ServiceNames.all(model))) {
       return project;
     }
     Path file = project.file().resolveSibling("share.yaml");
     Compose.Project named =
         new Compose.Project(project.name(), file, project.folder(), project.variables());
     Yaml.Fields now = model;
-    while (!alone.equals(Deployment.services(model))) {
+    while (!alone.equals(ServiceNames.all(model))) {
       write(file, now);
       compose.create(named, List.copyOf(alone));
       // What else is there by the name of a service is yet to be replaced.

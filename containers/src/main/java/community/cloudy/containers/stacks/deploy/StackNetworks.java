@@ -53,7 +53,7 @@ public record StackNetworks(Engine engine, String project, Yaml.Fields run) {
   public void requireExternal() {
     List<Network> existing = engine.networks().list();
     List<String> missing =
-        Deployment.expected(run).stream()
+        ServiceNames.expected(run).stream()
             .flatMap(it -> external(run.object("services").object(it)))
             .filter(
                 name ->
@@ -128,7 +128,7 @@ public record StackNetworks(Engine engine, String project, Yaml.Fields run) {
 
   private Map<String, Long> containersByNetwork() {
     Map<String, Long> all = new TreeMap<>();
-    for (String name : Deployment.services(run)) {
+    for (String name : ServiceNames.all(run)) {
       Yaml.Fields service = run.object("services").object(name);
       long count =
           service

@@ -3,10 +3,10 @@ package community.cloudy.containers.stacks.deploy;
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException.Code;
 import community.cloudy.base.SafeFile;
+import community.cloudy.containers.data.DeclaredMounts;
 import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.containers.engine.Container;
 import community.cloudy.containers.engine.Engine;
-import community.cloudy.containers.policy.Mount;
 import community.cloudy.containers.policy.Yaml;
 import community.cloudy.containers.policy.YamlWriter;
 import community.cloudy.containers.stacks.ServiceState;
@@ -79,18 +79,13 @@ public final class Swarm {
 
   /** Makes what is to be mounted and is not there, as Compose does. */
   private static void makeFolders(Yaml.Fields run, Path folder) {
-    Yaml.Fields services = run.object("services");
-    for (String name : services.fields().keySet()) {
-      if (services.object(name).get("volumes").orElse(null) instanceof Yaml.Items items) {
-        items.items().stream()
-            .flatMap(entry -> Mount.of(entry).stream())
+    new DeclaredMounts(run)
+        .all().stream()
             .filter(mount -> mount.kind().equals("bind"))
             .map(mount -> Path.of(mount.source()))
             .filter(path -> path.startsWith(folder) && !Files.exists(path))
             .map(path -> folder.relativize(path).toString())
             .forEach(new StackFolder(folder)::createFolder);
-      }
-    }
   }
 
   /** Returns a word for a file: {@code keyed} is its name, a zero and its path. */

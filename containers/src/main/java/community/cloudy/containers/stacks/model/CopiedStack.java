@@ -1,9 +1,9 @@
 package community.cloudy.containers.stacks.model;
 
 import community.cloudy.containers.data.LinkedFolders;
+import community.cloudy.containers.data.ScratchPlaces;
 import community.cloudy.containers.policy.Declared;
 import community.cloudy.containers.policy.Yaml;
-import community.cloudy.containers.stacks.ScratchPlaces;
 import community.cloudy.containers.stacks.store.Journal;
 import java.nio.file.Path;
 import java.util.ArrayList;

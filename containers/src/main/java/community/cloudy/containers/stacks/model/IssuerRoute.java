@@ -5,7 +5,7 @@ import community.cloudy.containers.engine.Network;
 import community.cloudy.containers.policy.Yaml;
 import community.cloudy.containers.stacks.StackFiles;
 import community.cloudy.containers.stacks.StackHooks;
-import community.cloudy.containers.stacks.deploy.Deployment;
+import community.cloudy.containers.stacks.deploy.ServiceNames;
 import community.cloudy.containers.stacks.deploy.StackNetworks;
 import community.cloudy.containers.stacks.store.Journal;
 import java.nio.charset.StandardCharsets;
@@ -40,7 +40,7 @@ public record IssuerRoute(
     }
     new StackNetworks(engine, stack, model).prepare(() -> {});
     Yaml.Fields services = model.object("services");
-    for (String name : Deployment.services(model)) {
+    for (String name : ServiceNames.all(model)) {
       Yaml.Fields service = services.object(name);
       Optional<String> gateway =
           StackNetworks.joined(service).stream().findFirst().flatMap(this::gateway);

@@ -12,7 +12,7 @@ import community.cloudy.containers.policy.Declared;
 import community.cloudy.containers.policy.Mount;
 import community.cloudy.containers.policy.Policy;
 import community.cloudy.containers.policy.Yaml;
-import community.cloudy.containers.stacks.deploy.Deployment;
+import community.cloudy.containers.stacks.deploy.ServiceNames;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -51,7 +51,7 @@ public record ModelComparison(String stack, Yaml.Fields run, Engine engine, Stri
   private List<Message> differences(
       List<ContainerDetail> containers, Map<String, Configuration> images) {
     Stream<Message> counts =
-        Deployment.expected(run).stream().flatMap(name -> count(name, containers).stream());
+        ServiceNames.expected(run).stream().flatMap(name -> count(name, containers).stream());
     return Stream.concat(containers.stream().flatMap(made -> differences(made, images)), counts)
         .distinct()
         .toList();
@@ -72,7 +72,7 @@ public record ModelComparison(String stack, Yaml.Fields run, Engine engine, Stri
   }
 
   private boolean isExpected(ContainerDetail made) {
-    return Deployment.expected(run).contains(name(made));
+    return ServiceNames.expected(run).contains(name(made));
   }
 
   /** Returns their images by id, without those that were removed. */

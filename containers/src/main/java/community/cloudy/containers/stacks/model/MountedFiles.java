@@ -3,7 +3,6 @@ package community.cloudy.containers.stacks.model;
 import community.cloudy.containers.data.DeclaredMounts;
 import community.cloudy.containers.policy.Mount;
 import community.cloudy.containers.policy.Yaml;
-import community.cloudy.containers.stacks.StackFiles;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,8 +30,8 @@ final class MountedFiles {
     this.reader = reader;
   }
 
-  /** Returns {@code run} with the labels. */
-  Yaml.Fields labelled(Yaml.Fields run) {
+  /** Returns {@code run} with the labels, each the {@code hash} of a service's files. */
+  Yaml.Fields labelled(Yaml.Fields run, Function<TreeMap<String, byte[]>, String> hash) {
     Yaml.Fields services = run.object("services");
     Map<String, Yaml.Field> changed = new LinkedHashMap<>(services.fields());
     for (String name : services.fields().keySet()) {
@@ -43,8 +42,8 @@ final class MountedFiles {
           .map(path -> folder.relativize(path).toString())
           .forEach(file -> reader.apply(file).ifPresent(bytes -> mounted.put(file, bytes)));
       if (!mounted.isEmpty()) {
-        String hash = new StackFiles(mounted).hash();
-        changed.put(name, new Yaml.Field(0, labelled(services.object(name), hash)));
+
+        changed.put(name, new Yaml.Field(0, labelled(services.object(name), hash.apply(mounted))));
       }
     }
     Map<String, Yaml.Field> whole = new LinkedHashMap<>(run.fields());

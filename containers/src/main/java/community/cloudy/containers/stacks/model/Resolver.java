@@ -214,7 +214,10 @@ public final class Resolver {
     return new Resolved(
         run.map(model -> withNamedFiles(files, model, folder, reader)).orElse(files),
         refusals,
-        run.map(new MountedFiles(folder, reader)::labelled),
+        run.map(
+            it ->
+                new MountedFiles(folder, reader)
+                    .labelled(it, mounted -> new StackFiles(mounted).hash())),
         prepared.variables().seen(),
         notes);
   }

@@ -2,10 +2,10 @@ package community.cloudy.containers.stacks.model;
 
 import community.cloudy.containers.data.DeclaredMounts;
 import community.cloudy.containers.data.LinkedFolders;
+import community.cloudy.containers.data.ScratchPlaces;
 import community.cloudy.containers.policy.Declared;
 import community.cloudy.containers.policy.Mount;
 import community.cloudy.containers.policy.Yaml;
-import community.cloudy.containers.stacks.ScratchPlaces;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -14,6 +14,7 @@ import community.cloudy.containers.policy.Mount;
 import community.cloudy.containers.policy.Yaml;
 import community.cloudy.containers.stacks.StackListener;
 import community.cloudy.containers.stacks.deploy.Deployment;
+import community.cloudy.containers.stacks.deploy.ServiceNames;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -117,7 +118,7 @@ public record KnownVolumes(StackStore store, Engine engine) implements StackList
   /** Returns the same, or what its containers mount if it was adopted and not run since. */
   public Set<String> inUse(String stack) {
     Set<String> all = new TreeSet<>(mounted(stack));
-    if (Deployment.services(store.lastRun(stack)).isEmpty()) {
+    if (ServiceNames.all(store.lastRun(stack)).isEmpty()) {
       engine.containers().list(Map.of(ComposeLabels.PROJECT, stack)).stream()
           .flatMap(container -> StackData.mounts(engine, container).stream())
           .filter(mount -> mount.kind() == community.cloudy.containers.engine.Mount.Kind.VOLUME)
@@ -152,7 +153,7 @@ public record KnownVolumes(StackStore store, Engine engine) implements StackList
   }
 
   private static Stream<Mount> mounts(Yaml.Fields run) {
-    return Deployment.expected(run).stream()
+    return ServiceNames.expected(run).stream()
         .flatMap(service -> new DeclaredMounts(run).of(service).stream());
   }
 

@@ -1,4 +1,4 @@
-package community.cloudy.containers.stacks;
+package community.cloudy.containers.data;
 
 import community.cloudy.containers.Links;
 import java.nio.charset.StandardCharsets;
@@ -17,7 +17,7 @@ public record ScratchPlaces(List<String> sources) {
   public static final String FOLDER = ".cloudy-scratch";
 
   /** Lists them among the stack's files, so that each resolving of these finds them. */
-  private static final String FILE = FOLDER + ".list";
+  public static final String FILE = FOLDER + ".list";
 
   public static ScratchPlaces among(Function<String, Optional<byte[]>> files) {
     return new ScratchPlaces(
@@ -27,9 +27,9 @@ public record ScratchPlaces(List<String> sources) {
             .orElse(List.of()));
   }
 
-  /** Returns the files of a restore test that mounts the copies. */
-  public StackFiles addTo(StackFiles files) {
-    return sources.isEmpty() ? files : files.with(FILE, String.join("\0", sources));
+  /** Returns the content of {@link #FILE}. */
+  public String text() {
+    return String.join("\0", sources);
   }
 
   /** Returns where the copy of a volume or a path is, if there is one. */
