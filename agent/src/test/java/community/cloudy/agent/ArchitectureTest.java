@@ -92,11 +92,12 @@ final class ArchitectureTest {
   static final ArchRule theWitnessOfBackupsKnowsNoPlan =
       noClasses()
           .that()
-          .resideInAPackage("community.cloudy.containers.backup.witness")
+          .haveNameMatching(".*[.](BackupWitness|MountSource|StackMounts)([$].*)?")
           .should()
           .dependOnClassesThat()
           .haveNameMatching(
-              "community.cloudy.containers.(?!engine|backup.witness)(?!(.*[.])?(App|Carrier"
+              "community.cloudy.containers.(?!engine)(?!(.*[.])?(App|Carrier"
+                  + "|BackupWitness|MountSource|StackMounts"
                   + "|ComposeLabels|HostFiles|Links|Manifest|Opened|Place|Script|StackFiles"
                   + "|SystemFolders|Tools|UnnamedVolumes)([$].*)?$).*");
 
@@ -305,8 +306,8 @@ final class ArchitectureTest {
           .belongToAnyOf(ThreadLocalRandom.class)
           .allowEmptyShould(true);
 
-  // The faces of Serf, of discovery, of stacks, of backups and of modules put their parts together
-  // and own the words they share.
+  // The faces of Serf, of discovery and of modules put their parts together and own the words they
+  // share.
   @ArchTest
   static final ArchRule packagesHaveNoCycles =
       slices()
@@ -315,12 +316,6 @@ final class ArchitectureTest {
           .beFreeOfCycles()
           .ignoreDependency(resideInAPackage("community.cloudy.gossip.serf"), alwaysTrue())
           .ignoreDependency(resideInAPackage("community.cloudy.gossip.discovery"), alwaysTrue())
-          .ignoreDependency(
-              resideInAPackage("community.cloudy.containers.stacks"),
-              resideInAPackage("community.cloudy.containers.stacks.."))
-          .ignoreDependency(
-              resideInAPackage("community.cloudy.containers.backup"),
-              resideInAPackage("community.cloudy.containers.backup.."))
           .ignoreDependency(resideInAPackage("community.cloudy.services.spi"), alwaysTrue());
 
   @ArchTest

@@ -8,7 +8,7 @@ import community.cloudy.base.state.StateEntry;
 import community.cloudy.base.state.StateEntry.Form;
 import community.cloudy.base.state.StateEntry.Kind;
 import community.cloudy.base.state.StateFile;
-import community.cloudy.containers.stacks.store.StackStore;
+import community.cloudy.containers.stacks.StackStore;
 import community.cloudy.gossip.serf.host.Exec;
 import community.cloudy.services.spi.Issue;
 import java.io.IOException;

@@ -6,8 +6,6 @@ import community.cloudy.containers.Progress;
 import community.cloudy.containers.access.AccessRule;
 import community.cloudy.containers.access.StackAccess;
 import community.cloudy.containers.apps.ImportedApp;
-import community.cloudy.containers.backup.archive.Archive;
-import community.cloudy.containers.backup.restore.Restoring;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.stacks.StackFiles;

@@ -2,12 +2,6 @@ package community.cloudy.containers.backup;
 
 import community.cloudy.base.SafeFile;
 import community.cloudy.containers.Progress;
-import community.cloudy.containers.backup.archive.Opened;
-import community.cloudy.containers.backup.archive.SavedFile;
-import community.cloudy.containers.backup.archive.ZipParts;
-import community.cloudy.containers.backup.repository.Laid;
-import community.cloudy.containers.backup.repository.Night;
-import community.cloudy.containers.backup.repository.Repository;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.stacks.Stacks;
 import java.io.BufferedOutputStream;

@@ -2,7 +2,6 @@ package community.cloudy.containers.backup;
 
 import community.cloudy.base.SafeFile;
 import community.cloudy.base.state.StateFile;
-import community.cloudy.containers.backup.repository.NewRepository;
 import community.cloudy.containers.backup.repository.Origin;
 import community.cloudy.containers.backup.repository.Restic;
 import java.io.IOException;

@@ -5,7 +5,6 @@ import community.cloudy.base.RefusedException;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.apps.App;
 import community.cloudy.containers.apps.UpgradeRecord;
-import community.cloudy.containers.backup.restore.UpdateUndo;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.engine.EngineException;
 import community.cloudy.containers.stacks.Quiesce;

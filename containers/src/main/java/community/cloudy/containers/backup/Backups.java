@@ -5,15 +5,6 @@ import community.cloudy.base.RefusedException;
 import community.cloudy.containers.CodedProgress;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.apps.App;
-import community.cloudy.containers.backup.archive.Opened;
-import community.cloudy.containers.backup.replica.ResticParcel;
-import community.cloudy.containers.backup.repository.Laid;
-import community.cloudy.containers.backup.repository.Repository;
-import community.cloudy.containers.backup.restore.Restoring;
-import community.cloudy.containers.backup.restore.UpdateUndo;
-import community.cloudy.containers.backup.schedule.Baseline;
-import community.cloudy.containers.backup.schedule.Eviction;
-import community.cloudy.containers.backup.schedule.Survey;
 import community.cloudy.containers.data.BackupRules;
 import community.cloudy.containers.data.Carrier;
 import community.cloudy.containers.data.Place;
@@ -149,19 +140,19 @@ public final class Backups {
     return tenants;
   }
 
-  public Opened open(String id) {
+  Opened open(String id) {
     return shelf.open(id);
   }
 
-  public Eviction eviction() {
+  Eviction eviction() {
     return new Eviction(shelf, repository, stacks.work().resolveSibling("backups.evicted"), clock);
   }
 
-  public Survey survey() {
+  Survey survey() {
     return new Survey(engine, stacks, coverage, shelf, floor, folder);
   }
 
-  public Baseline baseline(String stack) {
+  Baseline baseline(String stack) {
     return Baseline.file(stacks, stack).get();
   }
 
@@ -375,8 +366,7 @@ public final class Backups {
     return restorer.restore(id, as, replace, overwriteShared, takeOver, allow, by, progress);
   }
 
-  public void restore(
-      Restoring restoring, String stack, boolean replace, String by, Progress progress) {
+  void restore(Restoring restoring, String stack, boolean replace, String by, Progress progress) {
     restorer.restore(restoring, stack, replace, by, progress);
   }
 
@@ -438,7 +428,7 @@ public final class Backups {
   }
 
   /** Writes what lies in another repository among the archives. */
-  public void takeIn(String id, Laid laid) throws IOException {
+  void takeIn(String id, Laid laid) throws IOException {
     exports.takeIn(id, laid);
   }
 

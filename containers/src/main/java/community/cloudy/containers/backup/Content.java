@@ -2,8 +2,6 @@ package community.cloudy.containers.backup;
 
 import community.cloudy.base.Message;
 import community.cloudy.containers.Progress;
-import community.cloudy.containers.backup.archive.ArchiveWriter;
-import community.cloudy.containers.backup.archive.Parts;
 import community.cloudy.containers.compose.FormerFolders;
 import community.cloudy.containers.compose.ProjectFile;
 import community.cloudy.containers.data.Carrier;
@@ -115,7 +113,7 @@ public record Content(
    * @param savedImages those that are in it already
    * @param pipes a folder of the agent's own, on a disk that the engine sees as well
    */
-  public Manifest write(
+  Manifest write(
       ArchiveWriter archive,
       Instant now,
       List<Manifest.LeftOut> leftOut,
@@ -137,7 +135,7 @@ public record Content(
   }
 
   /** Writes the stack's own files. */
-  public List<Manifest.Part> writeFiles(Parts parts) throws IOException {
+  List<Manifest.Part> writeFiles(Parts parts) throws IOException {
     List<Manifest.Part> written = new ArrayList<>();
     for (Map.Entry<String, byte[]> file : files.content().entrySet()) {
       InputStream content = new ByteArrayInputStream(file.getValue());

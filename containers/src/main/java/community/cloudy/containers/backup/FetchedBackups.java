@@ -2,11 +2,7 @@ package community.cloudy.containers.backup;
 
 import community.cloudy.base.SafeFile;
 import community.cloudy.containers.Progress;
-import community.cloudy.containers.backup.archive.ZipParts;
-import community.cloudy.containers.backup.repository.Laid;
-import community.cloudy.containers.backup.repository.Night;
 import community.cloudy.containers.backup.repository.Origin;
-import community.cloudy.containers.backup.repository.Repository;
 import community.cloudy.containers.engine.Engine;
 import java.io.IOException;
 import java.io.OutputStream;

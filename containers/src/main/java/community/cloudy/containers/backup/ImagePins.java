@@ -3,7 +3,6 @@ package community.cloudy.containers.backup;
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
 import community.cloudy.containers.Progress;
-import community.cloudy.containers.backup.archive.Opened;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.engine.Image;
 import community.cloudy.containers.engine.ImageApi;
@@ -90,8 +89,7 @@ public record ImagePins(Engine engine, Stacks stacks) {
   }
 
   /** For a replica of an earlier release, has each name mean its image, or throws why it cannot. */
-  public void get(Parcel.Copy copy, Opened opened, String stack, Progress progress)
-      throws IOException {
+  void get(Parcel.Copy copy, Opened opened, String stack, Progress progress) throws IOException {
     if (!opened.manifest().pins().isEmpty()) {
       return;
     }

@@ -5,9 +5,6 @@ import community.cloudy.base.RefusedException;
 import community.cloudy.base.SafeFile;
 import community.cloudy.base.state.StateFile;
 import community.cloudy.containers.Progress;
-import community.cloudy.containers.backup.archive.Opened;
-import community.cloudy.containers.backup.repository.Repository;
-import community.cloudy.containers.backup.repository.Scrub;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -116,7 +113,7 @@ public final class Integrity {
   }
 
   /** Opens a backup to be restored. What cannot be repaired now may not concern it. */
-  public Opened open(String id) {
+  Opened open(String id) {
     attempt(repository.scrub()::quick);
     return shelf.open(id);
   }

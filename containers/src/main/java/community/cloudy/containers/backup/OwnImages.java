@@ -3,8 +3,6 @@ package community.cloudy.containers.backup;
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
 import community.cloudy.containers.Progress;
-import community.cloudy.containers.backup.archive.Opened;
-import community.cloudy.containers.backup.archive.Parts;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.engine.EngineException;
 import community.cloudy.containers.engine.Image;
@@ -48,7 +46,7 @@ public record OwnImages(Engine engine, Stacks stacks) {
    * @param room how many bytes the disk may still take
    * @param leftOut gets those that cannot be saved: data are not to stay unsaved for them
    */
-  public Written write(
+  Written write(
       Content what,
       Parts parts,
       LongSupplier room,
@@ -151,7 +149,7 @@ public record OwnImages(Engine engine, Stacks stacks) {
    *
    * @param stack the name under which the backup is restored
    */
-  public Loaded load(Opened archive, String stack, Progress progress) throws IOException {
+  Loaded load(Opened archive, String stack, Progress progress) throws IOException {
     String machine = engine.images().machine();
     boolean pinned = !archive.manifest().pins().isEmpty();
     Map<String, String> ids = new TreeMap<>();

@@ -4,8 +4,6 @@ import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
 import community.cloudy.base.SafeFile;
 import community.cloudy.containers.BoundedTar;
-import community.cloudy.containers.backup.archive.Archive;
-import community.cloudy.containers.backup.archive.ArchiveWriter;
 import community.cloudy.gossip.discovery.store.Sha256;
 import java.io.IOException;
 import java.io.InputStream;

@@ -3,11 +3,6 @@ package community.cloudy.containers.backup;
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
 import community.cloudy.containers.FileTrouble;
-import community.cloudy.containers.backup.archive.Archive;
-import community.cloudy.containers.backup.archive.Opened;
-import community.cloudy.containers.backup.repository.Night;
-import community.cloudy.containers.backup.repository.Repository;
-import community.cloudy.containers.backup.repository.Snapshot;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
@@ -105,7 +100,7 @@ public final class Shelf {
    *
    * @throws BackupException if there is none, or it has no manifest
    */
-  public Opened open(String id) {
+  Opened open(String id) {
     Optional<Snapshot> kept = kept(id);
     try {
       return kept.isPresent() ? new Night(repository, kept.get()) : Archive.open(path(id));

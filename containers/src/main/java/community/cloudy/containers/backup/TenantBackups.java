@@ -5,7 +5,6 @@ import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
 import community.cloudy.base.RefusedException.Code;
 import community.cloudy.containers.Progress;
-import community.cloudy.containers.backup.repository.Repository;
 import community.cloudy.containers.stacks.Stacks;
 import community.cloudy.containers.tenants.Tenant;
 import java.io.IOException;

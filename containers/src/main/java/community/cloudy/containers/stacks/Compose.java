@@ -4,7 +4,6 @@ import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException.Code;
 import community.cloudy.containers.process.Command;
 import community.cloudy.containers.stacks.deploy.ComposeProgram;
-import community.cloudy.containers.stacks.deploy.SwarmProgram;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -4,7 +4,6 @@ import community.cloudy.base.SafeFile;
 import community.cloudy.containers.FileTrouble;
 import community.cloudy.containers.HostFiles;
 import community.cloudy.containers.Mounted;
-import community.cloudy.containers.stacks.store.Disks;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

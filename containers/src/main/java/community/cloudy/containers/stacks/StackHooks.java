@@ -2,9 +2,6 @@ package community.cloudy.containers.stacks;
 
 import community.cloudy.containers.compose.ProjectFile;
 import community.cloudy.containers.lifecycle.StackRecord;
-import community.cloudy.containers.stacks.store.Journal;
-import community.cloudy.containers.stacks.store.StackStore;
-import community.cloudy.containers.stacks.store.Versions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -81,7 +78,7 @@ public final class StackHooks {
     supplier = files;
   }
 
-  public Map<String, byte[]> supplied(
+  Map<String, byte[]> supplied(
       String name, Journal journal, Function<String, Optional<byte[]>> reader) {
     return supplier.apply(
         new Target(

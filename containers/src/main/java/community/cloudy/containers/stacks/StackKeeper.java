@@ -6,7 +6,6 @@ import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.engine.EngineEvent;
 import community.cloudy.containers.engine.EngineListener;
 import community.cloudy.containers.engine.EngineStatus;
-import community.cloudy.containers.stacks.controller.StackControllers;
 import community.cloudy.gossip.serf.DaemonThreads;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -2,13 +2,6 @@ package community.cloudy.containers.stacks;
 
 import community.cloudy.containers.engine.Container;
 import community.cloudy.containers.policy.Refusal;
-import community.cloudy.containers.stacks.controller.AppliedStacks;
-import community.cloudy.containers.stacks.controller.Overview;
-import community.cloudy.containers.stacks.controller.StackControllers;
-import community.cloudy.containers.stacks.controller.Wishes;
-import community.cloudy.containers.stacks.model.ProjectLayout;
-import community.cloudy.containers.stacks.store.Journal;
-import community.cloudy.containers.stacks.store.StackStore;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;

@@ -16,12 +16,6 @@ import community.cloudy.containers.lifecycle.Hold;
 import community.cloudy.containers.lifecycle.Operation;
 import community.cloudy.containers.lifecycle.StackRecord;
 import community.cloudy.containers.policy.Yaml;
-import community.cloudy.containers.stacks.controller.AppliedStacks;
-import community.cloudy.containers.stacks.controller.HoldCheck;
-import community.cloudy.containers.stacks.store.Disks;
-import community.cloudy.containers.stacks.store.Journal;
-import community.cloudy.containers.stacks.store.KnownVolumes;
-import community.cloudy.containers.stacks.store.StackStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +38,7 @@ public final class StackStorage {
   private final HoldCheck holds;
   private final Engine engine;
 
-  public StackStorage(StackStore store, AppliedStacks applied, HoldCheck holds, Engine engine) {
+  StackStorage(StackStore store, AppliedStacks applied, HoldCheck holds, Engine engine) {
     this.holds = holds;
     this.store = store;
     this.applied = applied;

@@ -3,7 +3,6 @@ package community.cloudy.containers.stacks;
 import community.cloudy.base.Message;
 import community.cloudy.base.SafeFile;
 import community.cloudy.containers.process.Command;
-import community.cloudy.containers.stacks.store.StackStore;
 import community.cloudy.gossip.discovery.store.Sha256;
 import java.io.BufferedInputStream;
 import java.io.IOException;

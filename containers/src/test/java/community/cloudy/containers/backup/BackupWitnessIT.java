@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.awaitility.Awaitility.await;
 
 import community.cloudy.containers.Progress;
-import community.cloudy.containers.backup.witness.BackupWitness;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.policy.Grant;
 import community.cloudy.containers.stacks.Quiesce;

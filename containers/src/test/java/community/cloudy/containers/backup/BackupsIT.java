@@ -8,7 +8,6 @@ import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
 import community.cloudy.containers.Dockerd;
 import community.cloudy.containers.Progress;
-import community.cloudy.containers.backup.archive.Archive;
 import community.cloudy.containers.compose.ProjectFile;
 import community.cloudy.containers.data.Carrier;
 import community.cloudy.containers.policy.Grant;

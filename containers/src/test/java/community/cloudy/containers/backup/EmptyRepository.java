@@ -2,7 +2,6 @@ package community.cloudy.containers.backup;
 
 import community.cloudy.base.SafeFile;
 import community.cloudy.containers.backup.repository.Origin;
-import community.cloudy.containers.backup.repository.Repository;
 import community.cloudy.gossip.serf.host.Exec;
 import java.io.IOException;
 import java.io.UncheckedIOException;

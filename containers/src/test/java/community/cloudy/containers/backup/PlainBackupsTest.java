@@ -3,8 +3,6 @@ package community.cloudy.containers.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import community.cloudy.containers.backup.archive.Archive;
-import community.cloudy.containers.backup.archive.ArchiveWriter;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import community.cloudy.base.SafeFile;
 import community.cloudy.containers.Progress;
-import community.cloudy.containers.backup.repository.Repository;
 import community.cloudy.containers.backup.repository.Restic;
 import community.cloudy.gossip.serf.host.Exec;
 import java.io.IOException;

@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import community.cloudy.containers.Dockerd;
 import community.cloudy.containers.Progress;
-import community.cloudy.containers.backup.archive.Archive;
-import community.cloudy.containers.backup.archive.ArchiveWriter;
 import community.cloudy.containers.stacks.StackException;
 import community.cloudy.containers.stacks.StackFiles;
 import java.io.IOException;

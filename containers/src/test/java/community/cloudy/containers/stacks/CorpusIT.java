@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import community.cloudy.containers.policy.Exceptions;
 import community.cloudy.containers.policy.Yaml;
-import community.cloudy.containers.stacks.deploy.Deployment;
-import community.cloudy.containers.stacks.model.Resolver;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

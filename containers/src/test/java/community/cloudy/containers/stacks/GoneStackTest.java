@@ -3,7 +3,6 @@ package community.cloudy.containers.stacks;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import community.cloudy.containers.stacks.store.StackStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,7 +4,6 @@ import community.cloudy.containers.policy.Decision;
 import community.cloudy.containers.policy.Exceptions;
 import community.cloudy.containers.policy.PolicyException;
 import community.cloudy.containers.policy.Refusal;
-import community.cloudy.containers.stacks.model.Resolver;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -8,8 +8,6 @@ import community.cloudy.containers.Progress;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.policy.Grant;
 import community.cloudy.containers.policy.PolicyException;
-import community.cloudy.containers.stacks.store.Moves;
-import community.cloudy.containers.stacks.store.StackStore;
 import community.cloudy.gossip.serf.host.Exec;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

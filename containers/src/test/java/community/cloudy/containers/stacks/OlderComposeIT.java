@@ -8,7 +8,6 @@ import community.cloudy.containers.compose.CommonForm;
 import community.cloudy.containers.policy.Exceptions;
 import community.cloudy.containers.policy.Yaml;
 import community.cloudy.containers.policy.YamlWriter;
-import community.cloudy.containers.stacks.deploy.Deployment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import community.cloudy.containers.policy.Exceptions;
 import community.cloudy.containers.policy.PolicyException;
 import community.cloudy.containers.policy.Refusal;
-import community.cloudy.containers.stacks.model.Resolver;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

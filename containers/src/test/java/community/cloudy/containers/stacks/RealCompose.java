@@ -9,7 +9,6 @@ import community.cloudy.containers.policy.Exceptions;
 import community.cloudy.containers.policy.Policy;
 import community.cloudy.containers.policy.Scope;
 import community.cloudy.containers.policy.Settings;
-import community.cloudy.containers.stacks.model.Resolver;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

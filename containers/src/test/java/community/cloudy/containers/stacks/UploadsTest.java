@@ -3,8 +3,6 @@ package community.cloudy.containers.stacks;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import community.cloudy.containers.stacks.controller.Wishes;
-import community.cloudy.containers.stacks.store.StackStore;
 import community.cloudy.gossip.discovery.store.Sha256;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

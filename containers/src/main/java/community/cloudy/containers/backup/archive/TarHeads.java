@@ -17,7 +17,7 @@ import org.apache.commons.compress.archivers.tar.TarUtils;
  * tar takes, since that unpacks it. Every byte is read and none skipped: who sums them up hears
  * all.
  */
-final class TarHeads {
+public final class TarHeads {
   private static final int BLOCK = 512;
   private static final int MAX_TEXT = 64 * 1024;
 
@@ -61,17 +61,17 @@ final class TarHeads {
    * @param size with its holes
    * @param modified seconds since 1970
    */
-  record Head(char kind, String name, String link, long size, long modified) {
+  public record Head(char kind, String name, String link, long size, long modified) {
     boolean isFolder() {
       return kind == '5';
     }
 
-    boolean isFile() {
+    public boolean isFile() {
       return kind == '0' || kind == '\0' || kind == '7' || kind == 'S';
     }
   }
 
-  TarHeads(InputStream in) {
+  public TarHeads(InputStream in) {
     this.in = in;
   }
 
@@ -80,7 +80,7 @@ final class TarHeads {
    *
    * @throws IOException if it is damaged or cut short
    */
-  Optional<Head> next() throws IOException {
+  public Optional<Head> next() throws IOException {
     Map<String, String> said = new HashMap<>();
     while (readHead()) {
       long size = number(SIZE);

@@ -13,7 +13,7 @@ import java.util.concurrent.Semaphore;
  * everything from being written through a link, and what is kept in memory are the names of the
  * folders on the way.
  */
-final class VolumeTar {
+public final class VolumeTar {
   private static final int MAX_NAMES = 1_000_000;
   private static final int MAX_PATH = 4096;
   private static final int MAX_DEPTH = 200;
@@ -41,7 +41,7 @@ final class VolumeTar {
    * @param root the name its root folder must have
    * @throws IOException if it is damaged or holds what must not be unpacked
    */
-  static void check(InputStream in, String root) throws IOException {
+  public static void check(InputStream in, String root) throws IOException {
     VolumeTar check = new VolumeTar(root);
     TarHeads heads = new TarHeads(in);
     try {

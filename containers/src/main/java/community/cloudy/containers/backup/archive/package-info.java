@@ -1,4 +1,4 @@
-/** Backups as ZIP and tar files, and what both forms of backup offer to their readers. */
+/** Reads and checks the tar streams of volumes and images. */
 @NullMarked
 package community.cloudy.containers.backup.archive;
 

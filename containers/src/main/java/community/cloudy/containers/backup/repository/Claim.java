@@ -23,7 +23,7 @@ public record Claim(Path file) {
   private static final Set<Path> OWN = ConcurrentHashMap.newKeySet();
 
   /** Tells whether somebody has it. */
-  boolean isHeld() throws IOException {
+  public boolean isHeld() throws IOException {
     if (OWN.contains(file)) {
       return true;
     } else if (!Files.exists(file)) {

@@ -3,13 +3,13 @@ package community.cloudy.containers.backup.repository;
 import java.io.IOException;
 
 /** Rewrites a tree so that restic restores some of its files empty. */
-record EmptiedFiles(TreeReader reader, TreeWriter writer, Choice choice) {
+public record EmptiedFiles(TreeReader reader, TreeWriter writer, Choice choice) {
   /** Is shown every entry. */
-  interface Choice {
+  public interface Choice {
     boolean empties(String path, TreeNode node) throws IOException;
   }
 
-  TreeNode in(String path, TreeNode node) throws IOException {
+  public TreeNode in(String path, TreeNode node) throws IOException {
     if (choice.empties(path, node)) {
       return node.emptied();
     } else if (!node.isFolder()) {

@@ -27,8 +27,8 @@ import java.util.stream.Stream;
  *
  * @param all by path; none if any folder could not be read
  */
-record Folders(Map<String, Folder> all) {
-  static final Folders NONE = new Folders(Map.of());
+public record Folders(Map<String, Folder> all) {
+  public static final Folders NONE = new Folders(Map.of());
 
   private static final int FEWEST_ENTRIES = 20;
   private static final int MOST_KEPT = 50_000;
@@ -45,8 +45,8 @@ record Folders(Map<String, Folder> all) {
    *
    * @param path one character for each byte
    */
-  record Folder(String path, String inode, long entries, String fingerprint) {
-    String text() {
+  public record Folder(String path, String inode, long entries, String fingerprint) {
+    public String text() {
       return new String(path.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
     }
 
@@ -71,7 +71,8 @@ record Folders(Map<String, Folder> all) {
    * @param mark files that are newer than this one count as changed, since a write through a
    *     mapping may not have moved their time again
    */
-  static Folders in(Carrier carrier, List<String> roots, Optional<String> mark) throws IOException {
+  public static Folders in(Carrier carrier, List<String> roots, Optional<String> mark)
+      throws IOException {
     List<String> find = carrier.find(roots);
     // The list of such a file's pieces may not fit into the heap, so restic is left to do all.
     find.addAll(List.of("-size", "+50G", "-exec", "false", "{}", "+", "-o"));
@@ -133,7 +134,7 @@ record Folders(Map<String, Folder> all) {
   }
 
   /** Returns so many of them at most. */
-  Folders largest(int count) {
+  public Folders largest(int count) {
     return new Folders(bySize().limit(count).collect(Collectors.toMap(Folder::path, it -> it)));
   }
 
@@ -142,12 +143,12 @@ record Folders(Map<String, Folder> all) {
   }
 
   /** Returns how many files and folders are below one; none for a small one. */
-  long entries(String path) {
+  public long entries(String path) {
     return all.containsKey(path) ? all.get(path).entries() : 0;
   }
 
   /** Returns the largest folders in which nothing has changed since, none inside another. */
-  List<Folder> unchangedSince(Folders before) {
+  public List<Folder> unchangedSince(Folders before) {
     List<Folder> same = new ArrayList<>();
     bySize()
         .filter(it -> it.equals(before.all.get(it.path())) && it.isLiteral())

@@ -26,9 +26,9 @@ import java.util.TreeSet;
  * @param data IDs of lost pieces of files
  * @param any whether anything is lost, packs and lists of files included
  */
-record LostBlobs(Restic restic, Set<String> data, boolean any) {
+public record LostBlobs(Restic restic, Set<String> data, boolean any) {
   /** The name of the placeholder pack, which is no hash of anything. Restic panics at all zeros. */
-  static final String PLACEHOLDER = "0".repeat(63) + "1";
+  public static final String PLACEHOLDER = "0".repeat(63) + "1";
 
   private static final Pattern BLOB = Pattern.compile("blob ([0-9a-f]{64}) not found in index$");
   private static final Pattern LOST =
@@ -38,7 +38,7 @@ record LostBlobs(Restic restic, Set<String> data, boolean any) {
   private static final int HEADER_ENTRY_BYTES = 37;
 
   /** Has restic check the repository's structure, which reads no data of files. */
-  static LostBlobs find(Restic restic) throws IOException {
+  public static LostBlobs find(Restic restic) throws IOException {
     Set<String> data = new TreeSet<>();
     boolean any = false;
     String last = "";
@@ -60,7 +60,7 @@ record LostBlobs(Restic restic, Set<String> data, boolean any) {
   }
 
   /** Writes the placeholder pack, and an index of it into {@code indexFolder}. */
-  void declare(Path indexFolder) throws IOException {
+  public void declare(Path indexFolder) throws IOException {
     if (data.isEmpty()) {
       return;
     }
@@ -88,7 +88,7 @@ record LostBlobs(Restic restic, Set<String> data, boolean any) {
   }
 
   /** Makes an empty folder a view of the repository for reading, in which they are declared. */
-  void view(Path folder) throws IOException {
+  public void view(Path folder) throws IOException {
     for (String part : List.of("config", "keys", "data", "snapshots")) {
       Files.createSymbolicLink(
           folder.resolve(part), folder.relativize(restic.repository().resolve(part)));

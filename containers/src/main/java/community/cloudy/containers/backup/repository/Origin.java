@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 public record Origin(Path folder) {
   private static final String CONFIG = "config";
   private static final String KEYS = "keys";
-  static final String SHARED = "r--r-----";
+  public static final String SHARED = "r--r-----";
   private static final int MOST = 64 * 1024;
 
   /** Returns that of the repository whose password is in {@code key}. */
@@ -43,7 +43,7 @@ public record Origin(Path folder) {
   /**
    * Puts back the configuration and key files of a repository, and tells whether one was damaged.
    */
-  boolean repair(Restic restic) throws IOException {
+  public boolean repair(Restic restic) throws IOException {
     Path repository = restic.repository();
     boolean repaired = false;
     boolean same = false;
@@ -72,13 +72,13 @@ public record Origin(Path folder) {
   }
 
   /** Makes an empty repository the one that is kept. */
-  void lay(Path repository) throws IOException {
+  public void lay(Path repository) throws IOException {
     removeKeys(repository);
     copy(folder, repository, SHARED);
   }
 
   /** Has {@code key} alone open an empty repository. */
-  static void replaceKeys(Path repository, String name, byte[] key) throws IOException {
+  public static void replaceKeys(Path repository, String name, byte[] key) throws IOException {
     removeKeys(repository);
     write(repository.resolve(KEYS).resolve(name), key, SHARED);
   }

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * Saves the sound blobs of damaged packs into new packs. Restic does that since 0.17; for older
  * ones the blobs are copied here, still encrypted, in the pack format of restic's design document.
  */
-record PackSalvage(Restic restic) {
+public record PackSalvage(Restic restic) {
   private static final Logger LOG = LoggerFactory.getLogger(PackSalvage.class);
   private static final ObjectMapper JSON = Mappers.STRICT;
 
@@ -29,7 +29,7 @@ record PackSalvage(Restic restic) {
    * Does it while nobody uses the repository. The packs may be gone afterwards; the index must be
    * rebuilt.
    */
-  void run(List<Path> packs) throws IOException {
+  public void run(List<Path> packs) throws IOException {
     Map<String, Path> left = new TreeMap<>();
     packs.forEach(pack -> left.put(String.valueOf(pack.getFileName()), pack));
     if (left.isEmpty() || isRepairedByRestic(left.keySet())) {

@@ -56,7 +56,7 @@ public final class Packs {
   }
 
   /** Reads files, and returns which are not what their names say. */
-  static List<Path> damaged(List<Path> files) throws IOException {
+  public static List<Path> damaged(List<Path> files) throws IOException {
     List<Path> damaged = new ArrayList<>();
     for (Path file : files) {
       if (!isWhole(file) && Files.exists(file)) {
@@ -70,7 +70,7 @@ public final class Packs {
   }
 
   /** Reads those that came since, and returns which are not what was written. */
-  List<Path> damaged(Progress progress) throws IOException {
+  public List<Path> damaged(Progress progress) throws IOException {
     Set<Path> added = all();
     added.removeAll(before);
     List<Path> damaged = new ArrayList<>();

@@ -29,13 +29,13 @@ public record Restic(Path program, Path repository, Path key, Path work) {
   private static final int MOST_ERRORS = 64 * 1024;
 
   /** Returns the variables that name a repository. */
-  static Map<String, String> variables(String repository, String key) {
+  public static Map<String, String> variables(String repository, String key) {
     // A fast disk is full within seconds, and whoever watches it hears of each step.
     return Map.of(
         "RESTIC_REPOSITORY", repository, "RESTIC_PASSWORD_FILE", key, "RESTIC_PROGRESS_FPS", "4");
   }
 
-  ResticRunner runner() {
+  public ResticRunner runner() {
     return new ResticRunner(program);
   }
 
@@ -54,7 +54,7 @@ public record Restic(Path program, Path repository, Path key, Path work) {
    * Returns what it writes, as it comes. The end is an {@link IOException} if restic does not end
    * well. To be closed, which ends restic.
    */
-  InputStream output(String... arguments) throws IOException {
+  public InputStream output(String... arguments) throws IOException {
     return start(false, arguments);
   }
 
@@ -103,7 +103,7 @@ public record Restic(Path program, Path repository, Path key, Path work) {
         : Optional.empty();
   }
 
-  void checkProgram() throws IOException {
+  public void checkProgram() throws IOException {
     runner().requireInstalled();
   }
 
@@ -152,7 +152,7 @@ public record Restic(Path program, Path repository, Path key, Path work) {
   }
 
   /** Returns what of its errors says most. */
-  static String reason(String errors) {
+  public static String reason(String errors) {
     ResticFailure failure = new ResticFailure(errors);
     return failure.isWrongPassword()
         ? failure.reason()

@@ -9,9 +9,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Completes a pass with the folders that it skipped, as the one before it has saved them. */
-record SkippedFolders(TreeReader reader, TreeWriter writer) {
+public record SkippedFolders(TreeReader reader, TreeWriter writer) {
   /** Returns the ID of the tree {@code second} at {@code path}, with the skipped ones below it. */
-  String addTo(String second, String first, String path, List<Folder> skipped) throws IOException {
+  public String addTo(String second, String first, String path, List<Folder> skipped)
+      throws IOException {
     TreeMap<String, List<Folder>> byName =
         skipped.stream()
             .collect(

@@ -9,7 +9,7 @@ import java.util.HashSet;
 import java.util.Set;
 
 /** Finds what must be replaced to make one folder of a snapshot equal to another. */
-final class TreeDiff {
+public final class TreeDiff {
   private final TreeReader reader;
   private final TreeWriter writer;
   private final Writer paths;
@@ -32,7 +32,7 @@ final class TreeDiff {
    * @param replaced how many paths are replaced, added or deleted
    * @param bytes about how many are written
    */
-  record Result(TreeNode wanted, long replaced, long bytes) {}
+  public record Result(TreeNode wanted, long replaced, long bytes) {}
 
   private TreeDiff(
       TreeReader reader, TreeWriter writer, Writer paths, Writer folders, Set<Long> relinked) {
@@ -47,7 +47,7 @@ final class TreeDiff {
    * Compares two folders, and writes two NUL-separated files into {@code lists}: {@code paths} to
    * replace, and {@code folders} that stay and only get their metadata.
    */
-  static Result of(
+  public static Result of(
       TreeReader reader, TreeWriter writer, TreeNode present, TreeNode wanted, Path lists)
       throws IOException {
     Files.createDirectories(lists);

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  *
  * @param name one character for each byte, so that names sort as restic sorts them
  */
-record TreeNode(String name, ObjectNode json) {
+public record TreeNode(String name, ObjectNode json) {
   private static final int BLOCK = 4096;
 
   /** Restic cuts a run of zeros into chunks of its smallest size, whatever the repository. */
@@ -68,11 +68,11 @@ record TreeNode(String name, ObjectNode json) {
     return json.path("type").asText().equals("dir");
   }
 
-  String subtree() {
+  public String subtree() {
     return json.path("subtree").asText();
   }
 
-  TreeNode withSubtree(String id) {
+  public TreeNode withSubtree(String id) {
     return new TreeNode(name, json.deepCopy().put("subtree", id));
   }
 
@@ -84,18 +84,18 @@ record TreeNode(String name, ObjectNode json) {
   }
 
   /** Returns about how many bytes it takes on a disk, without what is in a folder. */
-  long diskSize() {
+  public long diskSize() {
     return isFolder() ? BLOCK : (json.path("size").asLong() + BLOCK - 1) / BLOCK * BLOCK;
   }
 
   /** Returns how many of its bytes are long runs of zeros, at least. */
-  long zeros() {
+  public long zeros() {
     return ZERO_CHUNK
         * json.path("content").valueStream().filter(it -> it.asText().equals(ZEROS)).count();
   }
 
   /** Returns the inode of a file that has several names. */
-  Optional<Long> hardLink() {
+  public Optional<Long> hardLink() {
     return links() > 1 ? Optional.of(json.path("inode").asLong()) : Optional.empty();
   }
 

@@ -22,7 +22,7 @@ import java.util.Optional;
  * Reads the trees of a repository's snapshots, as restic's design document describes them. Restic's
  * own listings lack hard links and extended attributes. No tree is held in memory.
  */
-final class TreeReader implements AutoCloseable {
+public final class TreeReader implements AutoCloseable {
   private static final ObjectMapper JSON = Mappers.STRICT;
   private static final int COMPRESSED = 2;
 
@@ -95,14 +95,14 @@ final class TreeReader implements AutoCloseable {
     return index.find(tree).isPresent();
   }
 
-  ObjectNode snapshot(String name) throws IOException {
+  public ObjectNode snapshot(String name) throws IOException {
     try (JsonParser parser = unpacked(repository.resolve("snapshots").resolve(name))) {
       return JSON.readTree(parser);
     }
   }
 
   /** Returns the folders of a snapshot that lead to {@code path}, and last the one at it. */
-  List<TreeNode> walk(String snapshot, String path) throws IOException {
+  public List<TreeNode> walk(String snapshot, String path) throws IOException {
     String tree = snapshot(snapshot).path("tree").asText();
     List<TreeNode> way = new ArrayList<>();
     for (Path name : Path.of(path)) {
@@ -113,7 +113,7 @@ final class TreeReader implements AutoCloseable {
   }
 
   /** Returns the folder at {@code path} in a snapshot. */
-  TreeNode folder(String snapshot, String path) throws IOException {
+  public TreeNode folder(String snapshot, String path) throws IOException {
     List<TreeNode> way = walk(snapshot, path);
     return way.get(way.size() - 1);
   }
@@ -131,7 +131,7 @@ final class TreeReader implements AutoCloseable {
   }
 
   /** Returns the entries of a tree, sorted by name. To be closed. */
-  Nodes nodes(String tree) throws IOException {
+  public Nodes nodes(String tree) throws IOException {
     if (open == MAX_OPEN) {
       throw new IOException("folders are nested too deeply");
     }
@@ -149,7 +149,7 @@ final class TreeReader implements AutoCloseable {
   }
 
   /** A cursor over one tree. */
-  final class Nodes implements AutoCloseable {
+  public final class Nodes implements AutoCloseable {
     private final JsonParser parser;
     private Optional<TreeNode> next = Optional.empty();
     private String last = "";
@@ -160,7 +160,7 @@ final class TreeReader implements AutoCloseable {
       open++;
     }
 
-    boolean hasNext() throws IOException {
+    public boolean hasNext() throws IOException {
       while (next.isEmpty() && parser.nextToken() != null) {
         if (parser.isExpectedStartObjectToken()) {
           next = Optional.of(TreeNode.of(JSON.readTree(parser)));
@@ -174,7 +174,7 @@ final class TreeReader implements AutoCloseable {
       return next.orElseThrow().name();
     }
 
-    TreeNode next() throws IOException {
+    public TreeNode next() throws IOException {
       TreeNode node = next.orElseThrow();
       if (node.name().compareTo(last) <= 0) {
         throw new IOException("a list of files is not sorted");

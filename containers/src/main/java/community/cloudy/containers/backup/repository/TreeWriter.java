@@ -22,7 +22,7 @@ import java.util.Set;
  * restores exactly those in one run, whereas it would match each {@code --include} against each
  * file.
  */
-final class TreeWriter implements AutoCloseable {
+public final class TreeWriter implements AutoCloseable {
   private static final int TREES_IN_PACK = 5000;
 
   private final Restic restic;
@@ -33,17 +33,17 @@ final class TreeWriter implements AutoCloseable {
   private PackWriter pack;
 
   /** Adds the entries of a tree, sorted by name. */
-  interface Entries {
+  public interface Entries {
     void addTo(Tree tree) throws IOException;
   }
 
   /** Reads and writes trees. */
-  interface Work<T> {
+  public interface Work<T> {
     T with(TreeReader reader, TreeWriter writer) throws IOException;
   }
 
   /** A tree that is being written. */
-  static final class Tree {
+  public static final class Tree {
     private final Writer out;
     private boolean empty = true;
 
@@ -51,7 +51,7 @@ final class TreeWriter implements AutoCloseable {
       this.out = out;
     }
 
-    void add(TreeNode node) throws IOException {
+    public void add(TreeNode node) throws IOException {
       out.append(empty ? "" : ",").append(node.json().toString());
       empty = false;
     }
@@ -66,7 +66,7 @@ final class TreeWriter implements AutoCloseable {
   }
 
   /** Does {@code work}, with temporary files in {@code folder}. */
-  static <T> T with(Restic restic, Path folder, Work<T> work) throws IOException {
+  public static <T> T with(Restic restic, Path folder, Work<T> work) throws IOException {
     ResticCipher cipher = ResticCipher.of(restic);
     try (TreeReader reader = new TreeReader(restic.repository(), cipher, folder);
         TreeWriter writer = new TreeWriter(restic, cipher, folder, reader)) {
@@ -75,7 +75,7 @@ final class TreeWriter implements AutoCloseable {
   }
 
   /** Writes a tree, and returns its ID. */
-  String tree(Entries entries) throws IOException {
+  public String tree(Entries entries) throws IOException {
     Path file = Files.createTempFile(work, "tree", "");
     try (Writer out = Files.newBufferedWriter(file, StandardOpenOption.APPEND)) {
       out.write("{\"nodes\":[");
@@ -108,7 +108,8 @@ final class TreeWriter implements AutoCloseable {
    * Writes a snapshot that has only {@code entries}, in the last folder of {@code way}; returns its
    * ID.
    */
-  String snapshot(List<TreeNode> way, List<TreeNode> entries, String tag) throws IOException {
+  public String snapshot(List<TreeNode> way, List<TreeNode> entries, String tag)
+      throws IOException {
     String root =
         tree(
             tree -> {
@@ -129,7 +130,7 @@ final class TreeWriter implements AutoCloseable {
   }
 
   /** Writes the trees so far, and then a snapshot's file; returns its ID. */
-  String snapshot(ObjectNode content) throws IOException {
+  public String snapshot(ObjectNode content) throws IOException {
     flush();
     return store("snapshots", content);
   }

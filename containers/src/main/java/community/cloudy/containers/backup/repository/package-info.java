@@ -1,6 +1,4 @@
-/**
- * Backups in a restic repository: saving, reading, checking and repairing, and restic's formats.
- */
+/** Runs restic, and reads and repairs its files. */
 @NullMarked
 package community.cloudy.containers.backup.repository;
 

@@ -4,7 +4,7 @@ package community.cloudy.containers.backup.schedule;
 public final class NotNowException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
-  NotNowException(RuntimeException cause) {
+  public NotNowException(RuntimeException cause) {
     super(cause.getMessage(), cause);
   }
 }

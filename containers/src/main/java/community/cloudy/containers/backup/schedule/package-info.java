@@ -1,4 +1,4 @@
-/** When backups are made, what they hold, and which are kept. */
+/** When backups are made and tried again. */
 @NullMarked
 package community.cloudy.containers.backup.schedule;
 

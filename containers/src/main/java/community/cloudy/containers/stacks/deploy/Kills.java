@@ -33,7 +33,7 @@ public record Kills(Map<String, Kill> containers) {
   }
 
   /** Returns those after another stop, which killed these services by their containers' ids. */
-  Kills after(Map<String, String> killed) {
+  public Kills after(Map<String, String> killed) {
     Map<String, Kill> next = new TreeMap<>();
     killed.forEach((id, service) -> next.put(id, new Kill(service, times(id) + 1)));
     return new Kills(next);
@@ -43,7 +43,7 @@ public record Kills(Map<String, Kill> containers) {
    * A process that catches the signal and goes on looks like one that is shutting down. It must not
    * cost minutes each night, but one slow stop proves nothing.
    */
-  Duration patience(String container, Duration usual) {
+  public Duration patience(String container, Duration usual) {
     return times(container) < 2 ? usual : SHORT_PATIENCE;
   }
 

@@ -69,7 +69,7 @@ public final class SwarmFile {
    * @param balances whether the kernel can lead a port to other nodes
    * @param marks returns for a file's path what is another when its content is
    */
-  SwarmFile(
+  public SwarmFile(
       String stack, Yaml.Fields run, String node, boolean balances, UnaryOperator<String> marks) {
     this.stack = stack;
     this.run = run;
@@ -102,7 +102,7 @@ public final class SwarmFile {
     return mounts(service).anyMatch(mount -> !mount.kind().equals("tmpfs"));
   }
 
-  Yaml.Fields write() {
+  public Yaml.Fields write() {
     Map<String, Yaml> whole = new LinkedHashMap<>();
     whole.put("version", Yaml.quoted("3.9"));
     whole.put("services", each("services", this::service));

@@ -1,4 +1,4 @@
-/** Creates, starts and stops the containers of a model, with Compose, Docker or a Swarm. */
+/** What deployment needs of Compose, Docker and a Swarm, without knowing any stack. */
 @NullMarked
 package community.cloudy.containers.stacks.deploy;
 

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * made with, whatever takes its name since: so each service has a label that changes with them, and
  * whoever makes containers makes it anew.
  */
-final class MountedFiles {
+public final class MountedFiles {
   /** The label; what it says means nothing. */
   static final String LABEL = "cloudy.files";
 
@@ -25,13 +25,13 @@ final class MountedFiles {
   private final Function<String, Optional<byte[]>> reader;
 
   /** Looks at those in {@code folder}, of which {@code reader} gives files and nothing else. */
-  MountedFiles(Path folder, Function<String, Optional<byte[]>> reader) {
+  public MountedFiles(Path folder, Function<String, Optional<byte[]>> reader) {
     this.folder = folder;
     this.reader = reader;
   }
 
   /** Returns {@code run} with the labels, each the {@code hash} of a service's files. */
-  Yaml.Fields labelled(Yaml.Fields run, Function<TreeMap<String, byte[]>, String> hash) {
+  public Yaml.Fields labelled(Yaml.Fields run, Function<TreeMap<String, byte[]>, String> hash) {
     Yaml.Fields services = run.object("services");
     Map<String, Yaml.Field> changed = new LinkedHashMap<>(services.fields());
     for (String name : services.fields().keySet()) {

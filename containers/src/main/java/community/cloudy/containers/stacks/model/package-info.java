@@ -1,4 +1,4 @@
-/** Turns a stack's files into the Compose model that runs. */
+/** Compares a Compose model with containers, and derives the model of a restore test. */
 @NullMarked
 package community.cloudy.containers.stacks.model;
 
