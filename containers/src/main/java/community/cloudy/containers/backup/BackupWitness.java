@@ -28,6 +28,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -101,10 +102,17 @@ final class BackupWitness {
                 .filter(it -> path.startsWith(it.getValue()))
                 .map(it -> new Opened.Entry(it.getKey(), it.getValue().relativize(path).toString()))
                 .toList();
+    // An excluded host folder covers other mounts only as a part of a saved place.
+    List<Path> skipped =
+        declined.stream()
+            .map(Path::of)
+            .filter(it -> !it.isAbsolute() || !expected.apply(Links.followIfSeen(it)).isEmpty())
+            .toList();
+    Predicate<MountSource> wanted = it -> needsSaving(it) && !it.isIn(skipped.stream());
     List<MountSource> lacking = new ArrayList<>();
     List<MountSource> claimed = new ArrayList<>();
     // What the backup does not claim is not mounted: a container may have made a link to it.
-    for (MountSource source : mounts.writable().stream().filter(this::needsSaving).toList()) {
+    for (MountSource source : mounts.writable().stream().filter(wanted).toList()) {
       if (!expected.apply(source.real()).isEmpty()) {
         claimed.add(source);
       } else if (!hasOnlyStackFiles(source.real(), manifest)) {
@@ -112,7 +120,7 @@ final class BackupWitness {
       }
     }
     if (!claimed.isEmpty()) {
-      lacking.addAll(notFound(claimed, backup, expected));
+      notFound(claimed, backup, expected).stream().filter(wanted).forEach(lacking::add);
     }
     return lacking;
   }
@@ -145,7 +153,7 @@ final class BackupWitness {
 
   private boolean needsSaving(MountSource source) {
     Path real = source.real();
-    return !source.isIn(declined.stream().map(Path::of))
+    return source.spellings().stream().map(Path::toString).noneMatch(declined::contains)
         && source.spellings().stream().noneMatch(SystemFolders::holdsNoData)
         && !(real.isAbsolute() && (HostFiles.isAbsent(real) || isSocketOrDevice(real)));
   }
@@ -180,9 +188,7 @@ final class BackupWitness {
       int index = Integer.parseInt(mount.getName(1).toString());
       MountSource of =
           sources.get(index).resolve(Path.of(Carrier.READ_ONLY + "/" + index).relativize(mount));
-      if (needsSaving(of)) {
-        samples.add(new Sample(of, of.real().resolve(mount.relativize(Path.of(paths[i + 1])))));
-      }
+      samples.add(new Sample(of, of.real().resolve(mount.relativize(Path.of(paths[i + 1])))));
     }
     return samples;
   }

@@ -160,6 +160,21 @@ final class BackupWitnessIT {
   }
 
   @Test
+  void excludingAFolderAroundAMountDoesNotHideTheMount() {
+    Content what = new Content(NAME, "asked", "", StackFiles.NONE, List.of(), false);
+    BackupWitness witness =
+        new BackupWitness(
+            node.engine(),
+            data.getParent(),
+            node.stacks().work(),
+            StackFiles.NONE,
+            Set.of(temp.toString()));
+    String id = node.backups().write(what, new Quiesce.Stop(false), Progress.NONE).id();
+
+    assertThat(witness.unsaved(() -> node.backups().open(id))).containsKey(photos.toString());
+  }
+
+  @Test
   void aBackupThatCannotBeComparedIsKeptAndDoesNotCountAsComplete() throws Exception {
     Path keys = node.saved().resolve("repository/restic/keys");
     Path away = temp.resolve("away");
