@@ -199,7 +199,13 @@ final class RestoreTargets {
 
   /** Returns the places that get the backup's data. */
   List<Target> written() {
-    return all.stream().filter(it -> overwrite || !it.occupied()).toList();
+    List<Target> free = all.stream().filter(it -> overwrite || !it.occupied()).toList();
+    Map<String, List<String>> unsaved = new HashMap<>();
+    free.forEach(it -> unsaved.put(it.place().key(), it.data().excluded()));
+    List<Place> outermost =
+        plan.outermost(
+            free.stream().map(Target::place).toList(), excluded.and(new Exclusions(unsaved)));
+    return free.stream().filter(it -> outermost.contains(it.place())).toList();
   }
 
   /**

@@ -284,6 +284,34 @@ public record DataPlan(
             .anyMatch(it -> it.isHome() && entry.location().startsWith(it.location()));
   }
 
+  /**
+   * Returns the places that a restore of all these writes. A host folder that is mounted twice, or
+   * lies in another, must be exchanged only once.
+   */
+  public List<Place> outermost(List<Place> places, Exclusions leftAlone) {
+    List<Place> written = new ArrayList<>(places);
+    for (Place place : places) {
+      if (written.stream().anyMatch(it -> !it.equals(place) && covers(it, place, leftAlone))) {
+        written.remove(place);
+      }
+    }
+    return written;
+  }
+
+  private boolean covers(Place outer, Place inner, Exclusions leftAlone) {
+    Optional<Path> location = entry(inner).filter(DataEntry::isShared).map(DataEntry::location);
+    return location.isPresent()
+        && entry(outer)
+            .map(DataEntry::location)
+            .filter(location.get()::startsWith)
+            .filter(
+                it ->
+                    leftAlone.in(outer).stream()
+                        .map(it::resolve)
+                        .noneMatch(location.get()::startsWith))
+            .isPresent();
+  }
+
   /** Returns the data that a rollback would leave as they are. */
   public List<DataEntry> notRolledBack() {
     return shown().stream()

@@ -8,5 +8,8 @@ shift
 skip_excluded '-path\n%s\n-prune\n-o\n'
 find "$@" $skip -type f -newer "$mark" -exec touch -a --no-create -- {} + &
 skip_excluded '--exclude=%s\n'
-despite_vanished du $skip --summarize --block-size=1 "$@"
+# One at a time: du counts a folder only once, also if two places have it.
+for place; do
+  despite_vanished du $skip --summarize --block-size=1 "$place"
+done
 wait

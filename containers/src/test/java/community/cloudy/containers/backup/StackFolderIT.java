@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -105,6 +106,52 @@ final class StackFolderIT {
     restore(save("notes"));
 
     assertThat(file).content().contains("./data:/data");
+  }
+
+  @Test
+  void aFolderThatIsMountedInSeveralSpellingsComesBack() throws Exception {
+    Path media = temp.resolve("media");
+    Path films = Files.createDirectories(media.resolve("films"));
+    Path link = Files.createSymbolicLink(temp.resolve("to-media"), media);
+    Path film = Files.writeString(films.resolve("film"), "saved");
+    Grant[] grants =
+        Stream.of("bind:" + media, "bind:" + films, "bind:" + link, "nested")
+            .map(Grant::parse)
+            .toArray(Grant[]::new);
+    Stream.of(grants).forEach(it -> node.stacks().grant("tv", it, "anna"));
+    node.createIdle(
+        "tv",
+        "'%s:/a', '%s:/b', 'films:/c'".formatted(media, link),
+        "films: {driver_opts: {type: none, o: bind, device: %s}}".formatted(films));
+    String id = save("tv");
+    Files.writeString(film, "changed later");
+    Files.createFile(films.resolve("added"));
+
+    Restored unused =
+        node.backups().restore(id, Optional.empty(), true, true, List.of(), "anna", Progress.NONE);
+
+    assertThat(node.backups().coverage().of("tv").missing()).isEmpty();
+    assertThat(Exec.run("find", "" + media).lines())
+        .map(Path::of)
+        .containsExactly(media, films, film);
+    assertThat(
+            node.dockerd()
+                .docker(
+                    "exec",
+                    node.dockerd().container("tv", "app"),
+                    "cat",
+                    "/a/films/film",
+                    "/b/films/film",
+                    "/c/film"))
+        .isEqualTo("saved".repeat(3));
+
+    node.stacks().remove("tv", false, Progress.NONE);
+    SafeFile.deleteTree(films);
+    restore(id, grants);
+
+    assertThat(
+            node.dockerd().docker("exec", node.dockerd().container("tv", "app"), "cat", "/c/film"))
+        .isEqualTo("saved");
   }
 
   @Test

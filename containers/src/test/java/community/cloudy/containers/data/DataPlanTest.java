@@ -344,6 +344,19 @@ final class DataPlanTest {
   }
 
   @Test
+  void aFolderInTwoSpellingsIsRestoredOnceUnlessTheOuterPlaceLacksIt() {
+    DataPlan twice = plan("volumes: ['~srv/data:/a', '~srv/link:/b']", "");
+    assertThat(twice.saved()).hasSize(3);
+    assertThat(twice.outermost(twice.saved(), Exclusions.NONE)).hasSize(2);
+
+    DataPlan nested = plan("volumes: ['~srv/data:/a', '~srv/link/sub:/b']", "");
+    List<Place> both = besideHome(nested).stream().map(DataEntry::place).toList();
+    assertThat(nested.outermost(both, Exclusions.NONE)).containsExactly(both.get(0));
+    assertThat(nested.outermost(both, new Exclusions(Map.of(both.get(0).key(), List.of("sub")))))
+        .isEqualTo(both);
+  }
+
+  @Test
   void aVolumeThatTheAppDoesNotListIsOnlyInReplicas() throws IOException {
     volume("shop_v", "shop", Map.of());
     listed = Optional.of(List.of("dump"));
