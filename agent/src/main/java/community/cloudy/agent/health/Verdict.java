@@ -5,6 +5,7 @@ import community.cloudy.base.Printable;
 import community.cloudy.containers.backup.Coverage;
 import community.cloudy.containers.backup.OwnImages;
 import community.cloudy.containers.backup.Schedules;
+import community.cloudy.containers.data.Place;
 import community.cloudy.services.spi.Issue;
 import community.cloudy.services.spi.restore.OffSite;
 import java.time.Duration;
@@ -82,7 +83,7 @@ public record Verdict(
             newest.stream()
                 .flatMap(it -> it.leftOut().stream())
                 .filter(place -> !place.startsWith(OwnImages.LEFT_OUT))
-                .map(place -> place.replaceFirst("^the volume ", "")))
+                .map(Place::sourceIn))
         .filter(place -> !places.missing().containsKey(place))
         .distinct()
         .toList();

@@ -31,7 +31,7 @@ record PlaceNames(Engine engine, String stack, Path home, DataPlan plan) {
     if (text.isEmpty() || text.chars().anyMatch(Character::isISOControl)) {
       throw unknown(text);
     }
-    Path typed = Path.of(text.replaceFirst("^the volume ", ""));
+    Path typed = Path.of(Place.sourceIn(text));
     Path path =
         (typed.isAbsolute() ? typed : inVolume(typed).orElse(home.resolve(typed))).normalize();
     return whole(path)

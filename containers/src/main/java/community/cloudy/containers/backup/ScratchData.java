@@ -30,8 +30,7 @@ record ScratchData(Engine engine, Opened backup, Path home) {
   }
 
   private ScratchPlaces places() {
-    return new ScratchPlaces(
-        shared().stream().map(it -> it.shared().replaceFirst("^the volume ", "")).toList());
+    return new ScratchPlaces(shared().stream().map(it -> Place.sourceIn(it.shared())).toList());
   }
 
   List<RestoreTargets.Target> targets() {

@@ -69,7 +69,7 @@ final class StackMounts {
     if (part.shared().startsWith("/")) {
       return MountSource.of(Path.of(part.shared())).real();
     }
-    String name = part.shared().isEmpty() ? part.name() : part.shared().replace("the volume ", "");
+    String name = part.shared().isEmpty() ? part.name() : Place.sourceIn(part.shared());
     if (name.isEmpty()) {
       name = anonymousByKey.getOrDefault(part.volume(), stack + "_" + part.volume());
     }

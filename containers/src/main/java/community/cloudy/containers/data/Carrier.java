@@ -140,7 +140,8 @@ public final class Carrier implements AutoCloseable {
     sight.pipes().ifPresent(folder -> mounts.add(bind(folder, PIPES)));
     sight.tools().folders().forEach((target, folder) -> mounts.add(bind(folder, target)));
     for (int i = 0; i < sight.places().size(); i++) {
-      mounts.add(sight.places().get(i).at(sight.targets().get(i)));
+      String target = sight.targets().get(i);
+      mounts.add(sight.places().get(i).at(target, target.startsWith(READ_ONLY + "/")));
     }
     Map<String, String> variables = new TreeMap<>(sight.tools().variables());
     variables.put("PATH", "/usr/bin:/usr/sbin");

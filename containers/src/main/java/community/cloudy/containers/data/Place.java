@@ -15,6 +15,8 @@ public record Place(Kind kind, String key, String source) {
   /** The key of the folder in which a stack's own files are. */
   public static final String STACK_FOLDER = ".";
 
+  private static final String VOLUME_LABEL = "the volume ";
+
   /** What a place is. */
   public enum Kind {
     /** A volume, which the engine keeps. */
@@ -39,14 +41,19 @@ public record Place(Kind kind, String key, String source) {
     return kind == Kind.FOLDER || made ? Optional.empty() : Optional.of(source);
   }
 
-  Mount at(String target) {
+  /** Returns the path or volume name in a text of {@link #toString}, which manifests store. */
+  public static String sourceIn(String label) {
+    return label.startsWith(VOLUME_LABEL) ? label.substring(VOLUME_LABEL.length()) : label;
+  }
+
+  Mount at(String target, boolean readOnly) {
     Mount.Kind mounted = kind == Kind.VOLUME ? Mount.Kind.VOLUME : Mount.Kind.BIND;
-    return new Mount(mounted, source, target, target.startsWith(Carrier.READ_ONLY + "/"), Map.of());
+    return new Mount(mounted, source, target, readOnly, Map.of());
   }
 
   /** Returns it as a person would call it. */
   @Override
   public String toString() {
-    return kind == Kind.VOLUME ? "the volume " + source : source;
+    return kind == Kind.VOLUME ? VOLUME_LABEL + source : source;
   }
 }
