@@ -415,11 +415,11 @@ final class Deployment {
     return new Stopper(engine, project, run, stopPatience, earlier, progress).stop();
   }
 
-  void down(Compose.Project project, Yaml.Fields run, Progress progress) {
+  void down(Compose.Project project, Yaml.Fields run, Kills earlier, Progress progress) {
     if (Starter.suits(run)) {
-      new Stopper(engine, project.name(), run, stopPatience, Kills.NONE, progress).down();
+      new Stopper(engine, project.name(), run, stopPatience, earlier, progress).down();
     } else {
-      stop(project.name(), run, progress);
+      Kills unused = stop(project.name(), run, earlier, progress);
       compose.down(project, false);
     }
   }

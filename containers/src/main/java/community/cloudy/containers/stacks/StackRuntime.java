@@ -334,7 +334,11 @@ record StackRuntime(String name, StackStore store, AppliedStacks applied, Engine
       applied.swarm().remove(name);
     } else if (applied.isMade(name, journal)) {
       stoppingDeployment(journal)
-          .down(applied.running(name, journal), applied.run(name, journal), progress);
+          .down(
+              applied.running(name, journal),
+              applied.run(name, journal),
+              Kills.file(store.state(name)).get(),
+              progress);
     } else {
       applied.deployment().down(name);
     }
