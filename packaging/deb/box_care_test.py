@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
 """The root service's decisions. Nothing here runs an action: install-test does, in its own boxes."""
+import errno
 import hashlib
 import importlib
 import json
@@ -23,6 +24,19 @@ WRONG: list[object] = [None, 1, "", [], {}, "-y", "web bind", "web\n", "/dev/sdx
 
 
 class BoxCareTest(unittest.TestCase):
+    def test_a_driver_gets_time_to_write_out_an_unmounted_disk(self) -> None:
+        busy_for_ten_seconds = [OSError(errno.EBUSY, "busy")] * 50
+        with (mock.patch.object(disks, "mounts") as mounts, mock.patch.object(disks, "time"),
+              mock.patch.object(disks, "os") as system):
+            mounts.is_mounted_elsewhere.return_value = False
+            system.open.side_effect = [*busy_for_ten_seconds, 3]
+            disks.release({"name": "sdx", "path": "/dev/sdx"}, "disk-busy")
+            mounts.mount.assert_not_called()
+
+            system.open.side_effect = busy_for_ten_seconds[0]
+            self.assertRaises(service.Refused, disks.release, {"name": "sdx", "path": "/dev/sdx"}, "busy")
+            mounts.mount.assert_called_once_with("sdx")
+
     def test_every_argument_of_every_action_is_typed(self) -> None:
         for action, (_, types) in service.ACTIONS.items():
             good = {"action": action, **{name: GOOD[name] for name in types}}

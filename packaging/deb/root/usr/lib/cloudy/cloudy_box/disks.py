@@ -12,7 +12,8 @@ from pathlib import Path
 from . import mounts, packages, smart
 from .system import Json, Refused, load, read, run, save
 
-RELEASE_TRIES = 10
+# A FUSE driver still writes its cache out after the unmount has returned.
+RELEASE_SECONDS = 30
 
 
 def devices() -> list[Json]:
@@ -109,9 +110,9 @@ def own_mounts(disk: Json) -> dict[str, Path]:
     return {part["name"]: place for part in parts(disk) if (place := mounts.place(part))}
 
 
-def is_held(disk: Json) -> bool:
-    """The kernel also knows of mounts in other namespaces. A FUSE driver lets go a moment late."""
-    for _ in range(RELEASE_TRIES):
+def is_held(disk: Json, seconds: int) -> bool:
+    """The kernel also knows of mounts in other namespaces."""
+    for _ in range(seconds * 5):
         try:
             os.close(os.open(disk["path"], os.O_RDONLY | os.O_EXCL))
             return False
@@ -132,7 +133,7 @@ def release(disk: Json, refusal: str) -> None:
         for name, place in own.items():
             mounts.unmount(name, place)
             unmounted.append(name)
-    if len(unmounted) < len(own) or is_held(disk):
+    if len(unmounted) < len(own) or is_held(disk, RELEASE_SECONDS if unmounted else 2):
         for name in unmounted:
             mounts.mount(name)
         raise Refused(refusal, disk["name"])
