@@ -108,6 +108,8 @@ def logged_lab(name: str, tree: Path | None = None) -> Iterator[Lab]:
             for host in lab.hosts:
                 log = host.log("cloudy" if isinstance(host, Box) else "agent")
                 (logs / f"{host.name}.log").write_text(log)
+                if isinstance(host, Box) and host.is_on:
+                    (logs / f"{host.name}-root.log").write_text(host.sh("journalctl -t cloudy-box"))
     print(f"\nThe agents' logs: {logs}")
     if boxes := [host for host in lab.hosts if isinstance(host, Box)]:
         print(f"The boxes took {sum(box.core_seconds for box in boxes):.0f} s of a core.")
