@@ -214,6 +214,8 @@ def options() -> argparse.Namespace:
     chosen = parser.parse_args()
     if chosen.all and chosen.patterns != ["*"]:
         parser.error("--all takes no pattern")
+    if chosen.at_once < 1:
+        parser.error("--at-once must be at least 1")
     return chosen
 
 
