@@ -276,8 +276,11 @@ final class NeighbourRestore {
   }
 
   private void bringUp(RestorePlan begun, Path work) throws IOException {
-    boolean isMore =
-        begun.stacks().stream().anyMatch(part -> part.backup().isPresent() && !part.isBack());
+    List<RestorePlan.Part> waiting =
+        begun.stacks().stream()
+            .filter(part -> part.backup().isPresent() && !part.isBack())
+            .toList();
+    boolean isMore = !waiting.isEmpty();
     if (!isMore && !AgentService.isManaged()) {
       said("Start the agent now.");
       return;
@@ -297,10 +300,21 @@ final class NeighbourRestore {
     if (isMore) {
       awaitEngine();
     }
-    for (RestorePlan.Part part : begun.stacks()) {
-      if (part.backup().isPresent() && !part.isBack() && isBack(part)) {
+    for (RestorePlan.Part part : RestoreOrder.of(waiting, this::backup)) {
+      if (isBack(part)) {
         plan = plan.with(part.back()).write(work);
       }
+    }
+  }
+
+  private JsonNode backup(RestorePlan.Part part) {
+    try {
+      return cloudy
+          .client()
+          .get(new RequestPath("/v1/backups").at(part.backup().orElseThrow()).toString());
+    } catch (CliException e) {
+      // Its restore reports the cause, and the others go on.
+      return Json.object();
     }
   }
 
@@ -354,6 +368,9 @@ final class NeighbourRestore {
       }
       for (JsonNode kept : job.path("result").path("kept")) {
         note(kept.asText(), "", "was found here, and is used as it is", "");
+        said(
+            "To replace the files in %s: cloudy backup restore %s --replace --overwrite-shared"
+                .formatted(kept.asText(), id));
       }
       for (JsonNode left : job.path("result").path("left_out")) {
         note(left.path("place").asText(), "", "was not in the backup", "");
