@@ -26,7 +26,7 @@ record BackupRecovery(Cloudy cloudy) {
           one.path("stack").asText(),
           sure ? "yes" : otherwise,
           one.path("as_of").asText(),
-          one.path("tested").asText(),
+          one.path("tested").asText().replaceFirst("\\.[0-9]+", ""),
           Json.joined(one.path("left_out")),
           sure ? "" : one.path("check").path("evidence").asText());
     }

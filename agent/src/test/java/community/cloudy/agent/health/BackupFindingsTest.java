@@ -135,7 +135,7 @@ final class BackupFindingsTest {
                 verdict("wiki", app -> app.copied = Optional.of(NIGHT.minusSeconds(60)))))
         .containsExactly(
             "would come back on a new box, as of 2026-03-20T03:39:00Z: films, wiki",
-            "left out of backups on purpose: /srv/films");
+            "left out of backups on purpose or as read-only: /srv/films");
   }
 
   @Test
