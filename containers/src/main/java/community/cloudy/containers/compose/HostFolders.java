@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
  * stack's data on the machine of who wrote the file: here it is made in the stack's own folder,
  * below {@code folders}. What is there stays as it is written, for the policy to judge.
  */
-final class HostFolders {
+public final class HostFolders {
   /** Where nothing is made for somebody's data, but the system's own things come and go. */
   private static final List<Path> SYSTEM =
       List.of(
@@ -135,13 +135,18 @@ final class HostFolders {
     return Optional.empty();
   }
 
+  /** Returns the note about a mounted file that is not there. */
+  public static String missingNote(String file) {
+    return file + " is missing: an empty file is made. Fill it in, and apply the stack.";
+  }
+
   private void demand(Path path, String target) {
     if (path.startsWith(folder)
         && FILE.matcher(path.toString()).matches()
         && FILE.matcher(target).matches()) {
       String name = folder.relativize(path).toString();
       if (!isFile.test(name) && !isThere.test(path) && emptyFiles.add(name)) {
-        notes.add(name + " is missing: an empty file is made. Fill it in, and apply the stack.");
+        notes.add(missingNote(name));
       }
     }
   }

@@ -125,7 +125,7 @@ final class Overview {
     Journal journal = store.journal(name);
     String hash = applied.current(name, journal).hash();
     int version = journal.applied();
-    boolean changed = version == 0 || !store.versions(name).get(version).hash().equals(hash);
+    boolean changed = version == 0 || differs(name, journal, hash);
     Optional<List<ServiceState>> services = services(name, journal, containers);
     String now = journal.swarm() ? services.map(Swarm::problem).orElse("") : "";
     return new Stack(
@@ -174,5 +174,23 @@ final class Overview {
         false,
         false,
         Optional.of(Projects.services(containers, List.of())));
+  }
+
+  /** A file that has become the app's data is no edit. */
+  private boolean differs(String name, Journal journal, String hash) {
+    int version = journal.applied();
+    if (store.versions(name).get(version).hash().equals(hash)) {
+      return false;
+    }
+    return StackStore.ifReadable(
+            () -> {
+              StackFiles files = store.versions(name).files(version);
+              List<String> data =
+                  new WritableFiles(name, store)
+                      .beyondVersions(
+                          store.folder(name, journal), files.content().keySet(), version);
+              return !files.only(it -> !data.contains(it)).hash().equals(hash);
+            })
+        .orElse(true);
   }
 }

@@ -3,6 +3,7 @@ package community.cloudy.containers.stacks;
 import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException;
 import community.cloudy.containers.Progress;
+import community.cloudy.containers.compose.HostFolders;
 import community.cloudy.containers.data.DataEntry;
 import community.cloudy.containers.data.DataPlan;
 import community.cloudy.containers.data.Place;
@@ -20,6 +21,7 @@ import community.cloudy.containers.stacks.deploy.StackImages;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -196,11 +198,20 @@ final class Updates {
         name,
         progress,
         () -> {
-          resolved.notes().forEach(progress::note);
           if (saving.restores()) {
             resolved.run().ifPresent(it -> new StackNetworks(engine, name, it).requireExternal());
           }
           resolved.run().ifPresent(saving::judged);
+          List<String> notes = new ArrayList<>(resolved.notes());
+          if (resolved.run().isPresent() && saving.restoresFolder()) {
+            // The app's own files come with its data.
+            resolved
+                .files()
+                .content()
+                .keySet()
+                .forEach(it -> notes.remove(HostFolders.missingNote(it)));
+          }
+          notes.forEach(progress::note);
           Journal known = adopted.withWhatOthersMade(name, journal, by, progress);
           Yaml.Fields model = Deployment.model(resolved.text());
           StackFiles all = newVersions.whole(name, known, files, resolved);
