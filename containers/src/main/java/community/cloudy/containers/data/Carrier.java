@@ -113,7 +113,7 @@ public final class Carrier implements AutoCloseable {
         engine, new Sight(List.copyOf(places), List.copyOf(targets), Optional.of(pipes), tools));
   }
 
-  private static List<String> targets(List<Place> places) {
+  static List<String> targets(List<Place> places) {
     return IntStream.range(0, places.size()).mapToObj(i -> ROOM + "/" + root(i)).toList();
   }
 

@@ -17,12 +17,14 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -120,12 +122,30 @@ public final class Exchanges {
             Map.of(ComposeLabels.PROJECT, stack, ComposeLabels.VOLUME, place.key());
         engine.volumes().create(place.source(), labels);
       }
-      exchanges.carrier = Carrier.at(engine, places, pipes, tools);
+      exchanges.carrier =
+          Carrier.at(engine, places, pipes, withMounted(engine, stack, places, tools));
       return exchanges;
     } catch (RuntimeException e) {
       exchanges.undo();
       throw e;
     }
+  }
+
+  /**
+   * A container that mounts a folder would go on seeing the old one, so only its contents are
+   * exchanged.
+   */
+  private static Tools withMounted(Engine engine, String stack, List<Place> places, Tools tools) {
+    List<List<Path>> inside = OtherWriters.mountedInside(engine, stack, places);
+    List<String> targets = Carrier.targets(places);
+    Map<String, String> variables = new HashMap<>(tools.variables());
+    variables.put(
+        "MOUNTED",
+        IntStream.range(0, places.size())
+            .boxed()
+            .flatMap(i -> inside.get(i).stream().map(it -> targets.get(i) + "/" + it))
+            .collect(Collectors.joining("\n")));
+    return new Tools(tools.folders(), variables, tools.excluded());
   }
 
   /** Returns the exchange that a note describes. The caller keeps the note up to date. */

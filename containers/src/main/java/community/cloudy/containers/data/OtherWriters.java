@@ -41,8 +41,29 @@ public record OtherWriters(
                     engine,
                     models.get().entrySet().stream()
                         .flatMap(it -> declared(it.getKey(), new DeclaredMounts(it.getValue()))))),
-        once(() -> locations(engine, mounted(engine, stack))),
+        once(
+            () ->
+                locations(
+                    engine,
+                    mounted(engine, stack).filter(it -> !it.readOnly()).map(Mount::source))),
         entry -> isSynced(engine, entry));
+  }
+
+  /**
+   * Returns what other containers mount inside each of these places, also read-only, relative to
+   * it.
+   */
+  static List<List<Path>> mountedInside(Engine engine, String stack, List<Place> places) {
+    Set<Path> mounted = locations(engine, mounted(engine, stack).map(Mount::source));
+    return places.stream()
+        .map(place -> locations(engine, Stream.of(place.source())).iterator().next())
+        .map(
+            outer ->
+                mounted.stream()
+                    .filter(it -> it.startsWith(outer) && !it.equals(outer))
+                    .map(outer::relativize)
+                    .toList())
+        .toList();
   }
 
   private static Supplier<Set<Path>> once(Supplier<Set<Path>> observe) {
@@ -61,15 +82,14 @@ public record OtherWriters(
                     .orElseGet(() -> model.volume(stack, it.source()).name()));
   }
 
-  private static Stream<String> mounted(Engine engine, String stack) {
+  private static Stream<Mount> mounted(Engine engine, String stack) {
     return engine.containers().list(Map.of()).stream()
         .filter(
             it ->
                 !stack.equals(it.labels().get(ComposeLabels.PROJECT))
                     && !it.labels().containsKey(Carrier.LABEL))
         .flatMap(it -> StackData.mounts(engine, it).stream())
-        .filter(it -> !it.readOnly() && !it.source().isEmpty())
-        .map(Mount::source);
+        .filter(it -> !it.source().isEmpty());
   }
 
   private static Set<Path> locations(Engine engine, Stream<String> sources) {

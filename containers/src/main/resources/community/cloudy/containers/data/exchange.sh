@@ -34,17 +34,18 @@ with_disks() {
     @disks = reverse sort keys %disks;
     $/ = "\0";
     sub names { opendir my $in, $_[0] or die "$_[0]: $!\n"; readdir $in }
-    sub is_filled_folder {
+    sub is_folder {
       my $at = $place;
       lstat($at .= "/$_") and -d _ or return for split m{/}, $_[0];
-      my @names = names $at;
-      @names > 2;
+      1;
     }
-    @excluded = grep { is_filled_folder "$_" } map { m{^\Q$place\E/(.+)} ? "./$1" : () } split /\n/, $ENV{EXCLUDED};
+    sub folders { grep { is_folder "$_" } map { m{^\Q$place\E/(.+)} ? "./$1" : () } split /\n/, $_[0] }
+    @excluded = grep { my @names = names "$place/$_"; @names > 2 } folders $ENV{EXCLUDED};
+    @staying = (@disks, @excluded, folders $ENV{MOUNTED});
     sub is_excluded { grep { index("$_[0]/", "$_/") == 0 } @excluded }
     sub run { system(@_) == 0 or exit 1 }
     sub disk_of { (grep { index($_[0], "$_/") == 0 } @disks)[0] // "." }
-    sub must_stay { grep { index("$_/", "$_[0]/") == 0 } @disks, @excluded }
+    sub must_stay { grep { index("$_/", "$_[0]/") == 0 } @staying }
     # The same disk may be in several places.
     sub work { "$place/$_[0]/.cloudy-restore" . ($_[0] eq "." ? "" : "/inner$place/$_[0]") }
     sub sync_disks { run "sync", "--file-system", map "$place/$_", ".", @disks if @disks }
@@ -95,7 +96,7 @@ deletable() {
 
 # Prints the paths on its input, but for a mount point or a folder above one the entries in it, here
 # or in $1: such a folder stays. One that $1 lacks is left alone. An excluded folder stays with its
-# contents.
+# contents. A folder that another container mounts counts as a mount point.
 around_disks() {
   with_disks '
     ($new, $list) = @ARGV;
@@ -187,7 +188,7 @@ case $step in
   change)
     # Here $2 is the folder of what was prepared that is to be the place's. The disk has all of
     # it before anybody is told so, and before the old data go.
-    disks=$(with_disks 'print @disks + @excluded')
+    disks=$(with_disks 'print scalar @staying')
     if [ "$disks" -gt 0 ]; then
       printf '.\0' | merge "$2"
       exit

@@ -12,6 +12,7 @@ import community.cloudy.gossip.serf.host.Exec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -152,6 +153,53 @@ final class StackFolderIT {
     assertThat(
             node.dockerd().docker("exec", node.dockerd().container("tv", "app"), "cat", "/c/film"))
         .isEqualTo("saved");
+  }
+
+  @Test
+  void anotherStackKeepsSeeingItsPartOfARestoredFolder() throws Exception {
+    Path all = temp.resolve("all");
+    Path shows = Files.createDirectories(all.resolve("media/shows"));
+    Path show = Files.writeString(shows.resolve("pilot"), "saved");
+    Grant grant = Grant.parse("bind:" + all);
+    node.stacks().grant("fetcher", grant, "anna");
+    node.stacks().grant("player", Grant.parse("bind:" + shows), "anna");
+    node.createIdle("fetcher", "'%s:/data'".formatted(all), "");
+    node.createIdle("player", "'%s:/shows:ro'".formatted(shows), "");
+    String id = save("fetcher");
+    node.stacks().remove("fetcher", false, Progress.NONE);
+    Files.delete(show);
+
+    restore(id, grant);
+
+    assertThat(
+            node.dockerd()
+                .docker("exec", node.dockerd().container("player", "app"), "ls", "/shows"))
+        .isEqualTo("pilot");
+  }
+
+  @Test
+  void aFileThatIsOnlyInTheDataIsNeitherMissingNorChangedByHand() throws Exception {
+    Path file = create("proxy", "'./acme.json:/acme.json'", "acme.json");
+    Files.write(file, new byte[1 << 20]);
+    String id = save("proxy");
+    node.stacks().remove("proxy", false, Progress.NONE);
+    List<String> notes = new ArrayList<>();
+    Progress noting =
+        new Progress() {
+          @Override
+          public void report(String step, long done, long total) {}
+
+          @Override
+          public void note(String text) {
+            notes.add(text);
+          }
+        };
+
+    node.backups().restore(id, Optional.empty(), true, List.of(), "anna", noting);
+
+    assertThat(file).hasSize(1 << 20);
+    assertThat(notes).isEmpty();
+    assertThat(node.stacks().get("proxy").changed()).isFalse();
   }
 
   @Test
