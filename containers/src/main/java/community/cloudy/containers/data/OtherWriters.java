@@ -1,6 +1,7 @@
 package community.cloudy.containers.data;
 
 import community.cloudy.containers.Links;
+import community.cloudy.containers.Mounted;
 import community.cloudy.containers.engine.ComposeLabels;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.engine.Mount;
@@ -10,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,11 +52,12 @@ public record OtherWriters(
   }
 
   /**
-   * Returns what other containers mount inside each of these places, also read-only, relative to
-   * it.
+   * Returns what the host or other containers mount inside each of these places, relative to it.
    */
   static List<List<Path>> mountedInside(Engine engine, String stack, List<Place> places) {
-    Set<Path> mounted = locations(engine, mounted(engine, stack).map(Mount::source));
+    Set<Path> mounted = new HashSet<>(locations(engine, mounted(engine, stack).map(Mount::source)));
+    // A bound volume does not show the disks in it, and deleting their folders would unmount them.
+    Mounted.all().forEach(it -> mounted.add(it.place()));
     return places.stream()
         .map(place -> locations(engine, Stream.of(place.source())).iterator().next())
         .map(

@@ -95,7 +95,11 @@ final class GeneratedStacksIT {
   static LongStream seeds() {
     long first = Long.getLong("stacks.seed", 1);
     long count = Long.getLong("stacks.seeds", System.getProperty("stacks.seed") == null ? 3 : 1);
-    return LongStream.range(first, first + count);
+    // Seed 12 has archives, and a disk inside a bound volume.
+    return LongStream.concat(
+            LongStream.range(first, first + count),
+            System.getProperty("stacks.seed") == null ? LongStream.of(12) : LongStream.empty())
+        .distinct();
   }
 
   /** Once the policy admits it, it must be generated too. */
