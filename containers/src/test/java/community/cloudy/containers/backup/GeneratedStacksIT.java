@@ -118,7 +118,12 @@ final class GeneratedStacksIT {
     Form form = seed % 4 == 0 ? Form.ARCHIVE : Form.REPOSITORY;
     Path state = Files.createDirectories(temp.resolve("node"));
     node = form == Form.ARCHIVE ? SavingNode.withArchives(state) : SavingNode.withRepository(state);
-    stack = GeneratedStack.of(seed, temp, it -> it.matches(MOUNTS));
+    // Compose 1 by itself ignores configs, so adopting such a project is rightly refused.
+    boolean noConfigs =
+        isClassic() && GeneratedStack.of(seed, temp, any -> false).origin() != Origin.CREATED;
+    stack =
+        GeneratedStack.of(
+            seed, temp, it -> it.matches(MOUNTS) && !(noConfigs && it.startsWith("config")));
     Exception cause = null;
     try {
       start();
@@ -219,8 +224,9 @@ final class GeneratedStacksIT {
     for (Map.Entry<String, byte[]> file : files.content().entrySet()) {
       Files.write(file(home.resolve(file.getKey())), file.getValue());
     }
-    if (node.dockerd().compose().get().orElseThrow().isClassic()) {
+    if (isClassic()) {
       node.compose(home, "up", "-d");
+      node.compose(home, "up", "-d", "--force-recreate");
     } else {
       node.dockerd().docker("compose", "--project-directory=" + home, "up", "-d");
     }
@@ -228,6 +234,10 @@ final class GeneratedStacksIT {
     if (stack.origin() == Origin.ADOPTED_AND_APPLIED) {
       node.stacks().apply(NAME, "anna", Progress.NONE);
     }
+  }
+
+  private boolean isClassic() {
+    return node.dockerd().compose().get().orElseThrow().isClassic();
   }
 
   private void prepare(Mount mount) throws Exception {

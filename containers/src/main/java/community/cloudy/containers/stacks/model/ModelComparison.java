@@ -149,6 +149,8 @@ public record ModelComparison(String stack, Yaml.Fields run, Engine engine, Stri
     Yaml.Fields written = service.object("environment");
     Set<String> names = new TreeSet<>(written.fields().keySet());
     names.addAll(made.environment().keySet());
+    // Compose 1 adds it to a container that takes over anonymous volumes.
+    names.remove("affinity:container");
     return names.stream()
         .filter(
             name ->
