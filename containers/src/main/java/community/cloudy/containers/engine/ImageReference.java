@@ -41,6 +41,11 @@ public record ImageReference(
     }
   }
 
+  /** Tells whether the engine has given an image's id in place of a name. */
+  public static boolean isId(String image) {
+    return image.matches("(sha256:)?[0-9a-f]{12,64}");
+  }
+
   private static void check(Pattern pattern, String part) {
     if (part.length() > MAX_NAME || !pattern.matcher(part).matches()) {
       throw Names.invalid(Message.of("part-image"), Message.of("image-name-form"));

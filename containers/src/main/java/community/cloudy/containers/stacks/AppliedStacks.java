@@ -9,6 +9,7 @@ import community.cloudy.containers.data.Moved;
 import community.cloudy.containers.engine.Container;
 import community.cloudy.containers.engine.ContainerState;
 import community.cloudy.containers.engine.Engine;
+import community.cloudy.containers.engine.ImageReference;
 import community.cloudy.containers.policy.Exceptions;
 import community.cloudy.containers.policy.Grant;
 import community.cloudy.containers.policy.Scope;
@@ -195,10 +196,7 @@ final class AppliedStacks {
     if (applied == 0) {
       // An adopted stack that was never applied has only its containers to say it.
       return containers(name).stream()
-          .filter(
-              it ->
-                  !it.image().matches("(sha256:)?[0-9a-f]{12,64}")
-                      && engine.images().isHere(it.image()))
+          .filter(it -> !ImageReference.isId(it.image()) && engine.images().isHere(it.image()))
           .map(it -> new NeededImage(it.service(), it.image(), false))
           .toList();
     }

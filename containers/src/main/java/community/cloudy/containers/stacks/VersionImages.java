@@ -110,7 +110,7 @@ record VersionImages(String stack, StackStore store, AppliedStacks applied, Imag
   /** An id, a kept name and the same digest at a mirror are names that no file has. */
   private static boolean isRenamed(Container container, ImagePin pin) {
     String name = container.image();
-    return !name.matches("(sha256:)?[0-9a-f]{12,64}")
+    return !ImageReference.isId(name)
         && !KeptName.is(name)
         && !name.replaceFirst(".*@", "").equals(pin.name().replaceFirst(".*@", ""));
   }

@@ -6,6 +6,7 @@ import community.cloudy.containers.data.UnnamedVolumes;
 import community.cloudy.containers.engine.Configuration;
 import community.cloudy.containers.engine.ContainerDetail;
 import community.cloudy.containers.engine.Engine;
+import community.cloudy.containers.engine.ImageReference;
 import community.cloudy.containers.engine.Mount.Kind;
 import community.cloudy.containers.engine.Program;
 import community.cloudy.containers.policy.Declared;
@@ -141,7 +142,7 @@ public record ModelComparison(String stack, Yaml.Fields run, Engine engine, Stri
   private static Optional<String> image(Yaml.Fields service, ContainerDetail made) {
     // The engine gives an id instead once the name belongs to a newer image.
     return Optional.of(made.summary().image())
-        .filter(it -> !it.matches("(sha256:)?[0-9a-f]{12,64}"))
+        .filter(it -> !ImageReference.isId(it))
         .filter(it -> !service.text("image").orElse(it).equals(it));
   }
 
