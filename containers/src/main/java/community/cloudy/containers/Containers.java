@@ -9,6 +9,7 @@ import community.cloudy.containers.engine.ImageReference;
 import community.cloudy.containers.engine.Mount;
 import community.cloudy.containers.engine.Volume;
 import community.cloudy.containers.policy.Exceptions;
+import community.cloudy.containers.policy.Grant;
 import community.cloudy.containers.policy.Policy;
 import community.cloudy.containers.policy.PolicyException;
 import community.cloudy.containers.policy.Refusal;
@@ -114,7 +115,24 @@ public final class Containers {
   /** Judges what the engine made. */
   public List<Refusal> judge(String id, Scope scope) {
     ContainerDetail made = engine.containers().inspect(id);
-    return policy.judge(made, volumes(made), scope, engine::defaultRuntime);
+    return policy.judge(withNetworkName(made, scope), volumes(made), scope, engine::defaultRuntime);
+  }
+
+  /**
+   * Debian 13's Compose joins an external network by its id, while files and most grants have its
+   * name.
+   */
+  private ContainerDetail withNetworkName(ContainerDetail made, Scope scope) {
+    String mode = made.hostConfig().getOrDefault("NetworkMode", "").toString();
+    if (!mode.matches("[0-9a-f]{64}")
+        || scope.exceptions().find(new Grant(Grant.Kind.NETWORK, mode)).isPresent()) {
+      return made;
+    }
+    return engine.networks().list().stream()
+        .filter(it -> it.id().equals(mode))
+        .findFirst()
+        .map(it -> made.withHostConfig("NetworkMode", it.name()))
+        .orElse(made);
   }
 
   private List<Volume> volumes(ContainerDetail made) {

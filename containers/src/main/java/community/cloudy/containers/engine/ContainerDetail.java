@@ -1,6 +1,7 @@
 package community.cloudy.containers.engine;
 
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,5 +52,24 @@ public record ContainerDetail(
   /** Returns its id. */
   public String id() {
     return summary.id();
+  }
+
+  /** Returns it with another value of one key of its host configuration. */
+  public ContainerDetail withHostConfig(String key, Object value) {
+    Map<String, Object> changed = new HashMap<>(hostConfig);
+    changed.put(key, value);
+    return new ContainerDetail(
+        summary,
+        program,
+        startedAt,
+        finishedAt,
+        exitCode,
+        oomKilled,
+        error,
+        restarts,
+        mounts,
+        addresses,
+        logPath,
+        changed);
   }
 }
