@@ -161,6 +161,8 @@ final class MissingDiskIT {
                       .docker(
                           "inspect", "-f", "{{.State.Pid}} {{.HostConfig.RestartPolicy.Name}}", id)
                       .matches("(?!0 |" + pid + " )[0-9]+ no"));
+      // Closing the keeper would interrupt that start.
+      await().until(() -> !rig.stacks.queries().isBusy("album"));
     }
   }
 
