@@ -119,9 +119,10 @@ record Stopper(
       Optional<Duration> given = grace(container);
       given.ifPresent(it -> engine.containers().stop(container.id(), it));
       Duration grace = given.isPresent() ? given.get() : stopPatiently(container.id());
-      if (grace.isZero()
-          || System.nanoTime() - begun < grace.toNanos()
-          || engine.containers().inspect(container.id()).exitCode() != KILLED) {
+      boolean inTime = System.nanoTime() - begun < grace.toNanos();
+      // Docker answers a stop before its list shows it. Inspecting waits for the container's lock.
+      int exitCode = engine.containers().inspect(container.id()).exitCode();
+      if (grace.isZero() || inTime || exitCode != KILLED) {
         return Optional.empty();
       }
       log.warn(
