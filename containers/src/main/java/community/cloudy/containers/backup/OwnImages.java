@@ -254,6 +254,6 @@ public record OwnImages(Engine engine, Stacks stacks) {
 
   /** Tells whether Compose gave the name, or the engine: then the files say how it is made. */
   private static boolean isBuilt(String stack, String name) {
-    return name.matches(stack + "[_-][^:/]+") || name.matches("(sha256:)?[0-9a-f]{12,64}");
+    return name.matches(stack + "[_-][^:/]+") || ImageReference.isId(name);
   }
 }
