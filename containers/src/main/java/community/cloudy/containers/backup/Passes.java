@@ -8,11 +8,13 @@ import community.cloudy.base.RefusedException;
 import community.cloudy.containers.Progress;
 import community.cloudy.containers.backup.repository.Restic;
 import community.cloudy.containers.data.Carrier;
+import community.cloudy.containers.data.Counting;
 import community.cloudy.containers.data.Place;
 import community.cloudy.containers.data.Script;
 import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.engine.ExecResult;
 import community.cloudy.containers.restic.ResticRunner;
+import community.cloudy.gossip.serf.DaemonThreads;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -24,6 +26,9 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 
@@ -40,6 +45,8 @@ final class Passes implements AutoCloseable {
   private static final int SOME_UNREAD = 3;
   private static final String ERROR = "{\"message_type\":\"error\"";
 
+  private static final Executor BESIDE = task -> DaemonThreads.start("backup", task);
+
   private final Repository repository;
   private final Content what;
   private final Progress progress;
@@ -53,8 +60,15 @@ final class Passes implements AutoCloseable {
   /** What came of a pass. */
   record Pass(String snapshot, long added) {}
 
-  /** The second pass; {@code added} counts the first one's bytes too. */
-  private record Second(Pass pass, Skipping.Skip skip, long added, Manifest manifest) {}
+  /**
+   * The second pass; {@code added} counts the first one's bytes too. Its snapshot is completed, and
+   * then the helper container removed, while the app starts.
+   */
+  private record Second(
+      CompletableFuture<String> snapshot,
+      CompletableFuture<?> closed,
+      long added,
+      Manifest manifest) {}
 
   Passes(
       Repository repository,
@@ -78,11 +92,17 @@ final class Passes implements AutoCloseable {
 
   /** Counts files, refuses devices, and notes what restic does not keep; comes before any pass. */
   void prepare() throws IOException {
-    what.counting().in(carrier);
     if (!targets.isEmpty()) {
+      CompletableFuture<Counting> counted =
+          meanwhile(
+              () -> {
+                what.counting().in(carrier);
+                return what.counting();
+              });
       String device =
           script(Script.BEFORE_BACKUP, mark, Night.beside(what.stack()) + "/" + Night.HOLES)
               .strip();
+      Counting unused = result(counted);
       if (!device.isEmpty()) {
         throw new BackupException(
             RefusedException.Code.UNFIT,
@@ -152,7 +172,15 @@ final class Passes implements AutoCloseable {
             skip.optionsOr(
                 "--parent=" + skip.parent(), "--tag", id, "--time", TIME.format(manifest.made())));
     long added = first.map(Snapshot::added).orElse(0L) + made.added();
-    second = Optional.of(new Second(made, skip, added, manifest));
+    CompletableFuture<String> whole =
+        meanwhile(() -> skipping.completed(made.snapshot(), skip, id, manifest.made()));
+    second =
+        Optional.of(
+            new Second(
+                whole,
+                whole.exceptionally(any -> "").thenRunAsync(carrier::close, BESIDE),
+                added,
+                manifest));
     if (skip.folders().isEmpty()) {
       Snapshot unused = finish();
     }
@@ -164,7 +192,7 @@ final class Passes implements AutoCloseable {
       Second last = second.orElseThrow();
       Instant made = last.manifest().made();
       String id = SavedStack.idOf(what.stack(), made);
-      String name = skipping.completed(last.pass().snapshot(), last.skip(), id, made);
+      String name = result(last.snapshot());
       Snapshot whole = new Snapshot(name, what.stack(), last.added(), Optional.of(last.manifest()));
       repository.notes().add(whole);
       repository.notes().ended(id);
@@ -182,6 +210,29 @@ final class Passes implements AutoCloseable {
       }
     } catch (IOException e) {
       failure.addSuppressed(e);
+    }
+  }
+
+  private static <T> CompletableFuture<T> meanwhile(Repository.Work<T> work) {
+    return CompletableFuture.supplyAsync(
+        () -> {
+          try {
+            return work.run();
+          } catch (IOException e) {
+            throw new CompletionException(e);
+          }
+        },
+        BESIDE);
+  }
+
+  private static <T> T result(CompletableFuture<T> work) throws IOException {
+    try {
+      return work.join();
+    } catch (CompletionException e) {
+      if (e.getCause() instanceof IOException cause) {
+        throw cause;
+      }
+      throw e.getCause() instanceof RuntimeException cause ? cause : e;
     }
   }
 
@@ -261,6 +312,6 @@ final class Passes implements AutoCloseable {
   @Override
   public void close() {
     skipping.release();
-    carrier.close();
+    second.ifPresentOrElse(it -> it.closed().join(), carrier::close);
   }
 }

@@ -9,7 +9,7 @@ import java.util.Map;
 
 /**
  * Takes the {@link Census} of places once, if possible in a helper container that runs anyway: to
- * start one takes longer than most counting. For one thread.
+ * start one takes longer than most counting. For one thread at a time.
  */
 public final class Counting {
   private final List<Place> places;
