@@ -34,7 +34,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * What the containers of a generated stack see comes back from its backup, or the backup status has
  * named it. {@code -Dstacks.seeds=200} tries more, {@code -Dstacks.seed=7} begins with that seed,
- * and {@code -Dstacks.mounts='host-.*'} keeps only the mounts with such names.
+ * and {@code -Dstacks.mounts='host-.*'} keeps only the mounts with such names. {@code
+ * -Dstacks.short=true} restores only on an empty engine.
  */
 final class GeneratedStacksIT {
   private static final String MOUNTS = System.getProperty("stacks.mounts", ".*");
@@ -147,8 +148,21 @@ final class GeneratedStacksIT {
     step = "backup";
     String id = node.backups().create(NAME, "asked", Progress.NONE).id();
     List<Mount> named = named();
-    restoreTest(id);
+    if (!Boolean.getBoolean("stacks.short")) {
+      restoreTest(id);
+      restoreInPlace(id, saved, named);
+    }
 
+    step = "restore on an empty engine";
+    loseAllBut(named);
+    restore(id, false);
+    compare(saved, list(), it -> !named.contains(it));
+
+    step = "outside the stack";
+    compare("files", outside, outside());
+  }
+
+  private void restoreInPlace(String id, List<String> saved, List<Mount> named) throws Exception {
     step = "restore that keeps shared places";
     write(CHANGE);
     List<String> changed = list();
@@ -160,14 +174,6 @@ final class GeneratedStacksIT {
     step = "restore that overwrites them";
     restore(id, true);
     compare(saved, list(), it -> !named.contains(it));
-
-    step = "restore on an empty engine";
-    loseAllBut(named);
-    restore(id, false);
-    compare(saved, list(), it -> !named.contains(it));
-
-    step = "outside the stack";
-    compare("files", outside, outside());
   }
 
   /** Returns what the status names. If that could be anything, an empty backup would pass. */
