@@ -289,7 +289,22 @@ public final class Dockerd implements AutoCloseable {
   public String docker(String... arguments) throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(List.of(CLIENT.toString(), "-H", "unix://" + socket()));
     command.addAll(List.of(arguments));
-    return Exec.run(command);
+    String output = Exec.run(command);
+    if (List.of("kill", "stop").contains(arguments[0])) {
+      awaitListed(output.lines().toList());
+    }
+    return output;
+  }
+
+  /** Docker answers a stop before its list shows it. Inspecting waits for the container's lock. */
+  private void awaitListed(List<String> containers) throws InterruptedException {
+    for (String container : containers) {
+      try {
+        docker("container", "inspect", "--format={{.Id}}", container);
+      } catch (IOException e) {
+        // It has removed itself.
+      }
+    }
   }
 
   /** Returns the id of a service's container: each Compose has another name for it. */
