@@ -214,7 +214,7 @@ final class Resolver {
         run.map(
             it ->
                 new MountedFiles(folder, reader)
-                    .labelled(it, mounted -> new StackFiles(mounted).hash())),
+                    .labelled(it, mounted -> StackFiles.NONE.with(mounted).hash())),
         prepared.variables().seen(),
         notes);
   }

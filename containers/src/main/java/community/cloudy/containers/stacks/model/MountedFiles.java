@@ -31,7 +31,7 @@ public final class MountedFiles {
   }
 
   /** Returns {@code run} with the labels, each the {@code hash} of a service's files. */
-  public Yaml.Fields labelled(Yaml.Fields run, Function<TreeMap<String, byte[]>, String> hash) {
+  public Yaml.Fields labelled(Yaml.Fields run, Function<Map<String, byte[]>, String> hash) {
     Yaml.Fields services = run.object("services");
     Map<String, Yaml.Field> changed = new LinkedHashMap<>(services.fields());
     for (String name : services.fields().keySet()) {
