@@ -43,7 +43,7 @@ public record ImageReference(
 
   /** Tells whether the engine has given an image's id in place of a name. */
   public static boolean isId(String image) {
-    return image.matches("(sha256:)?[0-9a-f]{12,64}");
+    return Names.IMAGE_ID.matcher(image).matches();
   }
 
   private static void check(Pattern pattern, String part) {

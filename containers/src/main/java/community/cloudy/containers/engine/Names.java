@@ -10,7 +10,7 @@ final class Names {
   private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9][a-zA-Z0-9_.-]{0,254}");
 
   private static final Pattern SIGNAL = Pattern.compile("[A-Z0-9+-]{1,16}");
-  private static final Pattern IMAGE_ID = Pattern.compile("(sha256:)?[0-9a-f]{12,64}");
+  static final Pattern IMAGE_ID = Pattern.compile("(sha256:)?[0-9a-f]{12,64}");
 
   private Names() {}
 

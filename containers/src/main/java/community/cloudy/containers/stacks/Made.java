@@ -6,6 +6,7 @@ import community.cloudy.base.SafeFile;
 import community.cloudy.containers.FileTrouble;
 import community.cloudy.containers.engine.Container;
 import community.cloudy.containers.engine.Engine;
+import community.cloudy.containers.engine.ImageReference;
 import community.cloudy.containers.policy.Yaml;
 import community.cloudy.containers.policy.YamlWriter;
 import java.io.IOException;
@@ -52,7 +53,7 @@ final class Made {
    * its id.
    */
   private boolean isOfItsImage(Container container) {
-    return !container.image().matches("(sha256:)?[0-9a-f]{12,64}")
+    return !ImageReference.isId(container.image())
         && engine.images().isHere(container.image())
         && engine.images().inspect(container.image()).id().equals(container.imageId());
   }
