@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -55,11 +56,17 @@ public record OtherWriters(
    * Returns what the host or other containers mount inside each of these places, relative to it.
    */
   static List<List<Path>> mountedInside(Engine engine, String stack, List<Place> places) {
-    Set<Path> mounted = new HashSet<>(locations(engine, mounted(engine, stack).map(Mount::source)));
+    Function<String, Path> location = locator(engine);
+    Set<Path> mounted =
+        mounted(engine, stack)
+            .map(Mount::source)
+            .map(location)
+            .collect(Collectors.toCollection(HashSet::new));
     // A bound volume does not show the disks in it, and deleting their folders would unmount them.
     Mounted.all().forEach(it -> mounted.add(it.place()));
     return places.stream()
-        .map(place -> locations(engine, Stream.of(place.source())).iterator().next())
+        .map(Place::source)
+        .map(location)
         .map(
             outer ->
                 mounted.stream()
@@ -96,14 +103,18 @@ public record OtherWriters(
   }
 
   private static Set<Path> locations(Engine engine, Stream<String> sources) {
+    return sources.map(locator(engine)).collect(Collectors.toSet());
+  }
+
+  private static Function<String, Path> locator(Engine engine) {
     Map<String, Path> bound = new HashMap<>();
     for (Volume volume : engine.volumes().list()) {
       DeclaredMounts.device(volume.options()).ifPresent(it -> bound.put(volume.name(), it));
     }
-    return sources
-        .map(it -> bound.getOrDefault(it, Path.of(it)))
-        .map(it -> it.isAbsolute() ? Links.followIfSeen(it) : it)
-        .collect(Collectors.toSet());
+    return source -> {
+      Path path = bound.getOrDefault(source, Path.of(source));
+      return path.isAbsolute() ? Links.followIfSeen(path) : path;
+    };
   }
 
   private static boolean isSynced(Engine engine, DataEntry entry) {
