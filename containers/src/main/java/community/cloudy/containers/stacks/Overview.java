@@ -185,10 +185,7 @@ final class Overview {
     return StackStore.ifReadable(
             () -> {
               StackFiles files = store.versions(name).files(version);
-              List<String> data =
-                  new WritableFiles(name, store)
-                      .beyondVersions(
-                          store.folder(name, journal), files.content().keySet(), version);
+              List<String> data = new WritableFiles(name, store).beyondVersions(files, journal);
               return !files.only(it -> !data.contains(it)).hash().equals(hash);
             })
         .orElse(true);

@@ -365,9 +365,7 @@ final class Updates {
   }
 
   private List<String> beyondVersions(String name, StackFiles files) {
-    Journal journal = store.journal(name);
-    return new WritableFiles(name, store)
-        .beyondVersions(store.folder(name, journal), files.content().keySet(), journal.applied());
+    return new WritableFiles(name, store).beyondVersions(files, store.journal(name));
   }
 
   /** An empty database that was uploaded once must not replace the app's, which no version has. */

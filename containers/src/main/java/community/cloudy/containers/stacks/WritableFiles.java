@@ -100,6 +100,11 @@ record WritableFiles(String name, StackStore store) {
         .toList();
   }
 
+  /** Returns those among these files, for the applied version. */
+  List<String> beyondVersions(StackFiles files, Journal journal) {
+    return beyondVersions(store.folder(name, journal), files.content().keySet(), journal.applied());
+  }
+
   /**
    * Tells whether one of the app's files, or a folder above it, has an owner that only a backup of
    * the data brings back.
