@@ -67,7 +67,7 @@ final class BackupCommand implements Runnable {
     throw new ParameterException(spec.commandLine(), "Say what: cloudy backup ls, for one");
   }
 
-  private static String path(String id) {
+  static String path(String id) {
     return new RequestPath(PATH).at(id).toString();
   }
 

@@ -16,7 +16,6 @@ import community.cloudy.containers.stacks.StackStorage;
 import community.cloudy.services.spi.cli.CliException;
 import community.cloudy.services.spi.cli.FollowedJob;
 import community.cloudy.services.spi.cli.Questions;
-import community.cloudy.services.spi.cli.RequestPath;
 import community.cloudy.services.spi.cli.Table;
 import community.cloudy.services.spi.json.Json;
 import community.cloudy.services.spi.restore.Copies;
@@ -309,9 +308,7 @@ final class NeighbourRestore {
 
   private JsonNode backup(RestorePlan.Part part) {
     try {
-      return cloudy
-          .client()
-          .get(new RequestPath("/v1/backups").at(part.backup().orElseThrow()).toString());
+      return cloudy.client().get(BackupCommand.path(part.backup().orElseThrow()));
     } catch (CliException e) {
       // Its restore reports the cause, and the others go on.
       return Json.object();
@@ -357,7 +354,7 @@ final class NeighbourRestore {
 
   /** The agent has just started, and may still be looking at the stack. */
   private boolean isRestored(String id, long begin) {
-    String path = new RequestPath("/v1/backups").at(id) + "/restore";
+    String path = BackupCommand.path(id) + "/restore";
     try {
       JsonNode job =
           new FollowedJob(cloudy)
