@@ -24,9 +24,15 @@ import java.util.stream.Stream;
  * @param copyOf the stack that it may never be more open than, until it gets a rule of its own; or
  *     empty
  * @param removed whether the stack was removed with its data, and only backups remain
+ * @param openings the exceptions that an admin has made
  */
 public record StackAccess(
-    String id, long revision, Map<String, Site> sites, String copyOf, boolean removed) {
+    String id,
+    long revision,
+    Map<String, Site> sites,
+    String copyOf,
+    boolean removed,
+    Openings openings) {
   /** The key of a rule that is known before the stack's services are. */
   private static final String ALL = "*";
 
@@ -99,6 +105,23 @@ public record StackAccess(
     Objects.requireNonNull(id);
     sites = Collections.unmodifiableSortedMap(new TreeMap<>(Map.copyOf(sites)));
     Objects.requireNonNull(copyOf);
+    // Earlier releases stored none.
+    openings = Objects.requireNonNullElse(openings, Openings.NONE);
+    for (String service : openings.ownLogin()) {
+      Site site = sites.get(service);
+      openings = openings.withOwnLogin(service, site != null && site.rule().restricts());
+    }
+  }
+
+  /** Makes one without exceptions. */
+  public StackAccess(
+      String id, long revision, Map<String, Site> sites, String copyOf, boolean removed) {
+    this(id, revision, sites, copyOf, removed, Openings.NONE);
+  }
+
+  /** Returns it with other exceptions. */
+  public StackAccess with(Openings other) {
+    return new StackAccess(id, revision, sites, copyOf, removed, other);
   }
 
   /** Returns that of a new stack whose sites all get {@code rule}. */
@@ -158,7 +181,7 @@ public record StackAccess(
 
   /** Returns it with other sites. */
   public StackAccess withSites(Map<String, Site> other) {
-    return new StackAccess(id, revision, other, copyOf, removed);
+    return new StackAccess(id, revision, other, copyOf, removed, openings);
   }
 
   /** Returns it with each site changed, by service. */
@@ -172,7 +195,7 @@ public record StackAccess(
   public StackAccess set(String service, AccessRule rule, String setting) {
     Map<String, Site> next = new TreeMap<>(sites);
     next.put(service, sites.getOrDefault(service, new Site(rule)).with(rule, setting));
-    return new StackAccess(id, revision + 1, next, "", removed);
+    return new StackAccess(id, revision + 1, next, "", removed, openings);
   }
 
   /** Returns it no more open than {@code other}. */
@@ -182,7 +205,7 @@ public record StackAccess(
 
   /** Returns it as the copy of another stack, or of none. */
   public StackAccess copyOf(String original) {
-    return new StackAccess(id, revision, sites, original, removed);
+    return new StackAccess(id, revision, sites, original, removed, openings);
   }
 
   /** Returns it with the ports kept on loopback that only the proxy reaches in {@code original}. */
@@ -219,7 +242,7 @@ public record StackAccess(
   }
 
   StackAccess removed(boolean now) {
-    return new StackAccess(id, revision, sites, copyOf, now);
+    return new StackAccess(id, revision, sites, copyOf, now, openings);
   }
 
   /** Returns the same rules for a different stack. */
@@ -248,6 +271,6 @@ public record StackAccess(
                   !site.rule().restricts() || site.rule().node().equals(newer.node());
               return newer.restricts() && mayReplace ? site.with(newer) : site;
             });
-    return new StackAccess(id, saved.revision, next.sites, copyOf, removed);
+    return new StackAccess(id, saved.revision, next.sites, copyOf, removed, openings);
   }
 }

@@ -49,13 +49,15 @@ final class Lodgers {
    * @param tenants the logins of the tenants whose sites they are, by id
    * @param certificates files of those that Caddy shows
    * @param alerts what is wrong with the rules, by name
+   * @param ownLogin the ids of the private sites that the home networks open without our login
    */
   record Served(
       Map<Carried, Optional<Allowed>> carried,
       Map<String, Allowed> allowed,
       Map<String, String> tenants,
       List<Path> certificates,
-      SortedMap<String, Message> alerts) {}
+      SortedMap<String, Message> alerts,
+      Set<String> ownLogin) {}
 
   /** Reads those that the door of the node with that label has. */
   Lodgers(WebFolders folders, String label) {
@@ -144,7 +146,8 @@ final class Lodgers {
         certificates.add(shown(lodger));
       }
     }
-    return new Served(carried, rules.allowed(), rules.tenants(), certificates, rules.alerts());
+    return new Served(
+        carried, rules.allowed(), rules.tenants(), certificates, rules.alerts(), rules.ownLogin());
   }
 
   private static Carried carried(

@@ -115,7 +115,7 @@ final class Plan {
             Map.of(),
             false,
             Optional.empty(),
-            new Lodgers.Served(Map.of(), Map.of(), Map.of(), List.of(), new TreeMap<>()));
+            new Lodgers.Served(Map.of(), Map.of(), Map.of(), List.of(), new TreeMap<>(), Set.of()));
   }
 
   /**

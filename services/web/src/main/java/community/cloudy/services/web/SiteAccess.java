@@ -54,11 +54,13 @@ final class SiteAccess {
    * @param allowed who may open the sites that are not for everybody, by id
    * @param tenants the logins of the tenants whose sites they are, by id
    * @param alerts what the owner should know, by name
+   * @param ownLogin the ids of the private sites that the home networks open without our login
    */
   record Rules(
       Map<String, Allowed> allowed,
       Map<String, String> tenants,
-      SortedMap<String, Message> alerts) {}
+      SortedMap<String, Message> alerts,
+      Set<String> ownLogin) {}
 
   SiteAccess(
       AccessStore store, People people, Supplier<List<ContainerService>> services, Path folder) {
@@ -125,10 +127,34 @@ final class SiteAccess {
           }
           who.ifPresent(rule -> allowed.put(id, rule));
         });
-    return new Rules(allowed, tenants(containers, declared), alerts(allowed));
+    return new Rules(allowed, tenants(containers, declared), alerts(allowed), ownLogin(containers));
   }
 
-  /** A site whose id or port another stack has too may lead there, and so is no tenant's. */
+  private Set<String> ownLogin(List<ContainerService> containers) {
+    return containers.stream()
+        .filter(one -> isAlone(one, containers))
+        .filter(
+            one ->
+                store
+                    .get(one.stack())
+                    .orElseThrow()
+                    .openings()
+                    .ownLogin()
+                    .contains(StackRules.service(one)))
+        .map(one -> one.spec().id())
+        .collect(Collectors.toUnmodifiableSet());
+  }
+
+  /** A site whose id or port another stack has too may lead there. */
+  private static boolean isAlone(ContainerService one, List<ContainerService> containers) {
+    return containers.stream()
+        .filter(
+            it ->
+                it.spec().id().equals(one.spec().id())
+                    || StackRules.port(it) == StackRules.port(one))
+        .allMatch(it -> it.stack().equals(one.stack()));
+  }
+
   private static Map<String, String> tenants(
       List<ContainerService> containers, Map<String, AccessStore.Declared> declared) {
     Map<String, String> tenants = new TreeMap<>();
@@ -136,14 +162,7 @@ final class SiteAccess {
       String id = one.spec().id();
       Optional.ofNullable(declared.get(one.stack()))
           .flatMap(AccessStore.Declared::tenant)
-          .filter(
-              any ->
-                  containers.stream()
-                      .filter(
-                          it ->
-                              it.spec().id().equals(id)
-                                  || StackRules.port(it) == StackRules.port(one))
-                      .allMatch(it -> it.stack().equals(one.stack())))
+          .filter(any -> isAlone(one, containers))
           .ifPresent(login -> tenants.put(id, login));
     }
     return tenants;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import community.cloudy.containers.access.AccessRule;
 import community.cloudy.containers.access.AccessStore;
+import community.cloudy.containers.access.Openings;
 import community.cloudy.containers.activation.ContainerService;
 import community.cloudy.containers.apps.Audience;
 import community.cloudy.gossip.discovery.Announcement.Offer;
@@ -343,5 +344,32 @@ final class SiteAccessTest {
     run("wiki", "web", 80);
     lodge(RuleTranslator.allowed(List.of("maria"), List.of(CHOIR)));
     assertThat(rules().allowed()).isEqualTo(Map.of(WIKI, RuleTranslator.NOBODY));
+  }
+
+  private void chooseOwnLogin() {
+    allow(run("wiki", "web", 80), MARIA);
+    access
+        .store()
+        .change(
+            all -> all.replaceAll((stack, it) -> it.with(Openings.NONE.withOwnLogin("web", true))));
+  }
+
+  @Test
+  void theAppsOwnLoginIsKeptButNotInherited() throws Exception {
+    chooseOwnLogin();
+    restart();
+    access.store().restoring("copy", "wiki", access.store().forBackup("wiki"));
+    run("copy", "web", 81);
+    assertThat(rules().ownLogin()).containsExactly(WIKI);
+    access.store().created("wiki");
+    assertThat(rules().ownLogin()).isEmpty();
+  }
+
+  @Test
+  void theAppsOwnLoginIsForgottenWhenTheSiteIsOpened() {
+    chooseOwnLogin();
+    set(WIKI, Optional.empty());
+    allow(WIKI, MARIA);
+    assertThat(rules().ownLogin()).isEmpty();
   }
 }
