@@ -930,6 +930,23 @@ export interface LeftOutApp {
   reason: string;
 }
 
+export interface LoginDelay {
+  /** What waits: one wrong password that a device repeats, an account, or an address. */
+  scope: 'password' | 'account' | 'address';
+  /** Empty for an address. */
+  login: string;
+  /** An address or an IPv6 network; empty for an account. */
+  from: string;
+  failures: number;
+  /** Until the next attempt; 0 for five minutes after that. */
+  seconds: number;
+}
+
+export interface LoginDelays {
+  /** At most 100, those with the most failures first. */
+  delays: LoginDelay[];
+}
+
 export interface Member {
   name: string;
   /** ip:port */

@@ -52,6 +52,7 @@ export type {
   InstalledStack as Installed,
   Invited,
   Job,
+  LoginDelay,
   Member,
   Module,
   ModulePackages,

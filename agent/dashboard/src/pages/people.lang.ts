@@ -70,6 +70,13 @@ export const people = texts(
     removeLoses: (name: string) =>
       `${name} can no longer sign in. Open sessions and access tokens end.`,
     sessions: 'Signed in now',
+    delays: 'Waiting after wrong passwords',
+    delayed: {
+      password: 'A device repeats a refused password. Only that password waits.',
+      account: 'Every sign-in to this account waits.',
+      address: 'Every sign-in from this address waits.',
+    },
+    waits: (failures: number, seconds: number) => `${failures} failures; ${seconds} s left`,
     sessionsNone: 'Nobody is signed in.',
     from: 'From',
     lastSeen: 'Last active',
@@ -151,6 +158,14 @@ export const people = texts(
     removeLoses: (name) =>
       `${name} ja no podrà iniciar la sessió. S’acaben les sessions obertes i els testimonis d’accés.`,
     sessions: 'Sessions obertes',
+    delays: 'En espera per contrasenyes incorrectes',
+    delayed: {
+      password:
+        'Un dispositiu repeteix una contrasenya rebutjada. Només espera aquesta contrasenya.',
+      account: 'Tots els inicis de sessió d’aquest compte esperen.',
+      address: 'Tots els inicis de sessió des d’aquesta adreça esperen.',
+    },
+    waits: (failures, seconds) => `${failures} errors; falten ${seconds} s`,
     sessionsNone: 'No hi ha cap sessió oberta.',
     from: 'Des de',
     lastSeen: 'Última activitat',
@@ -232,6 +247,13 @@ export const people = texts(
     removeLoses: (name) =>
       `${name} ya no podrá iniciar sesión. Terminan sus sesiones abiertas y sus tokens de acceso.`,
     sessions: 'Sesiones abiertas',
+    delays: 'En espera por contraseñas incorrectas',
+    delayed: {
+      password: 'Un dispositivo repite una contraseña rechazada. Solo espera esa contraseña.',
+      account: 'Todos los inicios de sesión de esta cuenta esperan.',
+      address: 'Todos los inicios de sesión desde esta dirección esperan.',
+    },
+    waits: (failures, seconds) => `${failures} fallos; faltan ${seconds} s`,
     sessionsNone: 'No hay ninguna sesión abierta.',
     from: 'Desde',
     lastSeen: 'Última actividad',

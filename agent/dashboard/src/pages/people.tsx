@@ -5,7 +5,7 @@ import { common } from '../common.lang';
 import { useLive } from '../live';
 import type { Place } from '../router';
 import { type Person, ROLES, useMay, usePerson } from '../session';
-import type { Session, Token } from '../types';
+import type { LoginDelay, Session, Token } from '../types';
 import {
   Ago,
   ask,
@@ -43,7 +43,16 @@ export function People({ place }: { place: Place }) {
   return (
     <Page title={t.title} lead={t.lead}>
       {admin && <Tabs page="people" label={t.title} tabs={tabs} now={tab} />}
-      {tab === 'users' && admin ? <Users /> : tab === 'sessions' && admin ? <Sessions /> : <Me />}
+      {tab === 'users' && admin ? (
+        <Users />
+      ) : tab === 'sessions' && admin ? (
+        <div class="grid">
+          <Delays />
+          <Sessions />
+        </div>
+      ) : (
+        <Me />
+      )}
     </Page>
   );
 }
@@ -207,6 +216,26 @@ function Tokens() {
       <Button kind="primary" onClick={make}>
         {t.make}
       </Button>
+    </Card>
+  );
+}
+
+function Delays() {
+  const t = people();
+  const delays = useLive<{ delays: LoginDelay[] }>('/v1/login-delays').value?.delays ?? [];
+  return delays.length === 0 ? null : (
+    <Card title={t.delays} wide>
+      <ul class="list">
+        {delays.map((one) => (
+          <li>
+            <span class="grow">
+              <strong>{[one.login, one.from].filter(Boolean).join(' · ')}</strong>{' '}
+              {t.delayed[one.scope]}
+            </span>
+            <span class="dim">{t.waits(one.failures, one.seconds)}</span>
+          </li>
+        ))}
+      </ul>
     </Card>
   );
 }

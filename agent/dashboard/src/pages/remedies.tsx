@@ -70,6 +70,8 @@ export function pressFor(check: Check, again: () => Promise<void>): ComponentChi
       return Object.hasOwn(rooms, 'time') ? (
         <Way to={['modules', 'time']} word={t.clock} />
       ) : undefined;
+    case 'password-repeated':
+      return <Way to={['people', 'sessions']} word={details} />;
     case 'config-first-password':
       return <Way to={['people', 'me']} word={t.password} />;
     case 'config-restart-needed':

@@ -5,6 +5,7 @@ import community.cloudy.base.Message;
 import community.cloudy.base.RefusedException.Code;
 import java.net.InetAddress;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -90,7 +91,9 @@ public final class Login {
     Optional<LoginName> name =
         LoginName.parse(typed).filter(good -> password.length() <= MAX_PASSWORD_BYTES);
     String account = name.map(this::counted).orElse("");
-    Duration wait = throttle.admit(account, from);
+    Throttle.Attempt attempt =
+        throttle.begin(account, from, name.map(LoginName::text).orElse(""), password);
+    Duration wait = attempt.delay();
     if (!wait.isZero()) {
       log.debug("Login must wait from={} wait={}", origin(from), wait);
       return new LoginResult.Throttled(wait);
@@ -101,8 +104,18 @@ public final class Login {
                 name.isEmpty()
                     ? refuse(password, "not a login")
                     : judge(name.get(), new LoginName(account), password));
-    settle(judgement, account, from);
+    settle(judgement, attempt);
     return judgement.result();
+  }
+
+  /** Returns who has to wait. Unknown logins are left out, because people type passwords there. */
+  public List<Throttle.Delay> delays() {
+    return throttle.delays().stream()
+        .filter(
+            it ->
+                it.scope() == Throttle.Scope.ADDRESS
+                    || accounts.flatMap(all -> all.names().known(it.login())).isPresent())
+        .toList();
   }
 
   /**
@@ -238,10 +251,11 @@ public final class Login {
     return reject(why);
   }
 
-  private void settle(Judgement judgement, String account, Optional<InetAddress> from) {
+  private void settle(Judgement judgement, Throttle.Attempt attempt) {
+    Optional<InetAddress> from = attempt.from();
     if (judgement.result() instanceof LoginResult.Accepted accepted) {
       if (!judgement.counts()) {
-        throttle.succeeded(account, from);
+        throttle.succeeded(attempt);
       }
       Person person = accepted.person();
       log.info(
@@ -253,14 +267,17 @@ public final class Login {
       audit.record(person, origin(from), "login", "", Outcome.DONE, "");
       return;
     }
-    if (!judgement.counts()) {
-      throttle.forgive(account, from);
+    if (judgement.counts()) {
+      throttle.failed(attempt);
+    } else {
+      throttle.forgive(attempt);
     }
     boolean rejected = judgement.result() instanceof LoginResult.Rejected;
     // No login here: people type their password there.
     log.info("Login {} from={}", rejected ? "rejected" : "could not be judged", origin(from));
     Outcome outcome = rejected ? Outcome.REFUSED : Outcome.FAILED;
-    audit.recordUnknown(account, origin(from), "login", "", outcome, judgement.why());
+    audit.recordUnknown(
+        attempt.guess().account(), origin(from), "login", "", outcome, judgement.why());
   }
 
   private static String origin(Optional<InetAddress> from) {

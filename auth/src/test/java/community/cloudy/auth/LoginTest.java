@@ -167,15 +167,71 @@ final class LoginTest {
   @Test
   void throttlesGuessesOnlineAndOffline() {
     for (int i = 0; i < 5; i++) {
-      assertThat(attempt("maria")).isInstanceOf(LoginResult.Rejected.class);
+      assertThat(login.attempt("maria", Secret.of("guess" + i), FROM))
+          .isInstanceOf(LoginResult.Rejected.class);
     }
     assertThat(attempt("maria")).isEqualTo(new LoginResult.Throttled(Duration.ofSeconds(1)));
 
     verdict = new Verdict.Unreachable(DOWN);
     for (int i = 0; i < 5; i++) {
-      assertThat(attempt("joan")).isInstanceOf(LoginResult.Unavailable.class);
+      assertThat(login.attempt("joan", Secret.of("guess" + i), FROM))
+          .isInstanceOf(LoginResult.Unavailable.class);
     }
     assertThat(attempt("joan")).isInstanceOf(LoginResult.Throttled.class);
+  }
+
+  @Test
+  void aDeviceThatRepeatsAnOldPasswordHoldsNobodyElseBack() {
+    locals.add("pau", Role.GUEST, PASSWORD);
+    locals.add("quim", Role.GUEST, PASSWORD);
+    for (int i = 1; i <= 1500; i++) {
+      clock.advance(Duration.ofSeconds(5));
+      assertThat(login.attempt("pau", Secret.of("old"), FROM))
+          .isNotInstanceOf(LoginResult.Accepted.class);
+      if (i % 60 == 0) {
+        accepted(attempt("pau"));
+        accepted(attempt("quim"));
+      }
+    }
+    assertThat(audit.read(1000, Filter.ALL))
+        .filteredOn(it -> it.outcome() == AuditEntry.Outcome.REFUSED)
+        .hasSizeLessThan(25);
+  }
+
+  @Test
+  void whoMustWaitLearnsNothingAboutTheRightOrTheOldPassword() {
+    locals.add("pau", Role.GUEST, PASSWORD);
+    accepted(attempt("pau"));
+    for (int i = 0; i < 5; i++) {
+      login.attempt("pau", Secret.of("guess" + i), FROM);
+    }
+
+    assertThat(List.of(PASSWORD, Secret.of("guess0"), Secret.of("new")))
+        .map(it -> login.attempt("pau", it, FROM))
+        .containsOnly(new LoginResult.Throttled(Duration.ofSeconds(1)));
+  }
+
+  @Test
+  void aRepetitionThatNobodyCouldJudgeTakesNoGuessBack() {
+    for (int i = 0; i < 5; i++) {
+      verdict = new Verdict.Refused("wrong");
+      login.attempt("joan", Secret.of("guess" + i), FROM);
+      verdict = new Verdict.Unable(DOWN);
+      login.attempt("joan", Secret.of("guess" + i), FROM);
+    }
+    assertThat(attempt("joan")).isInstanceOf(LoginResult.Throttled.class);
+  }
+
+  @Test
+  void rightPasswordsDoNotKeepTheMistakesOfAnAddressForEver() {
+    locals.add("pau", Role.GUEST, PASSWORD);
+    for (int i = 0; i < 100; i++) {
+      if (i % 4 == 0) {
+        login.attempt("pau", Secret.of("old"), FROM);
+      }
+      accepted(attempt("pau"));
+      clock.advance(Duration.ofMinutes(30));
+    }
   }
 
   @Test

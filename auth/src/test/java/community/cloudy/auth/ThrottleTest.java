@@ -87,6 +87,9 @@ final class ThrottleTest {
 
     assertThat(throttle.admit("b", address("2001:db8::ffff"))).isPositive();
     assertThat(throttle.admit("b", address("2001:db8:0:1::1"))).isZero();
+    assertThat(throttle.delays())
+        .extracting(Throttle.Delay::from)
+        .containsExactly("2001:db8:0:0::/64");
   }
 
   @Test

@@ -26,7 +26,7 @@ import picocli.CommandLine.Spec;
     name = "user",
     description = "Manages accounts: local users, and people from the LDAP directory.",
     synopsisSubcommandLabel =
-        "list|add|invite|link|passwd|profile|recovery-code|role|tenant|friend|lock|unlock|remove|relink|reset-factors|require-factors")
+        "list|add|invite|link|passwd|profile|recovery-code|role|tenant|friend|lock|unlock|delays|remove|relink|reset-factors|require-factors")
 final class UserCommand implements Runnable {
   private static final String PATH = "/v1/users";
   private static final String ACCOUNTS = "/v1/accounts";
@@ -282,6 +282,21 @@ final class UserCommand implements Runnable {
           "Locks a local or LDAP user out of this node, and revokes what they have issued.")
   void lock(@Parameters(paramLabel = "NAME", description = "The user's login.") String name) {
     lock(name, true, " is locked out.");
+  }
+
+  @Command(name = "delays", description = "Lists who has to wait after wrong passwords.")
+  void delays() {
+    JsonNode answer = cloudy.client().get("/v1/login-delays");
+    Table table = cloudy.table(answer, "SCOPE", "NAME", "FROM", "FAILURES", "SECONDS");
+    for (JsonNode delay : answer.path("delays")) {
+      table.add(
+          delay.path("scope").asText(),
+          delay.path("login").asText(),
+          delay.path("from").asText(),
+          delay.path("failures").asText(),
+          delay.path("seconds").asText());
+    }
+    table.print();
   }
 
   @Command(name = "unlock", description = "Unlocks a user.")

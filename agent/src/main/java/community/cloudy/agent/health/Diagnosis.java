@@ -105,6 +105,10 @@ public enum Diagnosis {
       State.WARNING,
       Message.of("doctor-accounts-excluded", "logins"),
       Message.of("doctor-accounts-excluded-fix")),
+  PASSWORD_REPEATED(
+      State.WARNING,
+      Message.of("doctor-password-repeated", "logins"),
+      Message.of("doctor-password-repeated-fix")),
   LDAP_ANSWERED(State.OK, Message.of("doctor-ldap-answered")),
   LDAP_FAILING(State.FAILING, Message.uncoded("reason"), Message.of("doctor-ldap-failing-fix")),
   LDAP_UNUSED(

@@ -28,7 +28,6 @@ import community.cloudy.gossip.discovery.Discovery;
 import community.cloudy.gossip.serf.Member;
 import community.cloudy.gossip.serf.MemberStatus;
 import community.cloudy.gossip.serf.transport.Endpoint;
-import community.cloudy.services.spi.Issue;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
@@ -88,22 +87,12 @@ public final class Doctor {
             now,
             () -> certificates.ends().stream().map(this::certificate).toList(),
             this::unlistedCertificate),
-        Check.run("account", now, () -> recovered(now), any -> Outcome.REMOVED),
+        Check.run(
+            "account",
+            now,
+            () -> new AccountFindings(node.people()).all(now),
+            any -> Outcome.REMOVED),
         Check.run("app", now, () -> apps(stacks)));
-  }
-
-  /** It fails only if its alert could not be sent, so that the usual alerts try again. */
-  private List<Finding> recovered(Instant now) {
-    return node.people().accounts().recovery().last().stream()
-        .filter(it -> now.isBefore(it.at().plus(1, ChronoUnit.DAYS)))
-        .filter(it -> node.people().accounts().names().known(it.login()).isPresent())
-        .map(
-            it ->
-                it.alerted()
-                    ? Issue.warning("account " + it.login(), it.message(), it.at())
-                    : Issue.failing("account " + it.login(), it.message(), it.at()))
-        .map(Finding::of)
-        .toList();
   }
 
   /** A node that runs on loopback, or that hears others, misses no network. */

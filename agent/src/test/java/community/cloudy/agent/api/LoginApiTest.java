@@ -147,9 +147,26 @@ final class LoginApiTest {
   }
 
   @Test
+  void namesTheAccountWhoseOldPasswordADeviceRepeats() throws IOException {
+    for (int i = 0; i < 30; i++) {
+      login("maria", "the old one");
+      login(PASSWORD, "in the wrong field");
+    }
+
+    assertThat(login("maria", PASSWORD).status()).isEqualTo(200);
+    assertThat(rig.unix().get("/v1/login-delays").json().path("delays"))
+        .singleElement()
+        .asString()
+        .contains("password", "maria", "127.0.0.1");
+    assertThat(rig.unix().get("/v1/issues").body()).contains("a refused password for maria");
+    rig.clock().advance(Duration.ofMinutes(6));
+    assertThat(rig.unix().get("/v1/login-delays").json().path("delays")).isEmpty();
+  }
+
+  @Test
   void makesWhoGuessesWait() throws IOException {
     for (int i = 0; i < 5; i++) {
-      assertThat(login("maria", "wrong").status()).isEqualTo(401);
+      assertThat(login("maria", "wrong" + i).status()).isEqualTo(401);
     }
     RawHttp.Answer refused = login("maria", PASSWORD);
 

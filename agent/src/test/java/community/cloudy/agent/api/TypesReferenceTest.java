@@ -65,6 +65,7 @@ final class TypesReferenceTest {
           "Installed",
           "Invited",
           "Jobs",
+          "LoginDelays",
           "Members",
           "ModulePackages",
           "Modules",

@@ -64,7 +64,7 @@ final class WrittenNamesTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "not-"})
   void allSpellingsShareOneDelayWhetherTheAccountExistsOrNot(String prefix) {
-    SPELLINGS.forEach(name -> node.door.login(prefix + name.strip(), "a wrong one", ""));
+    SPELLINGS.forEach(name -> node.door.login(prefix + name.strip(), "wrong for " + name, ""));
 
     assertThat(node.logIn(prefix + "Nùria Puig")).isInstanceOf(LoginResult.Throttled.class);
   }

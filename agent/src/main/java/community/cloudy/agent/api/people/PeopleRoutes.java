@@ -73,6 +73,11 @@ public final class PeopleRoutes {
             "/v1/recovery-code",
             new Deed("user.recovery-code", "login"),
             recovery::create),
+        Route.get(
+            "loginDelays",
+            ADMIN,
+            "/v1/login-delays",
+            new LoginDelaysEndpoint(people.login())::list),
         Route.get("sessions", ADMIN, "/v1/sessions", sessions::list),
         Route.delete(
             "endSessions", ADMIN, "/v1/sessions/{login}", Deed.of("session.end"), sessions::end),

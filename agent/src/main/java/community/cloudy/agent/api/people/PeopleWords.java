@@ -50,6 +50,10 @@ public final class PeopleWords {
         OwnSitesEndpoint.OwnSites.class);
     api.tells(
         "openedApp", "Notes that the caller has opened an app at its own port.", Doc.Nothing.class);
+    api.tells(
+        "loginDelays",
+        "Tells who has to wait after wrong passwords.",
+        LoginDelaysEndpoint.LoginDelays.class);
     api.tells("sessions", "Tells who is logged in.", SessionsEndpoint.SessionList.class);
     api.tells("endSessions", "Logs somebody out everywhere.", SessionsEndpoint.Ended.class);
     api.tells(
