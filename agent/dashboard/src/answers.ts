@@ -1123,6 +1123,10 @@ export interface OwnFactors {
   factors: Factor[];
   /** Whether admins only look until they have one. */
   required: boolean;
+  /** How many backup codes are unused. */
+  backup_codes_left: number;
+  /** Those that were made just now; they are not shown again. */
+  backup_codes: string[];
 }
 
 export interface OwnSites {

@@ -31,7 +31,9 @@ export const app = texts(
     password: 'Password',
     haveInvitation: 'I have an invitation',
     secondLead: 'Now confirm that it’s you.',
-    code: 'Code from your app',
+    code: 'Code from your app, or a backup code',
+    lostFactor:
+      'Lost your device and have no backup code? An admin can reset your passkeys and codes under People.',
     usePasskey: 'Use a passkey',
     passkeyElsewhere: 'Your passkey works where you open this page by its name, with a padlock.',
     startAgain: 'Start again',
@@ -108,7 +110,9 @@ export const app = texts(
     password: 'Contrasenya',
     haveInvitation: 'Tinc una invitació',
     secondLead: 'Ara confirmeu que sou vós.',
-    code: 'Codi de la vostra aplicació',
+    code: 'Codi de l’aplicació, o codi de reserva',
+    lostFactor:
+      'Heu perdut el dispositiu i no teniu cap codi de reserva? Un administrador us pot restablir les claus d’accés i els codis a Persones.',
     usePasskey: 'Fes servir una clau d’accés',
     passkeyElsewhere:
       'La clau d’accés funciona quan obriu aquesta pàgina pel seu nom, amb cadenat.',
@@ -188,7 +192,9 @@ export const app = texts(
     password: 'Contraseña',
     haveInvitation: 'Tengo una invitación',
     secondLead: 'Ahora confirme que es usted.',
-    code: 'Código de su aplicación',
+    code: 'Código de su aplicación, o código de respaldo',
+    lostFactor:
+      '¿Ha perdido el dispositivo y no tiene código de respaldo? Un administrador puede restablecer sus llaves de acceso y códigos en Personas.',
     usePasskey: 'Usar una llave de acceso',
     passkeyElsewhere:
       'La llave de acceso funciona cuando abre esta página por su nombre, con candado.',

@@ -57,7 +57,7 @@ export function Second({ asked, enter, back }: Entry & { asked: Asked; back: () 
       <h1>{t.signInTitle}</h1>
       <p class="lead">{t.secondLead}</p>
       {error !== undefined && <Failure error={error} />}
-      {asked.kinds.includes('code') ? (
+      {asked.kinds.includes('code') && (
         <>
           <Field label={t.code}>
             <input
@@ -72,15 +72,15 @@ export function Second({ asked, enter, back }: Entry & { asked: Asked; back: () 
             {t.signIn}
           </button>
         </>
-      ) : (
-        !hasPasskeys && <p>{t.passkeyElsewhere}</p>
       )}
+      {asked.kinds.includes('passkey') && !hasPasskeys && <p>{t.passkeyElsewhere}</p>}
       {asked.kinds.includes('passkey') && (
         <PasskeyButton ticket={asked.ticket} enter={enter} fail={setError} />
       )}
       <button type="button" class="button" onClick={back}>
         {t.startAgain}
       </button>
+      <p class="dim">{t.lostFactor}</p>
     </form>
   );
 }

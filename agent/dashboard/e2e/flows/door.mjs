@@ -45,6 +45,14 @@ describe('The front door', { skip: lacking ? `needs ${lacking}` : false }, () =>
     await row(page, device).waitFor();
   }
 
+  async function backupCodes(page) {
+    const shown = page.getByRole('status').filter({ hasText: t.keep });
+    await shown.waitFor();
+    const codes = await shown.locator('code').allInnerTexts();
+    await button(shown, t.kept).click();
+    return codes;
+  }
+
   async function anew(page, path, login) {
     await page.context().clearCookies();
     await page.goto(url + path);
@@ -74,6 +82,13 @@ describe('The front door', { skip: lacking ? `needs ${lacking}` : false }, () =>
     await button(page, t.addPasskey).click();
     await add(page, 'laptop');
     await looked(page, 'people/me-passkey', 'desk');
+    const codes = await backupCodes(page);
+    for (const path of ['/', '/.cloudy/login']) {
+      await anew(page, path, 'nuria');
+      await page.fill('input[name=otp]', codes.pop());
+      await page.keyboard.press('Enter');
+      await isIn(page);
+    }
     for (const path of ['/', '/.cloudy/login']) {
       for (const login of ['', 'nuria']) {
         await anew(page, path, login);
@@ -103,6 +118,12 @@ describe('The front door', { skip: lacking ? `needs ${lacking}` : false }, () =>
     await field(page, t.shows).fill(await code(0));
     await looked(page, 'people/me-code', 'phone');
     await add(page, 'telephone');
+    await looked(page, 'people/me-backup-codes', 'phone');
+    const first = await backupCodes(page);
+    await button(page, t.renew).click();
+    await field(page, t.yours).fill(PASSWORD);
+    await button(page, t.replace).click();
+    assert.notDeepEqual(await backupCodes(page), first);
     for (const [path, ahead] of [
       ['/', 30],
       ['/.cloudy/login', 60],

@@ -7,7 +7,7 @@ import { common } from '../common.lang';
 import { useLive } from '../live';
 import { hasPasskeys, make } from '../passkeys';
 import { usePerson } from '../session';
-import { Ago, ask, Await, Button, Card, Failure, Field, toast } from '../ui';
+import { Ago, ask, Await, Button, Card, Copy, Failure, Field, toast } from '../ui';
 import { PasswordField } from '../ui/password';
 import { CodeOf } from '../ui/qr';
 import { factors } from './factors.lang';
@@ -16,7 +16,11 @@ import { people } from './people.lang';
 const PATH = '/v1/factors';
 
 type Typed = Record<string, string>;
-type Step = { add: 'passkey' } | { add: 'code'; offer: FactorOffer } | { remove: Factor };
+type Step =
+  | { add: 'passkey' }
+  | { add: 'code'; offer: FactorOffer }
+  | { remove: Factor }
+  | { renew: true };
 
 export const Used = ({ time }: { time: string | undefined }) =>
   time ? (
@@ -31,6 +35,7 @@ export function Factors() {
   const t = factors();
   const live = useLive<OwnFactors>(PATH);
   const [step, setStep] = useState<Step>();
+  const [codes, show] = useState<string[]>([]);
   const done = async () => {
     setStep(undefined);
     await live.reload();
@@ -54,12 +59,36 @@ export function Factors() {
                   <Button onClick={() => setStep({ remove: one })}>{t.remove}</Button>
                 </li>
               ))}
+              {own.factors.length > 0 && (
+                <li>
+                  <span class="grow">
+                    <strong>{t.backup}</strong>{' '}
+                    <span class="dim">{t.left(own.backup_codes_left)}</span>
+                  </span>
+                  <Button onClick={() => setStep({ renew: true })}>{t.renew}</Button>
+                </li>
+              )}
             </ul>
           </>
         )}
       </Await>
       {step ? (
-        <Change step={step} done={done} />
+        <Change step={step} done={done} show={show} />
+      ) : codes.length > 0 ? (
+        <div class="waits" role="status">
+          <p>{t.keep}</p>
+          <ul>
+            {codes.map((one) => (
+              <li>
+                <code>{one}</code>
+              </li>
+            ))}
+          </ul>
+          <div class="row">
+            <Button onClick={() => show([])}>{t.kept}</Button>
+            <Copy text={codes.join('\n')} />
+          </div>
+        </div>
       ) : (
         <>
           <div class="row">
@@ -79,18 +108,37 @@ export function Factors() {
   );
 }
 
-function Change({ step, done }: { step: Step; done: () => Promise<void> }) {
+function Change({
+  step,
+  done,
+  show,
+}: {
+  step: Step;
+  show: (codes: string[]) => void;
+  done: () => Promise<void>;
+}) {
   const t = factors();
   const { login, display } = usePerson();
   // After a wrong password the device is not asked for a second one.
   const made = useRef<string | undefined>();
+  const change = async (method: 'POST' | 'DELETE', to: string, body: object) =>
+    show((await call<OwnFactors>(method, to, body)).backup_codes);
+  if ('renew' in step) {
+    return (
+      <Confirmed
+        word={t.replace}
+        done={done}
+        send={(typed) => change('POST', '/v1/whoami/backup-codes', typed)}
+      />
+    );
+  }
   if ('remove' in step) {
     const { name } = step.remove;
     return (
       <Confirmed
         word={`${t.remove}: ${name}`}
         done={done}
-        send={(typed) => call('DELETE', path`/v1/factors/${name}`, typed)}
+        send={(typed) => change('DELETE', path`/v1/factors/${name}`, typed)}
       />
     );
   }
@@ -106,7 +154,7 @@ function Change({ step, done }: { step: Step; done: () => Promise<void> }) {
   const send = async (typed: Typed) => {
     const shown = await proof();
     if (!shown) return;
-    await call('POST', PATH, { ...typed, ...shown });
+    await change('POST', PATH, { ...typed, ...shown });
     toast(t.added);
   };
   return (

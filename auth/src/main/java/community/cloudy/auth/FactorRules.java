@@ -93,6 +93,22 @@ public final class FactorRules {
     } else if (!factors.remove(it -> it.owner().equals(owner.login()) && it.name().equals(name))) {
       throw new AuthException(Code.NOT_FOUND, Message.of("no-such-device"));
     }
+    if (factors.of(owner.login()).isEmpty()) {
+      factors.backupCodes().forget(owner.login());
+    }
+  }
+
+  /** Replaces the backup codes of who has typed their password just now, and has a factor. */
+  public synchronized List<Secret> renewBackupCodes(Person owner) {
+    if (factors.of(owner.login()).isEmpty()) {
+      throw new AuthException(Code.CONFLICT, Message.of("second-factor-own-first"));
+    }
+    return factors.backupCodes().renew(owner.login());
+  }
+
+  /** Returns how many unused backup codes somebody has. */
+  public int backupCodesLeft(String login) {
+    return factors.backupCodes().left(login);
   }
 
   /** Removes all of somebody who has lost them, and lets them add one for a day. */
@@ -108,6 +124,7 @@ public final class FactorRules {
   /** Removes all of somebody whose account has gone. */
   public void forget(String login) {
     boolean unused = factors.remove(it -> it.owner().equals(login));
+    factors.backupCodes().forget(login);
     note(login, Optional.empty());
   }
 

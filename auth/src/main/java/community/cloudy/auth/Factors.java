@@ -31,6 +31,7 @@ public final class Factors {
   private final LineFile file;
   private final InstantSource clock;
   private final Challenges challenges;
+  private final BackupCodes backupCodes;
   private List<Entry> entries;
 
   /** What a factor is. */
@@ -82,6 +83,7 @@ public final class Factors {
             7);
     this.clock = clock;
     challenges = new Challenges(running, random);
+    backupCodes = new BackupCodes(path.resolveSibling("backup-codes"), random);
     entries = file.read().stream().map(fields -> entry(file, fields)).toList();
   }
 
@@ -104,6 +106,10 @@ public final class Factors {
   /** Returns those of somebody, in the order they were added. */
   public synchronized List<Factor> of(String owner) {
     return entries.stream().map(Entry::factor).filter(it -> it.owner().equals(owner)).toList();
+  }
+
+  BackupCodes backupCodes() {
+    return backupCodes;
   }
 
   /** Tells whether anybody has a passkey. */
@@ -259,6 +265,7 @@ public final class Factors {
               : entry);
     }
     replace(next);
+    backupCodes.transfer(from, to);
   }
 
   /** Removes those that {@code which} holds for; tells whether there were any. */

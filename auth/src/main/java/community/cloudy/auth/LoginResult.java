@@ -63,7 +63,7 @@ public sealed interface LoginResult {
    * The password is right, and they have a second factor; only {@link SignIn} says this.
    *
    * @param ticket to be shown with it, within five minutes
-   * @param kinds those that they have
+   * @param kinds those that they have; backup codes count as codes
    */
   record Challenged(Secret ticket, Set<Factors.Kind> kinds) implements LoginResult {}
 

@@ -8,6 +8,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -149,10 +150,14 @@ public final class SignIn {
     Set<Factors.Kind> kinds =
         rules.factors().of(who.person().login()).stream()
             .map(Factors.Factor::kind)
-            .collect(Collectors.toSet());
-    return kinds.isEmpty()
-        ? admitted(who)
-        : new LoginResult.Challenged(issue(tickets, who, TICKET_LIFE), kinds);
+            .collect(Collectors.toCollection(() -> EnumSet.noneOf(Factors.Kind.class)));
+    if (kinds.isEmpty()) {
+      return admitted(who);
+    }
+    if (rules.backupCodesLeft(who.person().login()) > 0) {
+      kinds.add(Factors.Kind.CODE);
+    }
+    return new LoginResult.Challenged(issue(tickets, who, TICKET_LIFE), kinds);
   }
 
   private synchronized Secret issue(
@@ -175,7 +180,9 @@ public final class SignIn {
                     || local(ticket.login()).isPresent());
   }
 
-  /** Tries a one-time code, after the password for which {@code ticket} was given. */
+  /**
+   * Tries an app's code or a backup code, after the password for which {@code ticket} was given.
+   */
   public synchronized LoginResult byCode(Secret ticket, String code, String from) {
     Optional<Ticket> found = find(ticket);
     if (found.isEmpty()) {
@@ -188,6 +195,8 @@ public final class SignIn {
       return new LoginResult.Throttled(before.left(now));
     } else if (rules.factors().takeCode(name, code)) {
       return confirmed(found.get().who(), "code", from);
+    } else if (rules.factors().backupCodes().take(name, Secret.of(code))) {
+      return confirmed(found.get().who(), "backup code", from);
     }
     guesses.put(name, new Guesses(before.count() + 1, now));
     audit.recordUnknown(name, from, ACTION, "code", AuditEntry.Outcome.REFUSED, "wrong code");

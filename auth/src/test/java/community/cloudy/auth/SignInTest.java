@@ -3,11 +3,14 @@ package community.cloudy.auth;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -132,6 +135,42 @@ final class SignInTest {
     start();
 
     assertThat(withCode(code())).isInstanceOf(LoginResult.Rejected.class);
+  }
+
+  @Test
+  void aBackupCodeWorksOnceForItsOwnerAndIsStoredHashed() {
+    Person joan = new Person("joan", "joan", Role.ADMIN, Person.Means.LOCAL);
+    assertThatThrownBy(() -> rules.renewBackupCodes(joan)).isInstanceOf(AuthException.class);
+    rules.addCodes(joan, "phone", KEY, code());
+    String joans = rules.renewBackupCodes(joan).get(0).revealText();
+    String replaced = rules.renewBackupCodes(MARIA).get(0).revealText();
+    String code = rules.renewBackupCodes(MARIA).get(0).revealText();
+    assertThat(folder.resolve("backup-codes"))
+        .content()
+        .doesNotContain(code, code.replace("-", ""));
+
+    assertThat(role(withCode(code.replace('-', ' ')))).isEqualTo(Role.ADMIN);
+    start();
+
+    assertThat(List.of(code, replaced, joans, ""))
+        .map(this::withCode)
+        .hasOnlyElementsOfType(LoginResult.Rejected.class);
+    assertThat(rules.backupCodesLeft("maria")).isEqualTo(9);
+    rules.remove(MARIA, "phone");
+    rules.reset("joan");
+    assertThat(List.of("maria", "joan")).map(rules::backupCodesLeft).containsOnly(0);
+  }
+
+  @Test
+  void whoHasOnlyAPasskeyIsAskedForACodeWhileBackupCodesAreLeft() throws IOException {
+    Files.writeString(folder.resolve("factors"), "maria:key:PASSKEY:20261124T101500Z::0:x\n");
+    start();
+    for (Secret code : rules.renewBackupCodes(MARIA)) {
+      assertThat(((LoginResult.Challenged) password("maria")).kinds()).contains(Factors.Kind.CODE);
+      assertThat(role(withCode(code.revealText()))).isEqualTo(Role.ADMIN);
+    }
+    assertThat(((LoginResult.Challenged) password("maria")).kinds())
+        .containsOnly(Factors.Kind.PASSKEY);
   }
 
   @Test

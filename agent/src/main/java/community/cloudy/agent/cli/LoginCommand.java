@@ -37,7 +37,8 @@ final class LoginCommand implements Runnable {
   @Option(
       names = "--code",
       paramLabel = "CODE",
-      description = "The one-time code (TOTP), if the account needs one (default: prompts).")
+      description =
+          "The one-time code (TOTP) or a backup code, if the account needs one (default: prompts).")
   private Optional<String> code = Optional.empty();
 
   @Mixin private PasswordSource password = new PasswordSource();

@@ -71,7 +71,7 @@ public record People(
       List.of("users", "accounts", "factors", "factor-rules");
 
   private static final List<String> ADMITTING =
-      List.of("tokens", "devices", "invites", "sessions", "offline");
+      List.of("tokens", "devices", "invites", "backup-codes", "sessions", "offline");
 
   /** Puts the parts together, with the accounts that are in {@code folder}. */
   public People(

@@ -61,6 +61,7 @@ final class CoreState {
           decision("tokens", LINES).asRequired(),
           decision("devices", LINES).asRequired(),
           decision("invites", LINES).asRequired(),
+          decision("backup-codes", LINES),
           decision("profiles", LINES),
           decision("visitors", LINES),
           decision("audit.jsonl*", UNCHECKED),

@@ -19,7 +19,7 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Lets people look after their own second factors, and admins help who has lost them. */
 final class FactorsEndpoint {
@@ -30,7 +30,11 @@ final class FactorsEndpoint {
 
   record OwnFactors(
       List<Factors.Factor> factors,
-      @Doc("Whether admins only look until they have one.") boolean required) {}
+      @Doc("Whether admins only look until they have one.") boolean required,
+      @Doc("How many backup codes are unused.") int backupCodesLeft,
+      @Doc("Those that were made just now; they are not shown again.") List<String> backupCodes) {}
+
+  record BackupCodesRenew(@Doc("The caller's.") Secret password) {}
 
   record FactorOffer(
       @Doc("For an app that shows codes, in base32.") String key,
@@ -54,13 +58,17 @@ final class FactorsEndpoint {
     this.blocking = blocking;
   }
 
-  private OwnFactors own(Caller caller) {
+  private OwnFactors own(Caller caller, List<Secret> codes) {
+    String login = caller.known().login();
     return new OwnFactors(
-        people.rules().factors().of(caller.known().login()), people.rules().isRequired());
+        people.rules().factors().of(login),
+        people.rules().isRequired(),
+        people.rules().backupCodesLeft(login),
+        codes.stream().map(Secret::revealText).toList());
   }
 
   CompletableFuture<Reply> list(Call call) {
-    return Reply.now(own(call.caller()));
+    return Reply.now(own(call.caller(), List.of()));
   }
 
   CompletableFuture<Reply> offer(Call call) {
@@ -91,7 +99,19 @@ final class FactorsEndpoint {
           // Whoever else is in with the password alone is out.
           people.sessions().closeOthers(caller.session().orElseThrow());
           people.tokens().revokeLogins(token -> token.owner().equals(owner.login()));
+          // A further factor leaves the codes that are written down.
+          boolean hasCodes =
+              people.rules().factors().of(owner.login()).size() > 1
+                  && people.rules().backupCodesLeft(owner.login()) > 0;
+          return hasCodes ? List.of() : people.rules().renewBackupCodes(owner);
         });
+  }
+
+  CompletableFuture<Reply> renewBackupCodes(Call call) {
+    return withPassword(
+        call.caller(),
+        call.body().as(BackupCodesRenew.class).password(),
+        people.rules()::renewBackupCodes);
   }
 
   private static String text(Optional<Secret> secret) {
@@ -103,12 +123,19 @@ final class FactorsEndpoint {
     return withPassword(
         call.caller(),
         call.body().as(FactorRemove.class).password(),
-        owner -> people.rules().remove(owner, name));
+        owner -> {
+          people.rules().remove(owner, name);
+          return List.of();
+        });
   }
 
-  /** A session alone may be a computer that was left open; a token has shown no second factor. */
+  /**
+   * A session alone may be a computer that was left open; a token has shown no second factor.
+   *
+   * @param change returns the backup codes that it has made
+   */
   private CompletableFuture<Reply> withPassword(
-      Caller caller, Secret password, Consumer<Person> change) {
+      Caller caller, Secret password, Function<Person, List<Secret>> change) {
     if (caller.session().isEmpty()) {
       throw new ApiException(ProblemCode.FORBIDDEN, Message.of("second-factor-is-personal"));
     }
@@ -118,8 +145,7 @@ final class FactorsEndpoint {
           if (!(result instanceof LoginResult.Accepted accepted)) {
             return LoginEndpoint.refusal(result, caller);
           }
-          change.accept(accepted.person());
-          return Reply.json(own(caller));
+          return Reply.json(own(caller, change.apply(accepted.person())));
         });
   }
 

@@ -59,7 +59,7 @@ final class LoginEndpoint {
   record SecondFactor(
       @Doc("Of the problem second-factor; a local user's passkey needs none.")
           Optional<Secret> ticket,
-      @Doc("What their app shows.") Optional<Secret> code,
+      @Doc("What their app shows, or a backup code.") Optional<Secret> code,
       @Doc("What the browser has answered, as the JSON of WebAuthn.") Optional<Secret> passkey) {}
 
   record PasskeyChallenge(

@@ -95,6 +95,12 @@ public final class PeopleRoutes {
         Route.post("addFactor", GUEST, "/v1/factors", new Deed("factor.add", "name"), factors::add),
         Route.delete(
             "removeFactor", GUEST, "/v1/factors/{name}", Deed.of("factor.remove"), factors::remove),
+        Route.post(
+            "renewBackupCodes",
+            GUEST,
+            "/v1/whoami/backup-codes",
+            Deed.of("factor.backup-codes"),
+            factors::renewBackupCodes),
         Route.put(
             "requireFactors",
             ADMIN,

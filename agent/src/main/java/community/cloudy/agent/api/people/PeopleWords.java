@@ -165,7 +165,13 @@ public final class PeopleWords {
             "addFactor",
             "Adds a passkey or an app for codes, and ends the caller's other sessions.",
             FactorsEndpoint.OwnFactors.class)
-        .asks(FactorsEndpoint.FactorAdd.class);
+        .asks(FactorsEndpoint.FactorAdd.class)
+        .more("The answer has backup codes if the caller had none.");
+    api.tells(
+            "renewBackupCodes",
+            "Replaces the caller's backup codes for a lost second factor.",
+            FactorsEndpoint.OwnFactors.class)
+        .asks(FactorsEndpoint.BackupCodesRenew.class);
     api.tells(
             "removeFactor",
             "Removes a second factor of the caller.",

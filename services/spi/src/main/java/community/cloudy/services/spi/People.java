@@ -102,7 +102,7 @@ public interface People {
    * #enterByPasskey}.
    *
    * @param ticket stands for the password, for five minutes
-   * @param hasCodes whether they have an app that shows one-time codes
+   * @param hasCodes whether they have an app that shows one-time codes, or backup codes
    */
   record Challenged(String ticket, boolean hasCodes) implements Login {}
 
