@@ -21,6 +21,10 @@ export interface Account {
   friend: boolean;
   /** Whether the account has ever opened an app. */
   opened_app: boolean;
+  /** Whether it gets the apps that are for the family. */
+  family: boolean;
+  /** Whether it is a guest of an earlier release, who counts as family until setFriend. */
+  unconfirmed: boolean;
 }
 
 export interface AccountList {

@@ -15,6 +15,8 @@ final class AccountMarks {
   enum Mark {
     /** Has the right to be hosted, whatever its role. */
     TENANT,
+    /** As a guest, is of the household. Guests of earlier releases have neither of these two. */
+    FAMILY,
     /** As a guest, is not of the household. */
     FRIEND,
     /** See {@link Account.State#EXCLUDED}. */

@@ -118,7 +118,7 @@ final class AccountRegistry {
     }
   }
 
-  static List<String> fields(Account account) {
+  private static List<String> fields(Account account) {
     return List.of(
         account.login(),
         account.id(),
@@ -242,13 +242,24 @@ final class AccountRegistry {
     directoryId = id;
   }
 
+  /** Returns the lines of these accounts for another node, which is told who are friends. */
+  List<List<String>> export(List<Account> accounts) {
+    AccountMarks sent = new AccountMarks();
+    accounts.forEach(it -> sent.set(it.login(), Mark.FRIEND, marks.has(it.login(), Mark.FRIEND)));
+    // The salt itself stays here.
+    List<String> head = head(List.of(idOfName(""), "", ""), sent.fields());
+    return Stream.concat(Stream.of(head), accounts.stream().map(AccountRegistry::fields)).toList();
+  }
+
+  private static List<String> head(List<String> ids, List<String> marked) {
+    return Stream.of(List.of(""), ids, marked).flatMap(List::stream).toList();
+  }
+
   /** Writes what has changed, or throws {@link AuthException}. */
   synchronized void save() {
     List<String> marked = marks.fields();
     if (unsaved || !marked.equals(savedMarks)) {
-      List<String> head =
-          Stream.concat(Stream.of("", salt, directoryAddress, directoryId), marked.stream())
-              .toList();
+      List<String> head = head(List.of(salt, directoryAddress, directoryId), marked);
       file.write(
           Stream.concat(
                   Stream.of(head),

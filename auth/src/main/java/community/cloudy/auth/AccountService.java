@@ -223,7 +223,7 @@ public final class AccountService implements AutoCloseable {
     FactorRules rules = credentials.signIn().rules();
     return new AccountExport(
         users.export(logins, login -> rules.isRequired() && rules.factors().of(login).isEmpty()),
-        chosen.stream().map(AccountRegistry::fields).toList(),
+        registry.export(chosen),
         rules.factors().export(logins),
         credentials.signIn().devices().export(logins),
         profiles.export(list(), ids));
@@ -263,6 +263,7 @@ public final class AccountService implements AutoCloseable {
       users.add(login, role, password);
       Account account = registry.draft(login, name, Account.Origin.LOCAL, role, registry.now());
       registry.put(account);
+      family().add(login);
       registry.saveIfPossible();
       return account;
     }
@@ -337,21 +338,24 @@ public final class AccountService implements AutoCloseable {
     return account;
   }
 
-  /** Tells whether an account is a guest who is not of the household. */
-  public boolean isFriend(Account account) {
-    return account.role() == Role.GUEST && registry.marks().has(account.login(), Mark.FRIEND);
+  /** Returns who is of the family. */
+  public Family family() {
+    return new Family(registry.marks());
   }
 
-  /** Takes a local guest out of the household, or back into it. */
+  /** Takes a guest out of the household, or back into it. */
   public Account setFriend(String typed, boolean friend) {
-    Account account = local(typed);
+    Account account = get(typed);
     if (friend && account.role() != Role.GUEST) {
       throw new AuthException(Code.CONFLICT, Message.of("friend-not-guest", account.login()));
     }
-    registry.marks().set(account.login(), Mark.FRIEND, friend);
+    boolean changes = family().isFriend(account) != friend;
+    family().set(account.login(), !friend);
+    if (changes) {
+      // The reverse proxy remembers whom it has let in until a session ends.
+      credentials.logOut(account.login());
+    }
     registry.save();
-    // The reverse proxy remembers whom it has let in until a session ends.
-    credentials.logOut(account.login());
     return account;
   }
 
@@ -365,6 +369,8 @@ public final class AccountService implements AutoCloseable {
       }
       credentials.changeRole(account, role);
       users.setRole(account.login(), role);
+      family().add(account.login());
+      registry.saveIfPossible();
       credentials.signIn().devices().setRole(account.login(), role);
       credentials.logOut(account.login());
       // A code for a guest's account must not become one for an admin's.

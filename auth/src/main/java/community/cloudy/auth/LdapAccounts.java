@@ -139,8 +139,10 @@ final class LdapAccounts {
                 locked ? Account.State.LOCKED : Account.State.ACTIVE,
                 into.role().includes(from.role()) ? into.role() : from.role());
     registry.put(merged);
-    if (marks.has(from.login(), Mark.LOWERED)) {
-      marks.set(into.login(), Mark.LOWERED, true);
+    for (Mark limit : List.of(Mark.LOWERED, Mark.FRIEND)) {
+      if (marks.has(from.login(), limit)) {
+        marks.set(into.login(), limit, true);
+      }
     }
     if (marks.wasAdmittedUnderTheseSettings(from.login())) {
       marks.admit(into.login());

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -26,7 +27,7 @@ import picocli.CommandLine.Spec;
     name = "user",
     description = "Manages accounts: local users, and people from the LDAP directory.",
     synopsisSubcommandLabel =
-        "list|add|invite|link|passwd|profile|recovery-code|role|tenant|friend|lock|unlock|delays|remove|relink|reset-factors|require-factors")
+        "list|add|invite|link|passwd|profile|recovery-code|role|tenant|family|friend|lock|unlock|delays|remove|relink|reset-factors|require-factors")
 final class UserCommand implements Runnable {
   private static final String PATH = "/v1/users";
   private static final String ACCOUNTS = "/v1/accounts";
@@ -250,8 +251,30 @@ final class UserCommand implements Runnable {
   }
 
   @Command(
-      name = "friend",
-      description = "Limits a local guest to the private apps that name them.")
+      name = "family",
+      description = "Lists who is of the family, after adding the named guests to it.")
+  void family(
+      @Parameters(paramLabel = "NAME", arity = "0..*", description = "A guest's login.")
+          @Nullable List<String> names) {
+    if (names != null) {
+      names.forEach(
+          name -> cloudy.client().put(path(name) + "/friend", Json.object().put("friend", false)));
+    }
+    JsonNode answer = cloudy.client().get(ACCOUNTS);
+    Table table = cloudy.table(answer, "NAME", "ROLE", "FAMILY");
+    for (JsonNode account : answer.path("accounts")) {
+      if (!account.path("removed").asBoolean()) {
+        table.add(
+            login(account),
+            account.path("role").asText(),
+            (account.path("family").asBoolean() ? "yes" : "no")
+                + (account.path("unconfirmed").asBoolean() ? ", unconfirmed" : ""));
+      }
+    }
+    table.print();
+  }
+
+  @Command(name = "friend", description = "Limits a guest to the private apps that name them.")
   void friend(
       @Parameters(paramLabel = "NAME", description = "The user's login.") String name,
       @Option(names = "--off", description = "Makes them one of the household.") boolean off) {

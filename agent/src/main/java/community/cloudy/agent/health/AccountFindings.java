@@ -1,6 +1,7 @@
 package community.cloudy.agent.health;
 
 import community.cloudy.agent.people.People;
+import community.cloudy.auth.Account;
 import community.cloudy.auth.Lockouts;
 import community.cloudy.auth.Throttle;
 import community.cloudy.services.spi.Issue;
@@ -13,7 +14,9 @@ import java.util.stream.Stream;
 /** What the doctor finds of people's accounts. */
 record AccountFindings(People people) {
   List<Finding> all(Instant now) {
-    return Stream.of(recovered(now), repeatedPasswords()).flatMap(List::stream).toList();
+    return Stream.of(recovered(now), repeatedPasswords(), unconfirmedGuests())
+        .flatMap(List::stream)
+        .toList();
   }
 
   /** It fails only if its alert could not be sent, so that the usual alerts try again. */
@@ -36,6 +39,14 @@ record AccountFindings(People people) {
         people.login().delays().stream()
             .filter(it -> it.scope() == Throttle.Scope.PASSWORD)
             .map(Throttle.Delay::login));
+  }
+
+  private List<Finding> unconfirmedGuests() {
+    return naming(
+        Diagnosis.FAMILY_UNCONFIRMED,
+        people.accounts().list().stream()
+            .filter(people.accounts().family()::isUnconfirmed)
+            .map(Account::login));
   }
 
   private static List<Finding> naming(Diagnosis diagnosis, Stream<String> logins) {

@@ -105,6 +105,10 @@ public enum Diagnosis {
       State.WARNING,
       Message.of("doctor-accounts-excluded", "logins"),
       Message.of("doctor-accounts-excluded-fix")),
+  FAMILY_UNCONFIRMED(
+      State.WARNING,
+      Message.of("doctor-family-unconfirmed", "logins"),
+      Message.of("doctor-family-unconfirmed-fix")),
   PASSWORD_REPEATED(
       State.WARNING,
       Message.of("doctor-password-repeated", "logins"),

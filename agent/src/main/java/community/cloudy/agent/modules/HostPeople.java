@@ -183,7 +183,7 @@ public record HostPeople(community.cloudy.agent.people.People people, Optional<L
       return groups(shown, units);
     }
     Set<String> groups = new HashSet<>(units);
-    groups.add(people.accounts().isFriend(account) ? "friend" : Role.GUEST.word());
+    groups.add(people.accounts().family().includes(account) ? Role.GUEST.word() : "friend");
     return people.accounts().isTenant(account) ? groups(Role.TENANT, groups) : groups;
   }
 

@@ -234,4 +234,14 @@ final class LdapSettingsTest {
     assertThat(Lockouts.unreachable(file, plain, roles)).isEmpty();
     assertThat(Lockouts.unreachable(file, plain.withStartTls(), roles)).containsExactly("joan");
   }
+
+  @Test
+  void aGuestOfTheDirectoryCanBeTakenOutOfTheFamily() throws Exception {
+    restart(settings("", "guest: ['*']"));
+    node.accounts.setFriend("joan", true);
+
+    assertThat(node.visitor("joan").groups()).contains("friend").doesNotContain("guest");
+    assertThat(node.visitor("maria").groups()).contains("guest");
+    assertThat(node.accounts.list()).noneMatch(node.accounts.family()::isUnconfirmed);
+  }
 }

@@ -4,6 +4,7 @@ import static community.cloudy.agent.people.AccountsRig.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import community.cloudy.auth.Account;
 import community.cloudy.auth.AuditEntry;
 import community.cloudy.auth.LoginResult;
 import community.cloudy.auth.Person;
@@ -83,6 +84,36 @@ final class LocalAccountsTest {
 
     assertThat(node.visitor("quim").groups()).containsExactly("friend");
     assertThatThrownBy(() -> node.accounts.setFriend("anna", true)).hasMessageContaining("guest");
+  }
+
+  @Test
+  void guestsOfAnEarlierReleaseKeepTheirAccessAndAreListedUntilAnAdminDecides() throws IOException {
+    node.people.users().add("avia", Role.GUEST, PASSWORD);
+    node.people.users().add("quim", Role.GUEST, PASSWORD);
+    node.people.welcome(node.invitation(), "neus", PASSWORD);
+    node.accounts.setRole("maria", Role.GUEST);
+    AccountsRig.Held avia = node.equip("avia");
+    assertThat(unconfirmed()).containsExactly("avia", "quim");
+    assertThat(node.visitor("quim").groups()).containsExactly("guest");
+
+    node.accounts.setFriend("avia", false);
+    node.accounts.setFriend("quim", true);
+
+    assertThat(node.working(avia)).contains("session");
+    node.close();
+    node = new AccountsRig(folder, "");
+    assertThat(unconfirmed()).isEmpty();
+    assertThat(node.accounts.list())
+        .filteredOn(node.accounts.family()::includes)
+        .map(Account::login)
+        .containsExactly("anna", "avia", "maria", "neus");
+  }
+
+  private List<String> unconfirmed() {
+    return node.accounts.list().stream()
+        .filter(node.accounts.family()::isUnconfirmed)
+        .map(Account::login)
+        .toList();
   }
 
   @Test

@@ -131,4 +131,12 @@ final class PortableAccountsTest {
       assertThat(there.people().enter("maria", PASSWORD, "")).isNotInstanceOf(Entered.class);
     }
   }
+
+  @Test
+  void aFriendDoesNotBecomeFamilyAtTheStandby() throws IOException {
+    attic.accounts.setFriend("maria", true);
+    send();
+
+    assertThat(there.accounts().get(0).groups()).containsExactly("friend");
+  }
 }

@@ -127,10 +127,11 @@ public final class PeopleWords {
         .more("Their role stays. So does a place that they already have, until removeTenant.");
     api.tells(
             "setFriend",
-            "Takes a local guest out of the household, or back into it.",
+            "Says whether a guest is a friend or of the family.",
             UsersEndpoint.AccountJson.class)
         .asks(UsersEndpoint.UserFriend.class)
-        .more("A friend opens only the private sites whose rules name them. They are logged out.");
+        .more(
+            "A friend opens only the private sites whose rules name them. A change logs them out.");
     api.tells("lockUser", "Locks a local or LDAP user out, or lets them in again.", LocalUser.class)
         .asks(UsersEndpoint.Locked.class)
         .more(

@@ -8,6 +8,7 @@ import community.cloudy.agent.api.hosting.Hosting;
 import community.cloudy.agent.people.FirstAdmin;
 import community.cloudy.agent.people.People;
 import community.cloudy.auth.Account;
+import community.cloudy.auth.Family;
 import community.cloudy.auth.LocalUsers.LocalUser;
 import community.cloudy.auth.Role;
 import community.cloudy.auth.Secret;
@@ -61,22 +62,10 @@ final class UsersEndpoint {
       @Doc("Whether changed LDAP settings do not admit it.") boolean excluded,
       @Doc("Whether it has the right to be hosted.") boolean tenant,
       @Doc("Whether it is a guest who is not of the household.") boolean friend,
-      @Doc(OPENED_APP) boolean openedApp) {
-    static AccountJson of(Account account, boolean tenant, boolean friend, boolean openedApp) {
-      return new AccountJson(
-          account.login(),
-          account.sharedId(),
-          account.typed(),
-          account.origin() == Account.Origin.LDAP,
-          account.role(),
-          account.state() == Account.State.LOCKED,
-          account.state() == Account.State.REMOVED,
-          account.state() == Account.State.EXCLUDED,
-          tenant,
-          friend,
-          openedApp);
-    }
-  }
+      @Doc(OPENED_APP) boolean openedApp,
+      @Doc("Whether it gets the apps that are for the family.") boolean family,
+      @Doc("Whether it is a guest of an earlier release, who counts as family until setFriend.")
+          boolean unconfirmed) {}
 
   UsersEndpoint(People people, Blocking blocking) {
     this.people = people;
@@ -151,11 +140,21 @@ final class UsersEndpoint {
   }
 
   private AccountJson json(Account account) {
-    return AccountJson.of(
-        account,
+    Family family = people.accounts().family();
+    return new AccountJson(
+        account.login(),
+        account.sharedId(),
+        account.typed(),
+        account.origin() == Account.Origin.LDAP,
+        account.role(),
+        account.state() == Account.State.LOCKED,
+        account.state() == Account.State.REMOVED,
+        account.state() == Account.State.EXCLUDED,
         people.accounts().isTenant(account),
-        people.accounts().isFriend(account),
-        people.accounts().visitors().has(account.login()));
+        family.isFriend(account),
+        people.accounts().visitors().has(account.login()),
+        family.includes(account),
+        family.isUnconfirmed(account));
   }
 
   private static Reply user(Account account) {
