@@ -245,6 +245,15 @@ public record HostPeople(community.cloudy.agent.people.People people, Optional<L
   }
 
   @Override
+  public Optional<String> unknownLogin(String stored) {
+    Optional<AccountReference> reference = AccountReference.parse(stored);
+    String login = reference.map(AccountReference::label).orElse(stored);
+    // Any other reference is to an account, here or at another node.
+    boolean isByName = reference.stream().allMatch(it -> it.id().equals(names().idOfName(login)));
+    return isByName && names().owner(login).isEmpty() ? Optional.of(login) : Optional.empty();
+  }
+
+  @Override
   public List<Visitor> directoryAccounts() {
     return active(Account.Origin.LDAP);
   }

@@ -117,6 +117,18 @@ final class LocalAccountsTest {
   }
 
   @Test
+  void aLoginInARuleIsUnknownUntilAnAdminAddsItsAccount() {
+    List<String> rule =
+        List.of("puig", node.door.portable("puig"), "maria", "afar+id." + "1".repeat(24));
+    assertThat(rule.stream().flatMap(it -> node.door.unknownLogin(it).stream()))
+        .containsExactly("puig", "puig");
+
+    node.accounts.add("Puig", Role.GUEST, PASSWORD);
+
+    assertThat(rule).map(node.door::unknownLogin).containsOnly(Optional.empty());
+  }
+
+  @Test
   void aNewcomerCannotChooseANameThatIsOrWasTaken() {
     node.accounts.remove("maria");
     Secret code = node.invitation();

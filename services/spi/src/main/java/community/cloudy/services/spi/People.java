@@ -191,6 +191,11 @@ public interface People {
         .text();
   }
 
+  /** Returns the login in a string of a rule if no account here has ever had it; never blocks. */
+  default Optional<String> unknownLogin(String stored) {
+    return Optional.empty();
+  }
+
   /**
    * Returns the LDAP accounts that this node knows and has not locked, by login. Their only group
    * is their last role. Never blocks.

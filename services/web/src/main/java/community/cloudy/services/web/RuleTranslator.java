@@ -128,6 +128,11 @@ record RuleTranslator(People people, String node) {
         : AccessRule.OPEN;
   }
 
+  /** Returns the logins in a rule that no account has yet. */
+  List<String> unknownLogins(Allowed rule) {
+    return rule.logins().stream().flatMap(it -> people.unknownLogin(it.text()).stream()).toList();
+  }
+
   /** Returns a rule with logins as people know them. */
   Allowed shown(Allowed rule) {
     return new Allowed(

@@ -3,8 +3,10 @@ package community.cloudy.services.web;
 import community.cloudy.base.Message;
 import community.cloudy.containers.activation.ContainerService;
 import community.cloudy.services.spi.Issue;
+import community.cloudy.services.web.settings.Allowed;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -29,5 +31,21 @@ record SiteIssues(Instant now) {
             id ->
                 Issue.warning("site " + id, Message.of("home-forms-refused", id), now)
                     .withFix(Message.of("home-forms-refused-fix")));
+  }
+
+  /** Of the sites' rules, the ones with a login that no account has. */
+  Stream<Issue> unknownLogins(Map<String, Allowed> rules, RuleTranslator translator) {
+    return rules.entrySet().stream()
+        .map(
+            it ->
+                Map.entry(it.getKey(), String.join(", ", translator.unknownLogins(it.getValue()))))
+        .filter(it -> !it.getValue().isEmpty())
+        .map(
+            it ->
+                Issue.warning(
+                        "access to " + it.getKey(),
+                        Message.of("rule-login-unknown", it.getValue()),
+                        now)
+                    .withFix(Message.of("rule-login-unknown-fix")));
   }
 }

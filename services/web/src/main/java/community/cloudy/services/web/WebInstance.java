@@ -403,6 +403,7 @@ public final class WebInstance
             acme.issues(applied.settings().publicCertificate()).stream(),
             sites.openPorts(
                 context.containerServices(), applied.made().lodgers().allowed().keySet()),
+            sites.unknownLogins(applied.made().lodgers().allowed(), access().translator()),
             sites.refusedForms(doorkeeper.refusedForms(), applied.settings().home().nullOrigin()))
         .flatMap(it -> it)
         .toList();

@@ -43,7 +43,8 @@ final class WebResources {
       @Doc("Who may open it; none if it needs no login.") Optional<SiteAllowed> allow,
       Optional<String> stack,
       @Doc("Whether its port can be reached without the reverse proxy.") Optional<Boolean> around,
-      @Doc("Where it opens on the home network, without HTTPS.") Optional<String> home) {}
+      @Doc("Where it opens on the home network, without HTTPS.") Optional<String> home,
+      @Doc("Logins in its rule that no account has yet.") Optional<List<String>> unknownLogins) {}
 
   record SiteAllowed(List<String> logins, List<String> groups) {
     static SiteAllowed of(Allowed rule) {
@@ -169,7 +170,8 @@ final class WebResources {
               allowed.map(web.access().translator()::shown).map(SiteAllowed::of),
               service.map(ContainerService::stack),
               service.map(ContainerService::isOpen),
-              web.homeUrl(entry.getKey())));
+              web.homeUrl(entry.getKey()),
+              allowed.map(web.access().translator()::unknownLogins)));
     }
     return Answer.json(new SiteList(sites));
   }

@@ -76,6 +76,14 @@ final class WebAllowCommand implements Runnable {
       found = found(cloudy, site);
     }
     cloudy.print(found, said(found));
+    for (JsonNode login : found.path("unknown_logins")) {
+      cloudy
+          .err()
+          .println(
+              "No account is called "
+                  + login.asText()
+                  + ". Correct the name, or add the account with cloudy user add.");
+    }
     if (found.has("allow") && found.path("around").asBoolean()) {
       cloudy
           .err()
