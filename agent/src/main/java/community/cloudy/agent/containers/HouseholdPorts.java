@@ -4,13 +4,12 @@ import community.cloudy.containers.engine.Engine;
 import community.cloudy.containers.engine.EngineException;
 import community.cloudy.containers.engine.Protocol;
 import community.cloudy.containers.engine.PublishedPort;
+import community.cloudy.gossip.discovery.HostNetwork;
 import community.cloudy.gossip.serf.HostAddress;
 import community.cloudy.settings.Hosts;
-import community.cloudy.settings.Network;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.SocketException;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -29,7 +28,7 @@ import org.slf4j.LoggerFactory;
  */
 final class HouseholdPorts implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(HouseholdPorts.class);
-  private static final Network HOMES = Network.parse("192.168.0.0/16");
+
   private static final int MOST_PORTS = 64;
 
   private final Engine engine;
@@ -48,13 +47,7 @@ final class HouseholdPorts implements AutoCloseable {
   void follow(InetAddress own) {
     try {
       keep(
-          HostAddress.all().stream()
-              .filter(
-                  it ->
-                      !own.isLoopbackAddress()
-                          && it.use() == HostAddress.Use.OTHERS
-                          && HOMES.holds(it.address())
-                          && !it.isNextTo(own))
+          HostNetwork.read().homesBeside(own).stream()
               .flatMap(
                   lan ->
                       published(own)
@@ -64,7 +57,7 @@ final class HouseholdPorts implements AutoCloseable {
                                       lan, new InetSocketAddress(own, it.port()), it.protocol())))
               .limit(MOST_PORTS)
               .toList());
-    } catch (SocketException | EngineException e) {
+    } catch (EngineException e) {
       log.debug("Could not list the ports for the home network reason={}", e.getMessage());
     }
   }

@@ -79,6 +79,7 @@ record HostContext(Shared shared, String id, Path folder, RunMode mode, Workload
       String node,
       Supplier<InetAddress> address,
       Supplier<InetAddress> listenAddress,
+      NetworkWatch network,
       Catalogue catalogue,
       People people,
       Optional<ContainerHost> containers,
@@ -111,6 +112,11 @@ record HostContext(Shared shared, String id, Path folder, RunMode mode, Workload
   @Override
   public InetAddress listenAddress() {
     return shared.listenAddress().get();
+  }
+
+  @Override
+  public Cancellable onNetworkChange(Runnable listener) {
+    return shared.network().onChange(listener);
   }
 
   @Override

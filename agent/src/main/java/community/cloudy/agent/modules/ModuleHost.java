@@ -163,6 +163,7 @@ public final class ModuleHost implements AutoCloseable {
             community.localMember().name(),
             community::address,
             community::listenAddress,
+            NetworkWatch.start(host.timer),
             host.catalogue,
             new HostPeople(people, ldap),
             containers,

@@ -38,6 +38,16 @@ public interface ModuleContext {
     return address();
   }
 
+  /**
+   * Calls {@code listener} within seconds after {@link
+   * community.cloudy.gossip.discovery.HostNetwork} has changed; it must be quick.
+   *
+   * @return ends the calls
+   */
+  default Cancellable onNetworkChange(Runnable listener) {
+    return () -> {};
+  }
+
   /** Returns a folder of the module's own, kept over restarts, which nobody else can read. */
   Path folder();
 

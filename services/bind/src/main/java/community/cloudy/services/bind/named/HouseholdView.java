@@ -1,5 +1,6 @@
 package community.cloudy.services.bind.named;
 
+import community.cloudy.gossip.discovery.HostNetwork;
 import community.cloudy.gossip.serf.HostAddress;
 import community.cloudy.services.bind.settings.BindSettings;
 import community.cloudy.services.spi.Catalogue;
@@ -9,7 +10,6 @@ import community.cloudy.services.spi.carry.Delegation;
 import community.cloudy.settings.Network;
 import java.net.Inet4Address;
 import java.net.InetAddress;
-import java.net.SocketException;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.Map;
@@ -27,8 +27,6 @@ import java.util.stream.Stream;
 public record HouseholdView(String zone, HostAddress lan, Map<String, InetAddress> carried) {
   static final String FILE = "zones/household.zone";
 
-  private static final Network HOMES = Network.parse("192.168.0.0/16");
-
   /**
    * Returns one for a box behind NAT, or for one with apps and a home network beside the
    * community's.
@@ -37,35 +35,31 @@ public record HouseholdView(String zone, HostAddress lan, Map<String, InetAddres
     if (!settings.catalogue().enabled() || context.address().isLoopbackAddress()) {
       return Optional.empty();
     }
-    try {
-      return HostAddress.all().stream()
-          .filter(it -> it.use() == HostAddress.Use.OTHERS && !it.isNextTo(context.address()))
-          .filter(
-              it ->
-                  it.address().equals(context.listenAddress())
-                      || (HOMES.holds(it.address())
-                          && (context.doorway().isPresent()
-                              || !context.containerServices().isEmpty())))
-          // The view recurses, which only the community's networks may.
-          .filter(
-              it ->
-                  settings.networks().stream()
-                      .anyMatch(
-                          allowed ->
-                              allowed.holds(it.address()) && allowed.length() <= it.prefix()))
-          .max(Comparator.comparing(it -> it.address().equals(context.listenAddress())))
-          .flatMap(
-              lan ->
-                  Labels.ofNode(context.node())
-                      .map(
-                          label ->
-                              new HouseholdView(
-                                  label + "." + settings.catalogue().zone().text(),
-                                  lan,
-                                  carriedAway(context))));
-    } catch (SocketException e) {
-      return Optional.empty();
-    }
+    HostNetwork host = HostNetwork.read();
+    return host.addresses().stream()
+        .filter(it -> it.use() == HostAddress.Use.OTHERS && !it.isNextTo(context.address()))
+        .filter(
+            it ->
+                it.address().equals(context.listenAddress())
+                    || (host.homesBeside(context.address()).contains(it)
+                        && (context.doorway().isPresent()
+                            || !context.containerServices().isEmpty())))
+        // The view recurses, which only the community's networks may.
+        .filter(
+            it ->
+                settings.networks().stream()
+                    .anyMatch(
+                        allowed -> allowed.holds(it.address()) && allowed.length() <= it.prefix()))
+        .max(Comparator.comparing(it -> it.address().equals(context.listenAddress())))
+        .flatMap(
+            lan ->
+                Labels.ofNode(context.node())
+                    .map(
+                        label ->
+                            new HouseholdView(
+                                label + "." + settings.catalogue().zone().text(),
+                                lan,
+                                carriedAway(context))));
   }
 
   private static Map<String, InetAddress> carriedAway(ModuleContext context) {
