@@ -7,6 +7,7 @@ export const webForm = texts(
       'Open apps on the home network',
       'At this box’s address, after a sign-in. Not encrypted.',
     ],
+    'home.extra_networks': ['More home networks', 'Such as your VPN: 100.64.0.0/10 for Tailscale.'],
     domain: ['Your own domain', 'Only if you have one, such as example.org.'],
   },
   {
@@ -15,6 +16,7 @@ export const webForm = texts(
       'Obre les aplicacions a la xarxa de casa',
       'A l’adreça d’aquest equip, després d’iniciar la sessió. Sense xifrar.',
     ],
+    'home.extra_networks': ['Més xarxes de casa', 'Com ara la vostra VPN: 100.64.0.0/10 per a Tailscale.'],
     domain: ['El vostre domini', 'Només si en teniu un, com ara example.org.'],
   },
   {
@@ -23,6 +25,7 @@ export const webForm = texts(
       'Abrir las aplicaciones en la red de casa',
       'En la dirección de este equipo, tras iniciar sesión. Sin cifrar.',
     ],
+    'home.extra_networks': ['Más redes de casa', 'Como su VPN: 100.64.0.0/10 para Tailscale.'],
     domain: ['Su propio dominio', 'Solo si tiene uno, como example.org.'],
   },
 );

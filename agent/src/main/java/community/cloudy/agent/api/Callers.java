@@ -19,6 +19,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -74,7 +75,13 @@ final class Callers {
         id.flatMap(people.sessions()::find)
             .map(Sessions.Session::person)
             .flatMap(people.accounts()::current);
-    return new Caller(person, address, person.flatMap(known -> id), origin.veiled(), secure);
+    return new Caller(
+        person,
+        address,
+        person.flatMap(known -> id),
+        origin.veiled(),
+        secure,
+        Request.getServerName(request).toLowerCase(Locale.ROOT));
   }
 
   /**

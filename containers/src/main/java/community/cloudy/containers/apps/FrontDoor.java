@@ -66,10 +66,17 @@ public interface FrontDoor {
   /**
    * Returns the same for one device; empty if that is not on the home network.
    *
-   * @param session the device's at the dashboard; the link then needs no login, on that device
+   * @param session the device's at the dashboard; the link then signs that device in, once and
+   *     within a minute
    */
   default Optional<String> homeLink(String id, Optional<String> session, InetAddress device) {
     return Optional.empty();
+  }
+
+  /** Returns the same at the {@code host} that the device has used, if that is served. */
+  default Optional<String> homeLink(
+      String id, Optional<String> session, InetAddress device, String host) {
+    return homeLink(id, session, device);
   }
 
   /**
@@ -110,7 +117,7 @@ public interface FrontDoor {
    * @param proxy where this node reaches the proxy's HTTPS port; empty without HTTPS
    * @param pass the headers with which the node's health check passes the proxy's login
    * @param foreign whether it is another node's app, under that node's names
-   * @param home its port on the home network, served while it is private or its own is closed
+   * @param home its port on the home network
    */
   record Route(
       List<String> urls,
@@ -134,8 +141,16 @@ public interface FrontDoor {
     }
   }
 
-  /** The origin of a site on the home network, and where this node reaches it. */
-  record HomePort(String origin, InetSocketAddress proxy) {}
+  /**
+   * The origin of a site on the home network, where this node reaches it, and its origins at the
+   * node's other hosts.
+   */
+  record HomePort(String origin, InetSocketAddress proxy, List<String> aliases) {
+    /** Makes one with a single origin. */
+    public HomePort(String origin, InetSocketAddress proxy) {
+      this(origin, proxy, List.of());
+    }
+  }
 
   /**
    * Returns how a service of a stack is served, or will be once it runs; {@code type} is its

@@ -239,11 +239,28 @@ public final class NodeValues implements Function<StackHooks.Target, Map<String,
     String first =
         SuppliedEnv.overrides(env)
             .getOrDefault(variable, name.or(() -> home.filter(any -> loopback)).orElse(direct));
-    return Stream.of(
-            List.of(first), names, home.filter(any -> loopback).stream().toList(), List.of(direct))
-        .flatMap(List::stream)
-        .distinct()
-        .toList();
+    List<String> aliases =
+        route.flatMap(Route::home).map(FrontDoor.HomePort::aliases).orElse(List.of());
+    List<String> now =
+        Stream.of(
+                List.of(first),
+                names,
+                home.filter(any -> loopback).stream().toList(),
+                List.of(direct),
+                aliases)
+            .flatMap(List::stream)
+            .distinct()
+            .toList();
+    List<String> told = List.of(EnvFile.read(env).getOrDefault(variable + "S", "").split(","));
+    return home.filter(it -> lostOnlyAliases(told, now, it)).isPresent() ? told : now;
+  }
+
+  /** A VPN that is down, or not up yet after a boot, must not restart apps. */
+  private static boolean lostOnlyAliases(List<String> told, List<String> now, String home) {
+    String port = home.substring(home.lastIndexOf(':'));
+    return told.containsAll(now)
+        && told.get(0).equals(now.get(0))
+        && told.stream().allMatch(it -> now.contains(it) || it.endsWith(port));
   }
 
   /** Returns the origin of a published port. */

@@ -14,19 +14,30 @@ import java.util.Optional;
  * @param session what their session is known by, if it is a session that proved it
  * @param veiled whether a proxy that is not trusted stands between, so that the address is its own
  * @param secure whether their browser speaks TLS to somebody before us
+ * @param host by which they have called, without a port; may be empty
  */
 public record Caller(
     Optional<Person> person,
     Optional<InetAddress> address,
     Optional<Secret> session,
     boolean veiled,
-    boolean secure) {
+    boolean secure,
+    String host) {
   /** The cookie of a session, by the name that all nodes have. */
   public static final String COOKIE = "cloudy_session";
 
   /** What to do where a proxy is not trusted. */
   public static final String REMEDY =
       "This came through a proxy: name its address in api.trusted_proxies.";
+
+  public Caller(
+      Optional<Person> person,
+      Optional<InetAddress> address,
+      Optional<Secret> session,
+      boolean veiled,
+      boolean secure) {
+    this(person, address, session, veiled, secure, "");
+  }
 
   public Caller(Optional<Person> person, Optional<InetAddress> address, Optional<Secret> session) {
     this(person, address, session, false, false);
@@ -39,7 +50,8 @@ public record Caller(
         address,
         session,
         veiled,
-        secure);
+        secure,
+        host);
   }
 
   /** Tells whether they make this request as a tenant, and so see only their own stacks. */

@@ -88,7 +88,7 @@ public final class InstalledEndpoint {
       @Doc(BY_NAME) Optional<String> byName,
       @Doc("Where it opens on the home network, without HTTPS.") Optional<String> home,
       @Doc(
-              "The link to that for the calling device, if it is on that network; needs no login there.")
+              "The link to that for the calling device, if it is on that network. It signs that device in there, once and within a minute.")
           Optional<String> homeLink,
       @Doc("Where other programs find it, if browsers do not: `udp://HOST:PORT`.")
           Optional<String> address,
@@ -257,7 +257,9 @@ public final class InstalledEndpoint {
   public static Optional<String> homeLink(FrontDoor door, String id, Caller caller) {
     return caller
         .address()
-        .flatMap(from -> door.homeLink(id, caller.session().map(Secret::revealText), from));
+        .flatMap(
+            from ->
+                door.homeLink(id, caller.session().map(Secret::revealText), from, caller.host()));
   }
 
   /** Returns the ids under which its services are announced, or would be. */

@@ -5,7 +5,6 @@ import community.cloudy.services.spi.ServiceException;
 import community.cloudy.services.web.acme.PublicCertificate;
 import community.cloudy.services.web.certificates.NodeChain;
 import community.cloudy.services.web.login.Doorkeeper;
-import community.cloudy.services.web.login.HomePlaces;
 import community.cloudy.services.web.login.Places;
 import community.cloudy.services.web.openid.Provider;
 import community.cloudy.services.web.settings.WebSettings;
@@ -111,8 +110,7 @@ final class AppliedConfig {
         Places.of(now.door(), now.sites().byId(), now.lodgers().allowed(), now.lodgers().tenants())
             .with(now.lodgers().carried(), now.door().first().name());
     standby.serve(plan.lodgers().all(), now, places, wanted.zone().text());
-    doorkeeper.serve(
-        places, HomePlaces.of(now.door(), now.lodgers().allowed(), now.lodgers().tenants()));
+    doorkeeper.serve(places);
     folders.tidy(now.door().certificates());
     learn(before -> before.refusing("").withGivenEnds(now.givenEnds()));
     context.changed();

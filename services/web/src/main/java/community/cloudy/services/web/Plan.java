@@ -3,6 +3,7 @@ package community.cloudy.services.web;
 import community.cloudy.base.Message;
 import community.cloudy.containers.access.AccessStore;
 import community.cloudy.containers.activation.ContainerService;
+import community.cloudy.gossip.discovery.HostNetwork;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.services.spi.Labels;
 import community.cloudy.services.spi.ModuleContext;
@@ -29,6 +30,7 @@ import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -249,16 +251,23 @@ final class Plan {
         lodged);
   }
 
-  /** Finds the sites that no open port leads to, or that are private; none of another node. */
+  /** Finds the sites that are private or in a container; none of another node. */
   private Optional<Home> home(HomeSettings settings, Sites sites, Set<String> guarded) {
     Optional<HomeNetwork> network =
         settings.enabled()
-            ? HomeNetwork.find(settings.networks(), context.listenAddress())
+            ? HomeNetwork.of(settings, HostNetwork.read(), context.listenAddress(), context.node())
             : Optional.empty();
     Set<String> ids = new TreeSet<>();
+    Set<String> direct = new TreeSet<>();
     if (network.isPresent()) {
       ids.addAll(guarded);
       sites.closed().keySet().forEach(spec -> ids.add(spec.id()));
+      // An open port is published at one address, which a VPN's devices do not reach.
+      seen.containers().stream()
+          .map(it -> it.spec().id())
+          .filter(id -> sites.byId().containsKey(id) && !ids.contains(id))
+          .forEach(direct::add);
+      ids.addAll(direct);
       absent(sites).keySet().stream().filter(homePorts::has).forEach(ids::add);
       lodgers
           .all()
@@ -267,11 +276,13 @@ final class Plan {
                   it.sites()
                       .forEach(site -> ids.remove(StackRules.id(it.stack(), site.service()))));
     }
-    SortedMap<String, Integer> ports = homePorts.serve(ids);
+    SortedMap<String, Integer> ports =
+        homePorts.serve(ids.stream().sorted(Comparator.comparing(direct::contains)).toList());
     Map<String, Site> byId = new HashMap<>(sites.byId());
     byId.keySet().retainAll(ports.keySet());
     return network.map(
-        it -> new Home(it, ports, byId, settings.nullOrigin(), doorkeeper.maintenancePass()));
+        it ->
+            new Home(it, ports, byId, settings.nullOrigin(), doorkeeper.maintenancePass(), direct));
   }
 
   private List<String> down(Sites sites) {

@@ -4,6 +4,7 @@ import community.cloudy.containers.apps.FrontDoor;
 import community.cloudy.services.spi.Labels;
 import community.cloudy.services.spi.carry.Doorway;
 import community.cloudy.services.web.caddy.Door;
+import community.cloudy.services.web.caddy.HomeNetwork;
 import community.cloudy.services.web.settings.WebSettings;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -73,7 +74,10 @@ record SiteRoutes(
                             port ->
                                 new FrontDoor.HomePort(
                                     home.network().origin(port),
-                                    new InetSocketAddress(address, port)))));
+                                    new InetSocketAddress(address, port),
+                                    home.network().lastingHosts().stream()
+                                        .map(host -> HomeNetwork.origin(host, port))
+                                        .toList()))));
   }
 
   /**

@@ -31,6 +31,7 @@ final class Upkeep {
 
   private ModuleContext.Cancellable timer = () -> {};
   private ModuleContext.Cancellable listening = () -> {};
+  private ModuleContext.Cancellable network = () -> {};
 
   Upkeep(
       ModuleContext context,
@@ -51,6 +52,7 @@ final class Upkeep {
 
   void start() {
     listening = context.catalogue().onNodeChange(this::heard);
+    network = context.onNetworkChange(() -> dirty.set(true));
     timer = context.every(PERIOD, this::keepUp);
   }
 
@@ -92,5 +94,6 @@ final class Upkeep {
   void stop() {
     timer.close();
     listening.close();
+    network.close();
   }
 }

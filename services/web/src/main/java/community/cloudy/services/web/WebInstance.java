@@ -252,17 +252,20 @@ public final class WebInstance
         .made()
         .door()
         .home()
+        .filter(home -> !home.direct().contains(id))
         .flatMap(home -> home.origin(id))
         .map(origin -> origin + "/");
   }
 
   @Override
   public Optional<String> homeLink(String id, Optional<String> session, InetAddress device) {
-    return homeUrl(id)
-        .filter(
-            any ->
-                applied.made().door().home().filter(it -> it.network().holds(device)).isPresent())
-        .map(url -> session.map(it -> doorkeeper.homeLink(id, it, device)).orElse(url));
+    return homeLink(id, session, device, "");
+  }
+
+  @Override
+  public Optional<String> homeLink(
+      String id, Optional<String> session, InetAddress device, String host) {
+    return doorkeeper.homeLink(id, session, device, host);
   }
 
   @Override
@@ -404,6 +407,7 @@ public final class WebInstance
             sites.openPorts(
                 context.containerServices(), applied.made().lodgers().allowed().keySet()),
             sites.unknownLogins(applied.made().lodgers().allowed(), access().translator()),
+            sites.homeShutOut(applied.made().door(), applied.settings().home()),
             sites.refusedForms(doorkeeper.refusedForms(), applied.settings().home().nullOrigin()))
         .flatMap(it -> it)
         .toList();

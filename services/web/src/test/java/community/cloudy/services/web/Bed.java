@@ -74,6 +74,15 @@ final class Bed implements AutoCloseable {
               .add("Set-Cookie", URLDecoder.decode(query, StandardCharsets.UTF_8));
           tellHeaders(exchange);
         });
+    app.createContext(
+        "/to",
+        exchange -> {
+          exchange
+              .getResponseHeaders()
+              .add("Location", exchange.getRequestHeaders().getFirst("X-To"));
+          exchange.sendResponseHeaders(302, -1);
+          exchange.close();
+        });
     app.start();
     return app;
   }

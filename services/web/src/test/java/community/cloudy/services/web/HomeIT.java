@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import community.cloudy.services.spi.People;
 import community.cloudy.services.spi.TestCatalogue;
+import community.cloudy.settings.Hosts;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
@@ -16,8 +17,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -47,6 +50,7 @@ final class HomeIT {
     String open(String url, String... more) throws Exception {
       List<String> all = new ArrayList<>(List.of("-iL", "--interface", "127.0.0." + host));
       all.addAll(List.of("-b", jar.toString(), "-c", jar.toString(), "-H", "Accept: text/html"));
+      all.addAll(List.of("--connect-to", "::127.0.0.1:"));
       all.addAll(List.of(more));
       all.add(url);
       return bed.curl(all.toArray(String[]::new));
@@ -55,7 +59,7 @@ final class HomeIT {
     String logIn(String url, String name, String origin) throws Exception {
       String page = open(url);
       return open(
-          login + "/.cloudy/login",
+          "http://" + URI.create(url).getHost() + ":" + bed.plain + "/.cloudy/login",
           "-H",
           "Origin: " + origin,
           "--no-location",
@@ -142,24 +146,84 @@ final class HomeIT {
     Device away = new Device(9, new Device(2).as("maria").jar());
 
     assertThat(away.open(photos, "-H", "X-Forwarded-For: 127.0.0.2"))
-        .contains(" 403 ", "only on this box's home network");
-    assertThat(away.open(login + "/.cloudy/login")).doesNotContain("password");
+        .contains(" 403 ", "only on this box's home network", "127.0.0.9", "home.extra_networks");
+    assertThat(away.open(login + "/.cloudy/login"))
+        .contains(" 403 ", "127.0.0.9")
+        .doesNotContain("password");
     assertThat(web.homeLink("photos", Optional.of("any"), InetAddress.getByName("127.0.0.9")))
         .isEmpty();
   }
 
   @Test
-  void aCookieOrALinkIsNothingOnAnotherDevice() throws Exception {
+  void aCookieOrALinkIsNothingOnAnotherDeviceAndALinkWorksOnce() throws Exception {
     Device thief = new Device(3, new Device(2).as("maria").jar());
     People.Entered in = (People.Entered) bed.context.people().enter("maria", "good", "127.0.0.2");
-    String link =
-        web.homeLink("photos", Optional.of(in.session()), InetAddress.getByName("127.0.0.2"))
-            .orElseThrow();
+    Supplier<String> links =
+        () ->
+            web.homeLink("photos", Optional.of(in.session()), Hosts.address("127.0.0.2"))
+                .orElseThrow();
+    String link = links.get();
 
     assertThat(thief.open(photos, "-H", "X-Forwarded-For: 127.0.0.2")).doesNotContain("Path:");
-    assertThat(thief.open(link)).contains("type=\"password\"").doesNotContain("Path:");
+    assertThat(thief.open(links.get())).contains("type=\"password\"").doesNotContain("Path:");
     assertThat(link).doesNotContain(in.session());
     assertThat(got(new Device(2).open(link))).doesNotContain("pass=");
+    assertThat(new Device(2).open(link)).contains("type=\"password\"").doesNotContain("Path:");
+  }
+
+  @Test
+  void aVisitorStaysAtTheHostThatTheyUsed() throws Exception {
+    Device maria = new Device(2);
+    String named = wiki.replace("127.0.0.1", "attic.local");
+    String start = login.replace("127.0.0.1", "attic.local");
+
+    String back = Visit.header("Location", maria.logIn(named, "maria", start));
+
+    assertThat(got(maria.open(start + back))).contains("Host: attic.local:");
+    assertThat(maria.open(start + "/")).contains("Tom &amp; wiki");
+    assertThat(maria.open(named, "-H", "Origin: " + start, "-d", "a=b"))
+        .contains("another app's page");
+    assertThat(maria.open(wiki.replace("127.0.0.1", "strange.test"), "--no-location"))
+        .contains("Location: " + wiki);
+    Map<String, String> redirects =
+        Map.of(
+            wiki + "a?b=%20",
+            named + "a?b=%20",
+            wiki + "to",
+            wiki + "to",
+            photos,
+            photos,
+            "/a",
+            "/a");
+    for (var redirect : redirects.entrySet()) {
+      String answer = maria.open(named + "to", "--no-location", "-H", "X-To: " + redirect.getKey());
+      assertThat(Visit.header("Location", answer)).isEqualTo(redirect.getValue());
+    }
+  }
+
+  @Test
+  void anAppWithANameKeepsItsOwnLoginHereAndExplainsItsSingleSignOn() throws Exception {
+    web.reload(bed.settings(RULES + HOME + ", " + Visit.settings(folder)));
+    try {
+      Device maria = new Device(2).as("maria");
+      String issuer =
+          new Visit(bed, folder, "").url("", "/.cloudy/openid/authorize?client_id=wiki");
+
+      assertThat(maria.open(wiki + "to", "-H", "X-To: " + issuer))
+          .contains("works only at tom-wiki." + Visit.DOMAIN);
+      assertThat(
+              Visit.header(
+                  "Set-Cookie", maria.open(wiki + setting("a=b; Secure; SameSite=None; Path=/"))))
+          .isEqualTo("a=b; Path=/");
+    } finally {
+      web.reload(bed.settings(RULES + HOME));
+    }
+  }
+
+  @Test
+  void webDavIsNotToldOfAnEmptyFolder() throws Exception {
+    assertThat(new Device(2).open(wiki + ".cloudy/device/abc/", "-X", "PROPFIND"))
+        .contains(" 400 ", "as the password");
   }
 
   @Test
@@ -168,10 +232,11 @@ final class HomeIT {
     maria.open(photos + setting("token=of-photos; Path=/; HttpOnly; SameSite=Lax"));
     maria.open(photos + setting("PHPSESSID=of-photos; path=/"));
     maria.open(wiki + setting("DokuWiki=of-wiki; Path=/; httponly"));
+    maria.open(wiki + setting("PHPSESSID=of-wiki; path=/"));
     maria.open(wiki + setting("theme=dark; Path=/"));
 
     assertThat(cookies(maria.open(wiki, "-b", "cloudy_session_1a=x; cloudy_session=y")))
-        .contains("DokuWiki=of-wiki", "theme=dark")
+        .contains("DokuWiki=of-wiki", "PHPSESSID=of-wiki", "theme=dark")
         .doesNotContain("of-photos", "cloudy")
         .doesNotStartWith(";");
     assertThat(cookies(maria.open(photos)))
@@ -186,10 +251,15 @@ final class HomeIT {
   @Test
   void anAppsSessionGoesOnlyToThePersonWhoGotIt() throws Exception {
     Device tablet = new Device(2).as("maria");
-    tablet.open(wiki + setting("token=of-maria; Path=/; HttpOnly"));
+    tablet.open(wiki + setting("token=of-maria; Path=/page; HttpOnly"));
+    tablet.open(wiki + setting("script=of-maria; Path=/"));
 
-    assertThat(cookies(tablet.loggedOut().as("joan").open(wiki))).doesNotContain("of-maria");
-    assertThat(cookies(tablet.loggedOut().as("maria").open(wiki))).contains("token=of-maria");
+    assertThat(cookies(tablet.loggedOut().as("maria").open(wiki + "page")))
+        .contains("token=of-maria", "script=of-maria");
+    // curl may keep a deleted cookie in its jar.
+    assertThat(tablet.loggedOut().logIn(wiki, "joan", login))
+        .containsPattern("Set-Cookie: script=;.*Max-Age=0");
+    assertThat(cookies(tablet.open(wiki + "page"))).doesNotContain("token=");
   }
 
   @Test

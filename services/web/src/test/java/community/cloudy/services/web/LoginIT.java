@@ -120,6 +120,21 @@ final class LoginIT {
         .doesNotContain("of-maria");
   }
 
+  @Test
+  void theNextPersonDoesNotGetASessionThatIsKeptForOnePath() throws Exception {
+    Visit tablet = new Visit(bed, folder, "second-tablet");
+    String admin = tablet.url("wiki", "/admin");
+    tablet.logIn(
+        tablet.open(tablet.url("wiki", "/set?token%3Dof-maria%3BPath%3D/admin%3BHttpOnly")),
+        "maria",
+        "a good one");
+    assertThat(tablet.open(admin)).contains("token=of-maria");
+
+    wikiAfterLogout(tablet, "joan", "another one");
+
+    assertThat(tablet.open(admin)).contains("Path: /admin").doesNotContain("of-maria");
+  }
+
   private static String wikiAfterLogout(Visit browser, String login, String password)
       throws Exception {
     String out = browser.url("", "/.cloudy/logout");
@@ -257,7 +272,7 @@ final class LoginIT {
     marias();
     for (String to : List.of("https://evil.example/", "//evil.example/", "/%5Cevil.example")) {
       assertThat(Visit.header("Location", maria.once(maria.url("", "/.cloudy/login?to=" + to))))
-          .isEqualTo("/");
+          .isEqualTo("/.cloudy/apps");
       assertThat(maria.once(maria.url("", "/.cloudy/enter?site=evil.example&way=a&path=" + to)))
           .contains(" 404 ");
       String way = "/.cloudy/enter?site=wiki." + Visit.DOMAIN + "&way=a&path=" + to;

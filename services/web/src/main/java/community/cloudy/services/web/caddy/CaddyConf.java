@@ -9,6 +9,7 @@ import community.cloudy.services.web.caddy.Door.Base;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -166,14 +167,27 @@ public final class CaddyConf {
     if (site == null) {
       routes.add(Json.route(List.of(), Json.text("503", NO_ANSWER)));
     } else {
+      List<Base> secure = door.bases().stream().filter(Base::isSecure).toList();
+      ObjectNode proxy = proxy(site);
+      home.keepHost(
+          proxy,
+          port,
+          origins(hosts(site, secure)),
+          origins(secure.stream().map(Base::name).toList()));
       routes.addAll(
           site(
               site,
               path("/*"),
               Optional.of(guard.atHome(id)),
-              Home.isolated(proxy(site), port, isGuarded(site))));
+              Home.isolated(proxy, port, isGuarded(site))));
     }
     return routes;
+  }
+
+  private List<String> origins(Collection<String> hosts) {
+    return hosts.stream()
+        .map(it -> "https://" + it + (door.httpsPort() == 443 ? "" : ":" + door.httpsPort()))
+        .toList();
   }
 
   private List<ObjectNode> outside() {
@@ -196,8 +210,7 @@ public final class CaddyConf {
     outside
         .login()
         .ifPresent(
-            name ->
-                routes.add(Json.route(List.of(host(Set.of(name))), Json.to(Guard.OWN + "logout"))));
+            name -> routes.add(Json.route(List.of(host(Set.of(name))), Json.to(Guard.APPS))));
     routes.add(Json.route(List.of(), Json.handler("static_response").put("status_code", 421)));
     return routes;
   }
@@ -240,8 +253,7 @@ public final class CaddyConf {
   private List<ObjectNode> plain() {
     List<ObjectNode> routes = new ArrayList<>();
     routes.add(mark());
-    door.home()
-        .ifPresent(home -> routes.addAll(home.login(door.guard().orElseThrow(), door.httpPort())));
+    door.home().ifPresent(home -> routes.addAll(home.login(door.guard().orElseThrow())));
     List<Base> open = door.bases().stream().filter(base -> !base.isSecure()).toList();
     List<Base> secure = door.bases().stream().filter(Base::isSecure).toList();
     if (!open.isEmpty()) {
@@ -345,7 +357,7 @@ public final class CaddyConf {
    * some clients do not follow. Other ports of its names are not the door's, or are home ports.
    */
   private List<ObjectNode> secured(Site site, Set<String> hosts, int port) {
-    String names = String.join("|", hosts.stream().map(Pattern::quote).toList());
+    String names = Json.anyOf(hosts);
     String ports = "80|" + door.httpPort() + "|" + port;
     ObjectNode proxy = proxy(site);
     proxy
@@ -354,6 +366,9 @@ public final class CaddyConf {
         .addObject()
         .put("search_regexp", "(?i)^http://(" + names + ")(?::(?:" + ports + "))?([/?#]|$)")
         .put("replace", "https://$1" + (port == 443 ? "" : ":" + port) + "$2");
+    if (isGuarded(site)) {
+      AppCookies.byAccount(proxy);
+    }
     return site(site, host(hosts), door.guard(), proxy);
   }
 

@@ -35,6 +35,9 @@ public record Guard(
   /** Paths of the door's own, at each name. */
   public static final String OWN = "/.cloudy/";
 
+  /** The page with somebody's apps, at each origin where people log in. */
+  public static final String APPS = OWN + "apps";
+
   /** Where apps ask who somebody is, at the node's own name. */
   public static final String OPENID = OWN + "openid/";
 
@@ -194,7 +197,14 @@ public record Guard(
     header.putObject("request").putObject("set").putArray(DEVICE).add("{http.regexp.device.1}");
     ObjectNode rest = Json.handler("rewrite");
     rest.putArray("path_regexp").addObject().put("find", DEVICE_PATH).put("replace", "/");
-    return Json.passing(match, header, rest);
+    // A WebDAV client would find no path of its own in the answer, and take the folder for empty.
+    ObjectNode webDav =
+        Json.route(
+            List.of(Json.texts(Json.object(), "method", List.of("PROPFIND"))),
+            Json.text(
+                400,
+                "For WebDAV, enter the device password as the password, not in the address.\n"));
+    return Json.passing(match, Json.all(webDav), header, rest);
   }
 
   /** Notes that it is known who calls; each part of {@link #WHO} may be added. */

@@ -3,11 +3,11 @@ package community.cloudy.services.web.caddy;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.settings.Network;
-import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -20,18 +20,17 @@ import java.util.stream.Stream;
  * @param byId the sites that have one
  * @param nullOrigin the ids of sites that get requests whose origin is hidden
  * @param pass the value of {@link MaintenancePage#PASS} with which the node checks them itself
+ * @param direct the ids of public sites whose own port is open at one address of the node
  */
 public record Home(
     HomeNetwork network,
     SortedMap<String, Integer> ports,
     Map<String, Site> byId,
     List<String> nullOrigin,
-    String pass) {
-  /** The page with somebody's apps, at the HTTP port. */
-  public static final String APPS = Guard.OWN + "apps";
-
-  /** Leads from there to a site. */
-  public static final String OPEN = Guard.OWN + "open";
+    String pass,
+    Set<String> direct) {
+  /** Explains, at a site's port, that its single sign-on needs its name. */
+  public static final String NO_SSO = Guard.OWN + "no-sso";
 
   /** Answers, at a site's port, a request whose origin is hidden. */
   public static final String NO_ORIGIN = Guard.OWN + "no-origin";
@@ -39,13 +38,18 @@ public record Home(
   /** The value of {@link Guard#HOME} for the HTTP port, where people log in; no site's id. */
   public static final String LOGIN = "*";
 
-  private static final List<String> PAGES =
-      List.of("apps", "open", "login", "welcome", "logout", "style.css", "show.js");
   private static final String AWAY =
       """
       Només s'obre des de la xarxa de casa d'aquest equip.
       Solo se abre desde la red de casa de este equipo.
       This opens only on this box's home network.
+
+      La vostra adreça és / Su dirección es / Your address is {http.request.remote.host}
+
+      Qui porta l'equip la pot afegir a «Més xarxes de casa».
+      Quien lleva el equipo puede añadirla a «Más redes de casa».
+      The box's owner can add it under "More home networks".
+      (services.web.home.extra_networks)
       """;
   private static final String FOREIGN =
       """
@@ -68,19 +72,22 @@ public record Home(
   private ObjectNode inside() {
     ObjectNode match = from(network.networks().stream().map(Network::cidr));
     if (!network.except().isEmpty()) {
-      match.setAll(Json.not(from(network.except().stream().map(InetAddress::getHostAddress))));
+      match.setAll(Json.not(from(network.except().stream().map(Network::cidr))));
     }
     return match;
   }
 
   /** Caddy compares a host without its brackets. */
   private ObjectNode atAddress(ObjectNode match) {
-    return Json.texts(match, "host", List.of(network.host().replaceAll("[\\[\\]]", "")));
+    return Json.texts(
+        match, "host", network.hosts().stream().map(it -> it.replaceAll("[\\[\\]]", "")).toList());
   }
 
   /** Returns the routes of the HTTP port: the login, which no app shares an origin with. */
-  List<ObjectNode> login(Guard guard, int port) {
-    List<String> paths = PAGES.stream().map(it -> Guard.OWN + it).toList();
+  List<ObjectNode> login(Guard guard) {
+    ObjectNode others =
+        Json.texts(Json.object(), "path", List.of(CaddyConf.PUBLISHED + "/*", Guard.OWN + "visit"));
+    ObjectNode pages = Json.texts(atAddress(Json.not(others)), "path", List.of(Guard.OWN + "*"));
     ObjectNode proxy = guard.atHome(LOGIN).proxy();
     // With the login's usual policy, its own forms would hide their origin.
     response(proxy).putObject("set").putArray("Referrer-Policy").add("same-origin");
@@ -88,12 +95,13 @@ public record Home(
     Json.texts(top.putObject("vars"), "{http.request.uri}", List.of("/"));
     return List.of(
         Json.route(
-            List.of(Json.texts(atAddress(inside()), "path", paths)),
+            List.of(pages),
             Json.all(
-                foreign(port),
+                Json.route(List.of(Json.not(inside())), Json.text(403, AWAY)),
+                foreign(),
                 Json.route(List.of(withoutOrigin()), Json.text(403, FOREIGN)),
                 Json.route(List.of(), proxy))),
-        Json.route(List.of(top), Json.to(APPS)));
+        Json.route(List.of(top), Json.to(Guard.APPS)));
   }
 
   /** Returns the routes that come before a site's own at its port. */
@@ -104,11 +112,15 @@ public record Home(
     away.withArrayProperty("not").add(check);
     List<ObjectNode> routes = new ArrayList<>();
     routes.add(Json.route(List.of(away), Json.text(403, AWAY)));
-    routes.add(
-        Json.route(
-            List.of(Json.not(atAddress(Json.object()))),
-            Json.to(network.origin(port) + "{http.request.uri}")));
-    routes.add(foreign(port));
+    for (Network range : network.networks()) {
+      ObjectNode unknownHost =
+          from(Stream.of(range.cidr())).setAll(Json.not(atAddress(Json.object())));
+      routes.add(
+          Json.route(
+              List.of(unknownHost),
+              Json.to(HomeNetwork.origin(network.hostIn(range), port) + "{http.request.uri}")));
+    }
+    routes.add(foreign());
     if (!nullOrigin.contains(id)) {
       ObjectNode refusal = guard.atHome(id).proxy();
       refusal.putObject("rewrite").put("method", "GET").put("uri", NO_ORIGIN);
@@ -126,14 +138,14 @@ public record Home(
    * Refuses what a page at another port has the browser send: that has all cookies, whatever their
    * SameSite. Without HTTPS there is no Sec-Fetch-Site.
    */
-  private ObjectNode foreign(int port) {
+  private ObjectNode foreign() {
     ObjectNode own = Json.object();
-    Json.texts(own.putObject("header"), "Origin", List.of(network.origin(port)));
+    Json.texts(own.putObject("header"), "Origin", List.of("http://{http.request.hostport}"));
     ObjectNode match = Json.not(own);
     match
         .putObject("header_regexp")
         .putObject("Origin")
-        .put("pattern", "^https?://" + Pattern.quote(network.host()) + "(?::[0-9]+)?$");
+        .put("pattern", "^https?://" + Json.anyOf(network.hosts()) + "(?::[0-9]+)?$");
     return Json.route(List.of(match), Json.text(403, FOREIGN));
   }
 
@@ -144,29 +156,32 @@ public record Home(
     return match;
   }
 
-  /**
-   * Changes a site's proxy so that it gets no session but its own. The value of each cookie that
-   * scripts cannot read is marked with the port and, at a private site, the account. It is dropped
-   * for any other. Its name stays, because apps delete cookies without saying HttpOnly.
-   */
-  static ObjectNode isolated(ObjectNode proxy, int port, boolean isPrivate) {
-    String owner = isPrivate ? "-{http.vars." + Guard.COOKIE_OWNER + "}" : "";
-    String mark = "=cloudy." + port + owner + ".";
-    ArrayNode sent = (ArrayNode) proxy.at("/headers/request/replace/Cookie");
-    // Caddy 2.6 fills in no placeholder in a regular expression.
-    sent.addObject().put("search", mark).put("replace", "=");
-    replace(sent, "(?:^|;)(?:\\s*cloudy[-_]|[^=;]*=cloudy\\.[0-9]+[-.])[^;]*", "");
-    replace(sent, "^;\\s*", "");
+  /** Changes a site's proxy so that it gets no session but its own, and no other page reads it. */
+  static ObjectNode isolated(ObjectNode proxy, int port, boolean hasLogin) {
+    AppCookies.byPort(proxy, port, hasLogin);
     ObjectNode response = response(proxy);
-    ObjectNode replaced = response.putObject("replace");
-    ArrayNode set = replaced.putArray("Set-Cookie");
-    // PHP's sessions lack HttpOnly by default.
-    replace(set, "(?i)^([^=;]*(?:sess[^=;]*|sid)=.*)$", "$1; HttpOnly");
-    replace(set, "(?i)^([^=;]*)=(.*;\\s*httponly\\s*(?:;.*)?)$", "$1" + mark + "$2");
-    replace(replaced.putArray("Referrer-Policy"), "no-referrer\\s*$", "same-origin");
+    Json.replace(response.withArray("/replace/Referrer-Policy"), "no-referrer\\s*$", "same-origin");
     response.putObject("set").putArray("Cross-Origin-Resource-Policy").add("same-origin");
     response.putObject("add").putArray("Content-Security-Policy").add("frame-ancestors 'self'");
     return Json.all(Json.route(List.of(), revalidated(), proxy));
+  }
+
+  /**
+   * Has an app's redirects to its other origins keep the visitor's. One to the very page that was
+   * asked for stays, because it would loop. Caddy fills in placeholders only in plain searches, so
+   * blanks delimit the path for that comparison.
+   *
+   * @param named the site's origins with HTTPS
+   * @param logins those of the node
+   */
+  void keepHost(ObjectNode proxy, int port, List<String> named, List<String> logins) {
+    ArrayNode steps = response(proxy).withArray("/replace/Location");
+    List<String> origins = Stream.concat(named.stream(), Stream.of(network.origin(port))).toList();
+    Json.replace(steps, "^(" + Json.anyOf(origins) + ")(/\\S*)$", "$1 {http.request.method}$2 ");
+    steps.addObject().put("search", " GET{http.request.uri} ").put("replace", "{http.request.uri}");
+    Json.replace(steps, "^\\S+ [^/ ]+(/\\S*) $", "http://{http.request.hostport}$1");
+    Json.replace(
+        steps, "^" + Json.anyOf(logins) + Pattern.quote(Guard.OPENID) + "authorize.*", NO_SSO);
   }
 
   /** A browser would otherwise guess how long to keep a page, and show it after the logout. */
@@ -180,9 +195,5 @@ public record Home(
 
   private static ObjectNode response(ObjectNode proxy) {
     return proxy.withObjectProperty("headers").withObjectProperty("response");
-  }
-
-  private static void replace(ArrayNode list, String pattern, String by) {
-    list.addObject().put("search_regexp", pattern).put("replace", by);
   }
 }

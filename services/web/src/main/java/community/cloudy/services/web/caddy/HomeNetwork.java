@@ -1,116 +1,167 @@
 package community.cloudy.services.web.caddy;
 
+import community.cloudy.gossip.discovery.HostNetwork;
+import community.cloudy.gossip.serf.HostAddress;
+import community.cloudy.services.web.settings.DomainName;
+import community.cloudy.services.web.settings.HomeSettings;
 import community.cloudy.settings.Network;
-import java.io.IOException;
 import java.math.BigInteger;
 import java.net.Inet4Address;
 import java.net.InetAddress;
-import java.net.InterfaceAddress;
-import java.net.NetworkInterface;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The devices that may use the node without HTTPS.
+ * The devices that may use the node without HTTPS, and the hosts by which they may call it.
  *
- * @param address the node's own, at which they reach it
- * @param except addresses in {@code networks} that may pass on what comes from elsewhere
+ * @param address the node's own that apps and people are told
+ * @param except ranges in {@code networks} that may pass on what comes from elsewhere
+ * @param own all addresses of the node that devices can reach
+ * @param names the node's names without a certificate
  */
-public record HomeNetwork(InetAddress address, List<Network> networks, List<InetAddress> except) {
-  private static final Path ROUTES = Path.of("/proc/net/route");
-
-  /** Copies the lists. */
-  public HomeNetwork {
-    networks = List.copyOf(networks);
-    except = List.copyOf(except);
+public record HomeNetwork(
+    InetAddress address,
+    List<Network> networks,
+    List<Network> except,
+    List<HostAddress> own,
+    List<String> names) {
+  /** Returns that of a node at {@code listening}; empty if it has none. */
+  public static Optional<HomeNetwork> of(
+      HomeSettings settings, HostNetwork host, InetAddress listening, String node) {
+    List<Network> first =
+        settings.networks().isEmpty() ? host.homeAround(listening) : settings.networks();
+    List<Network> networks =
+        Stream.concat(first.stream(), settings.extraNetworks().stream()).distinct().toList();
+    List<HostAddress> own =
+        host.reachable().stream()
+            .sorted(Comparator.comparing(it -> new BigInteger(1, it.address().getAddress())))
+            .toList();
+    // A box with two cards is opened at the address that it has at home.
+    InetAddress address =
+        Stream.of(first, networks)
+            .flatMap(
+                ranges ->
+                    Stream.concat(Stream.of(listening), own.stream().map(HostAddress::address))
+                        .filter(it -> holds(ranges, it)))
+            .findFirst()
+            .orElse(listening);
+    List<String> names =
+        Stream.concat(
+                Stream.of(node.toLowerCase(Locale.ROOT))
+                    .filter(it -> it.matches("[a-z0-9_-]{1,63}"))
+                    .flatMap(it -> Stream.of(it + ".local", it + ".lan", it)),
+                settings.names().stream().map(DomainName::text))
+            .distinct()
+            .toList();
+    return networks.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new HomeNetwork(address, networks, except(host, networks), own, names));
   }
 
   /**
-   * Returns that of this machine now; empty if it has none.
-   *
-   * @param written the networks of the settings; none for the subnet of {@code own}
+   * A router that masquerades shows strangers under its own address, and so may a program or a
+   * container on this box. They count only if the settings name them by themselves.
    */
-  public static Optional<HomeNetwork> find(List<Network> written, InetAddress own) {
-    try {
-      List<InterfaceAddress> addresses =
-          NetworkInterface.networkInterfaces()
-              .flatMap(link -> link.getInterfaceAddresses().stream())
-              .toList();
-      if (!written.isEmpty()) {
-        return Optional.of(of(written, own, addresses));
-      }
-      List<InetAddress> except = gateways(Files.readAllLines(ROUTES));
-      addresses.forEach(it -> except.add(it.getAddress()));
-      return addresses.stream()
-          .filter(it -> it.getAddress().equals(own))
-          .findFirst()
-          .flatMap(it -> around(own, it.getNetworkPrefixLength(), except));
-    } catch (IOException e) {
-      return Optional.empty();
-    }
+  private static List<Network> except(HostNetwork host, List<Network> networks) {
+    Stream<InetAddress> forwarders =
+        Stream.concat(
+            host.gateways().stream(), host.reachable().stream().map(HostAddress::address));
+    return Stream.concat(forwarders.map(HomeNetwork::single), host.containers().stream())
+        .filter(it -> holds(networks, it.base()))
+        .filter(
+            it ->
+                networks.stream()
+                    .noneMatch(named -> it.holds(named.base()) && named.length() >= it.length()))
+        .distinct()
+        .toList();
   }
 
-  /** A box with two cards is opened at the address that it has at home. */
-  private static HomeNetwork of(
-      List<Network> written, InetAddress own, List<InterfaceAddress> all) {
-    Stream<InetAddress> others =
-        all.stream()
-            .map(InterfaceAddress::getAddress)
-            .filter(Inet4Address.class::isInstance)
-            .sorted(Comparator.comparing(it -> new BigInteger(1, it.getAddress())));
-    InetAddress address =
-        Stream.concat(Stream.of(own), others)
-            .filter(it -> written.stream().anyMatch(network -> network.holds(it)))
-            .findFirst()
-            .orElse(own);
-    return new HomeNetwork(address, written, List.of());
+  private static Network single(InetAddress address) {
+    return new Network(address, 8 * address.getAddress().length);
   }
 
-  /** A public subnet has other people's homes in it. */
-  static Optional<HomeNetwork> around(InetAddress own, int length, List<InetAddress> except) {
-    Network subnet = new Network(own, length);
-    return Network.PRIVATE.stream().anyMatch(it -> it.holds(own) && it.length() <= length)
-        ? Optional.of(
-            new HomeNetwork(
-                own, List.of(subnet), except.stream().filter(subnet::holds).distinct().toList()))
-        : Optional.empty();
-  }
-
-  /** A router that masquerades what it forwards shows strangers under its own address. */
-  static List<InetAddress> gateways(List<String> routes) throws IOException {
-    List<InetAddress> gateways = new ArrayList<>();
-    for (String route : routes) {
-      String[] fields = route.split("\t", 4);
-      if (fields.length == 4 && fields[2].matches("[0-9A-F]{8}")) {
-        ByteBuffer bytes = ByteBuffer.allocate(Integer.BYTES).order(ByteOrder.nativeOrder());
-        gateways.add(
-            InetAddress.getByAddress(
-                bytes.putInt(Integer.parseUnsignedInt(fields[2], 16)).array()));
-      }
-    }
-    return gateways;
+  private static boolean holds(List<Network> ranges, InetAddress address) {
+    return ranges.stream().anyMatch(it -> it.holds(address));
   }
 
   /** Tells whether a device at that address is at home. */
   public boolean holds(InetAddress device) {
-    return !except.contains(device) && networks.stream().anyMatch(it -> it.holds(device));
+    return holds(networks, device) && !holds(except, device);
   }
 
-  /** Returns the node's address as browsers write it in a URL. */
+  /** Tells whether the node is attached to any of the networks; if not, its own LAN is shut out. */
+  public boolean isAttached() {
+    return holds(networks, address) || networks.stream().anyMatch(it -> addressIn(it).isPresent());
+  }
+
+  private Optional<InetAddress> addressIn(Network network) {
+    return network.holds(address)
+        ? Optional.of(address)
+        : own.stream()
+            .filter(it -> network.holds(it.address()) || it.isNextTo(network.base()))
+            .map(HostAddress::address)
+            .findFirst();
+  }
+
+  /** Returns {@link #address} as browsers write it in a URL. */
   public String host() {
-    String text = new Network(address, 8 * address.getAddress().length).toString();
+    return host(address);
+  }
+
+  private static String host(InetAddress address) {
+    String text = single(address).toString();
     return text.contains(":") ? "[" + text + "]" : text;
   }
 
-  /** Returns the origin of a port of the node. */
+  /** Returns the host that the devices of one of the networks reach. */
+  String hostIn(Network network) {
+    return host(addressIn(network).orElse(address));
+  }
+
+  /** Returns the host for a device's links: the one that it has used, if that is served. */
+  public String hostFor(InetAddress device, String used) {
+    return hosts().contains(used)
+        ? used
+        : networks.stream()
+            .filter(it -> it.holds(device))
+            .findFirst()
+            .map(this::hostIn)
+            .orElse(host());
+  }
+
+  /** Returns all that are served. Any other may be a stranger's name for this address. */
+  public List<String> hosts() {
+    return hosts(any -> true);
+  }
+
+  private List<String> hosts(Predicate<InetAddress> which) {
+    Stream<InetAddress> addresses =
+        Stream.concat(Stream.of(address), own.stream().map(HostAddress::address).filter(which));
+    return Stream.concat(addresses.map(HomeNetwork::host), names.stream()).distinct().toList();
+  }
+
+  /**
+   * Returns those to tell apps, which restart for a new one: a public IPv6 address may change
+   * daily.
+   */
+  public List<String> lastingHosts() {
+    return hosts(
+        it ->
+            networks.stream().anyMatch(network -> addressIn(network).equals(Optional.of(it)))
+                && (it instanceof Inet4Address || holds(Network.PRIVATE, it)));
+  }
+
+  /** Returns the origin of a port at {@link #address}. */
   public String origin(int port) {
-    return "http://" + host() + (port == 80 ? "" : ":" + port);
+    return origin(host(), port);
+  }
+
+  /** Returns the origin of a port at a host. */
+  public static String origin(String host, int port) {
+    return "http://" + host + (port == 80 ? "" : ":" + port);
   }
 }

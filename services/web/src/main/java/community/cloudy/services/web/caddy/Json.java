@@ -1,11 +1,14 @@
 package community.cloudy.services.web.caddy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import community.cloudy.gossip.discovery.ServiceEndpoint;
 import java.util.Collection;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** The words that Caddy's configuration is made of. */
 final class Json {
@@ -84,6 +87,16 @@ final class Json {
     answer.put("body", text);
     answer.putObject("headers").putArray("Content-Type").add("text/plain; charset=utf-8");
     return answer;
+  }
+
+  /** Adds a step to the replacements in a header. */
+  static void replace(ArrayNode steps, String pattern, String by) {
+    steps.addObject().put("search_regexp", pattern).put("replace", by);
+  }
+
+  /** Returns a regular expression for any of these texts. */
+  static String anyOf(Collection<String> texts) {
+    return texts.stream().map(Pattern::quote).collect(Collectors.joining("|", "(?:", ")"));
   }
 
   static ObjectNode to(String url) {

@@ -2,6 +2,8 @@ package community.cloudy.services.web.login;
 
 import community.cloudy.base.http.FormFields;
 import community.cloudy.services.spi.web.Exchange;
+import community.cloudy.services.web.caddy.Guard;
+import community.cloudy.settings.Hosts;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
@@ -78,9 +80,19 @@ public record Asked(Exchange exchange, Map<String, String> fields) {
     return method().equals("POST");
   }
 
-  /** Returns the address of the browser, which the door tells. */
+  /** Returns the address of the browser, which the door tells, spelled as the dashboard does. */
   String from() {
-    return header("X-Forwarded-For").strip();
+    String told = header("X-Forwarded-For").strip();
+    try {
+      return Hosts.address(told).getHostAddress();
+    } catch (IllegalArgumentException e) {
+      return told;
+    }
+  }
+
+  /** Tells whether it came without HTTPS, from the home network. */
+  boolean isHome() {
+    return !header(Guard.HOME).isEmpty();
   }
 
   /** Tells whether a person waits for a page, who can be led elsewhere. */

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/** Codes that lead a browser from the login to a site: each good once, and for a minute. */
+/** Codes that lead a browser from one origin to another: each good once, and for a minute. */
 final class Codes {
   private static final Duration LIFE = Duration.ofMinutes(1);
   private static final int MOST = 1000;
@@ -29,9 +29,9 @@ final class Codes {
    * What a code is good for.
    *
    * @param host the only name
-   * @param way hash of what the browser has that began there
+   * @param way hash of what the browser has that began there, or the device's address
    */
-  record Ticket(String session, String host, String way, Instant until) {}
+  private record Ticket(String session, String host, String way, Instant until) {}
 
   Codes(InstantSource clock, RandomGenerator random) {
     this.clock = clock;
@@ -44,8 +44,14 @@ final class Codes {
     return code;
   }
 
-  synchronized Optional<Ticket> take(String code) {
+  /** Spends a code, and returns its session if it was made for that host and browser. */
+  synchronized Optional<String> take(String code, String host, String way) {
     return Optional.ofNullable(tickets.remove(code))
-        .filter(ticket -> clock.instant().isBefore(ticket.until()));
+        .filter(
+            it ->
+                clock.instant().isBefore(it.until())
+                    && it.host().equals(host)
+                    && Opaque.same(it.way(), way))
+        .map(Ticket::session);
   }
 }

@@ -3,32 +3,44 @@ package community.cloudy.services.web.login;
 import community.cloudy.services.spi.People;
 import java.util.Optional;
 
-/** How a browser keeps its session and the token of its forms, by their names under HTTPS. */
-interface Cookies {
-  /** Under HTTPS, where only one host name gets them. */
-  Cookies SECURE =
-      new Cookies() {
-        @Override
-        public Optional<String> get(Asked asked, String name) {
-          return asked.cookie(name);
-        }
+/**
+ * The login's cookies, by their names under HTTPS. There, only one host name gets them. Without
+ * HTTPS, every port of the host gets them and can set them, so each is encrypted for the address of
+ * one device, and is nothing anywhere else.
+ */
+record Cookies(Seal seal) {
+  static final String DELETE = "; Max-Age=0";
 
-        @Override
-        public Answer set(Asked asked, Answer answer, String name, String value) {
-          return value.isEmpty() ? answer.taking(name) : answer.setting(name, value, "");
-        }
+  /** Returns the name that the browser has. */
+  static String name(Asked asked, String name) {
+    return asked.isHome() ? name.replace(People.COOKIE, People.HOME_COOKIE) : name;
+  }
 
-        @Override
-        public void logOut(People people, String session) {
-          people.leave(session);
-        }
-      };
+  Optional<String> get(Asked asked, String name) {
+    return asked.isHome()
+        ? asked
+            .cookies(name(asked, name))
+            .flatMap(it -> seal.open(it, device(asked, name)).stream())
+            .findFirst()
+        : asked.cookie(name);
+  }
 
-  Optional<String> get(Asked asked, String name);
+  /** Returns the answer with a cookie; {@code end} is as for {@link Answer#setting}. */
+  Answer set(Asked asked, Answer answer, String name, String value, String end) {
+    return setPlain(
+        asked, answer, name, asked.isHome() ? seal.close(value, device(asked, name)) : value, end);
+  }
 
-  /** Returns the answer with a cookie; an empty value deletes it. */
-  Answer set(Asked asked, Answer answer, String name, String value);
+  /** Does the same for a value that is no secret. */
+  static Answer setPlain(Asked asked, Answer answer, String name, String value, String end) {
+    return asked.isHome()
+        ? answer.with(
+            "Set-Cookie",
+            name(asked, name) + "=" + value + "; Path=/; HttpOnly; SameSite=Lax" + end)
+        : answer.setting(name, value, end);
+  }
 
-  /** Ends a session that was kept in this way. */
-  void logOut(People people, String session);
+  private static String device(Asked asked, String name) {
+    return name(asked, name) + " " + asked.from();
+  }
 }

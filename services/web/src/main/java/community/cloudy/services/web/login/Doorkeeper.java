@@ -9,6 +9,7 @@ import community.cloudy.services.spi.render.Rights;
 import community.cloudy.services.spi.web.Exchange;
 import community.cloudy.services.spi.web.Listener;
 import community.cloudy.services.web.caddy.Guard;
+import community.cloudy.services.web.caddy.Home;
 import community.cloudy.services.web.caddy.MaintenancePage;
 import community.cloudy.services.web.caddy.Note;
 import java.io.IOException;
@@ -35,7 +36,7 @@ public final class Doorkeeper implements AutoCloseable {
 
   private final CountDownLatch serving = new CountDownLatch(1);
   private final Gate gate;
-  private final HomeGate homeGate;
+
   private final BiFunction<People, BiFunction<Asked, Places, Answer>, Gate> gates;
   private volatile Function<Asked, Optional<Answer>> others = asked -> Optional.empty();
   private final String secret;
@@ -44,7 +45,6 @@ public final class Doorkeeper implements AutoCloseable {
   private final Notes notes;
   private final ModuleContext.Cancellable leaving;
   private volatile Places places = new Places(Map.of(), Set.of(), Set.of(), 443);
-  private volatile HomePlaces home = HomePlaces.NONE;
 
   /**
    * Makes one.
@@ -61,7 +61,7 @@ public final class Doorkeeper implements AutoCloseable {
     gates =
         (people, provider) -> new Gate(people, context.random(), context.clock(), seal, provider);
     gate = gates.apply(context.people(), openid);
-    homeGate = new HomeGate(context.people(), context.random(), seal);
+
     notes = new Notes(Opaque.hash("notes " + key).substring(0, 22), caddy, context.clock());
     leaving = context.people().onLeave(notes::clear);
   }
@@ -120,22 +120,33 @@ public final class Doorkeeper implements AutoCloseable {
   }
 
   /** Tells what the door serves from now on. */
-  public void serve(Places now, HomePlaces atHome) {
-    home = atHome;
+  public void serve(Places now) {
     places = now;
     notes.clear();
     serving.countDown();
   }
 
-  /** Returns the link by which a device opens a site on the home network in that session. */
-  public String homeLink(String id, String session, InetAddress device) {
-    return homeGate.link(home, id, session, device);
+  /** Returns a device's link to a site on the home network, unless it is away or needs none. */
+  public Optional<String> homeLink(
+      String id, Optional<String> session, InetAddress device, String usedHost) {
+    Places now = places;
+    return now.home()
+        .map(Home::network)
+        .filter(it -> it.holds(device))
+        .map(it -> new Origin(now, it.hostFor(device, usedHost), Home.LOGIN))
+        .flatMap(
+            at ->
+                now.app(id)
+                    .filter(app -> !at.isDirect(app))
+                    .flatMap(at::urlOf)
+                    .map(
+                        url -> session.map(it -> gate.link(at, id, it, device)).orElse(url + "/")));
   }
 
   /** Returns the present sites on the home network whose forms were refused for their origin. */
   public List<String> refusedForms() {
-    return homeGate.refusedForms().stream()
-        .filter(id -> home.site(id).isPresent())
+    return gate.refusedForms().stream()
+        .filter(id -> places.home().isPresent() && places.app(id).isPresent())
         .sorted()
         .toList();
   }
@@ -164,8 +175,9 @@ public final class Doorkeeper implements AutoCloseable {
       return nobody;
     }
     awaitSites();
-    if (!asked.header(Guard.HOME).isEmpty()) {
-      return homeGate.answer(asked, home);
+    if (asked.isHome()) {
+      // Other nodes' apps are not served there, and a note does not say which device it is for.
+      return gate.answer(asked, places);
     }
     int turn = notes.turn();
     Answer answer = others.apply(asked).orElseGet(() -> gate.answer(asked, places));

@@ -7,36 +7,25 @@ import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.random.RandomGenerator;
 
 /** The forms by which people come in and go out. Thread-safe. */
 final class Forms {
-  private static final String FORM = "__Host-cloudy-form";
 
   /** Of the threads that answer, one at least is left to judge requests while people log in. */
   private static final int LOGINS = 3;
 
   private final People people;
-  private final RandomGenerator random;
-  private final Cookies cookies;
-  private final String start;
+  private final Browsers browsers;
   private final Semaphore logins = new Semaphore(LOGINS);
 
-  /** Makes forms that lead to the path {@code start}, unless they are told another. */
-  Forms(People people, RandomGenerator random, Cookies cookies, String start) {
-    this.people = people;
-    this.random = random;
-    this.cookies = cookies;
-    this.start = start;
-  }
-
-  private Optional<String> session(Asked asked) {
-    return cookies.get(asked, People.COOKIE);
+  Forms(Browsers browsers) {
+    this.browsers = browsers;
+    people = browsers.people();
   }
 
   /** Browsers have no passkeys without HTTPS. */
-  private Optional<String> challenge() {
-    return cookies.equals(Cookies.SECURE) ? people.challenge() : Optional.empty();
+  private Optional<String> challenge(Asked asked) {
+    return asked.isHome() ? Optional.empty() : people.challenge();
   }
 
   Answer answer(Asked asked) {
@@ -51,51 +40,32 @@ final class Forms {
   /** Leads on who is logged in already, unless they want to do so again. */
   private Answer form(Asked asked) {
     String to = target(asked);
-    boolean isKnown = session(asked).flatMap(people::visitor).isPresent();
+    boolean isKnown = browsers.visitor(asked).isPresent();
     return isKnown && asked.field("again").isEmpty() ? Answer.to(to) : form(asked, to, "");
   }
 
   /** Returns where a login leads: to a page of the door at this name, or to the start. */
-  private String target(Asked asked) {
+  private static String target(Asked asked) {
     String to = Gate.local(asked.field("to"));
-    return to.startsWith(Guard.OWN) ? to : start;
+    return to.startsWith(Guard.OWN) ? to : Guard.APPS;
   }
 
   private Answer form(Asked asked, String to, String problem, Object... values) {
-    String form = token(asked);
-    return cookies.set(
+    return browsers.withForm(
         asked,
-        Pages.of(asked)
-            .login(
-                asked.host(),
-                new Pages.Form(to, form, "", challenge()),
-                asked.field("login"),
-                problem,
-                values),
-        FORM,
-        form);
-  }
-
-  /** Other sites can make a browser send a form, but neither read nor set this cookie. */
-  private String token(Asked asked) {
-    return cookies
-        .get(asked, FORM)
-        .filter(known -> Gate.RANDOM.matcher(known).matches())
-        .orElseGet(() -> Opaque.next(random));
-  }
-
-  private boolean isOwnForm(Asked asked) {
-    return asked.isPost()
-        && cookies
-            .get(asked, FORM)
-            .filter(known -> Opaque.same(known, asked.field("form")))
-            .isPresent()
-        && !asked.field("form").isEmpty();
+        form ->
+            Pages.of(asked)
+                .login(
+                    asked.host(),
+                    new Pages.Form(to, form, "", challenge(asked)),
+                    asked.field("login"),
+                    problem,
+                    values));
   }
 
   /** Has somebody try to come in, unless the form is an old one or too many do so at once. */
   private Answer inTurn(Asked asked, Function<String, Answer> again, Supplier<Answer> entry) {
-    if (!isOwnForm(asked)) {
+    if (!browsers.isOwnForm(asked)) {
       return again.apply("late");
     } else if (!logins.tryAcquire()) {
       return again.apply("unavailable");
@@ -113,7 +83,7 @@ final class Forms {
   }
 
   private People.Login tried(Asked asked) {
-    Optional<String> before = session(asked);
+    Optional<String> before = browsers.session(asked);
     String ticket = asked.field("ticket");
     if (!asked.field("passkey").isEmpty()) {
       return people.enterByPasskey(ticket, asked.field("passkey"), asked.from(), before);
@@ -126,7 +96,7 @@ final class Forms {
   private Answer enter(Asked asked, String to) {
     People.Login came = tried(asked);
     if (came instanceof People.Entered in) {
-      return cookies.set(asked, Answer.to(to), People.COOKIE, in.session());
+      return browsers.signIn(asked, in.session(), Answer.to(to));
     } else if (came instanceof People.Challenged more) {
       return second(asked, more, "");
     } else if (came instanceof People.Unavailable none) {
@@ -144,25 +114,23 @@ final class Forms {
   private Answer second(Asked asked, People.Challenged more, String problem) {
     return Pages.of(asked)
         .second(
-            new Pages.Form(target(asked), token(asked), more.ticket(), challenge()),
+            new Pages.Form(target(asked), asked.field("form"), more.ticket(), challenge(asked)),
             more.hasCodes(),
             problem);
   }
 
   private Answer invited(Asked asked, String problem) {
-    String form = token(asked);
-    return cookies.set(
+    return browsers.withForm(
         asked,
-        Pages.of(asked)
-            .invited(
-                asked.host(),
-                target(asked),
-                form,
-                asked.field("code"),
-                asked.field("login"),
-                problem),
-        FORM,
-        form);
+        form ->
+            Pages.of(asked)
+                .invited(
+                    asked.host(),
+                    target(asked),
+                    form,
+                    asked.field("code"),
+                    asked.field("login"),
+                    problem));
   }
 
   private Answer welcome(Asked asked) {
@@ -177,8 +145,8 @@ final class Forms {
             asked.field("password"),
             asked.from());
     if (came instanceof People.Entered in) {
-      session(asked).ifPresent(people::leave);
-      return cookies.set(asked, Answer.to(target(asked)), People.COOKIE, in.session());
+      browsers.session(asked).ifPresent(people::leave);
+      return browsers.signIn(asked, in.session(), Answer.to(target(asked)));
     } else if (came instanceof People.Challenged more) {
       return second(asked, more, "");
     }
@@ -190,13 +158,17 @@ final class Forms {
   }
 
   private Answer logout(Asked asked) {
-    boolean isKnown = session(asked).flatMap(people::visitor).isPresent();
-    if (isKnown && !isOwnForm(asked)) {
-      String form = token(asked);
-      return cookies.set(asked, Pages.of(asked).logout(asked.host(), form), FORM, form);
+    boolean isKnown = browsers.visitor(asked).isPresent();
+    if (isKnown && !browsers.isOwnForm(asked)) {
+      return browsers.withForm(asked, form -> Pages.of(asked).logout(asked.host(), form));
     }
-    session(asked).ifPresent(it -> cookies.logOut(people, it));
-    return cookies.set(
-        asked, Pages.of(asked).leads(200, "/.cloudy/login", "out"), People.COOKIE, "");
+    // The cookies of the node's other hosts can be neither read nor deleted from here.
+    browsers.session(asked).ifPresent(people::leaveDevice);
+    return Cookies.setPlain(
+        asked,
+        Pages.of(asked).leads(200, "/.cloudy/login", "out"),
+        People.COOKIE,
+        "",
+        Cookies.DELETE);
   }
 }

@@ -3,14 +3,19 @@ package community.cloudy.services.web.login;
 import community.cloudy.services.spi.People;
 import community.cloudy.services.spi.People.Visitor;
 import community.cloudy.services.web.caddy.Guard;
+import community.cloudy.services.web.caddy.Home;
 import community.cloudy.services.web.caddy.Note;
+import java.net.InetAddress;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
-import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 
@@ -19,19 +24,14 @@ import java.util.regex.Pattern;
  *
  * <p>People log in at the node's own name. The cookie of that session is seen by no site. A site's
  * name has a pass of its own: a browser gets it for a code that is good once, for that name, and in
- * the browser that began there. Thread-safe.
+ * the browser that began there. Without HTTPS, people log in at the HTTP port of any of the node's
+ * hosts, and that cookie serves all its ports. Thread-safe.
  */
 final class Gate {
   /** What the door takes out of a request before a site gets it begins with {@code __Host-}. */
   private static final String WAY = "__Host-cloudy-way";
 
-  /** Says who got a site's other cookies, and lasts as long as browsers keep any: 400 days. */
-  private static final String OWNER = "__Host-cloudy-owner";
-
-  private static final String LONGEST = "; Max-Age=34560000";
-
-  /** All must fit into the headers of one answer. */
-  private static final int MAX_DELETED = 50;
+  private static final String OPEN = Guard.OWN + "open";
 
   private static final String SOON = "; Max-Age=600";
   static final Pattern RANDOM = Pattern.compile("[A-Za-z0-9_-]{43}");
@@ -42,7 +42,9 @@ final class Gate {
   private final Seal seal;
   private final Codes codes;
   private final BiFunction<Asked, Places, Answer> openid;
+  private final Browsers browsers;
   private final Forms forms;
+  private final Set<String> refusedForms = ConcurrentHashMap.newKeySet();
 
   Gate(
       People people,
@@ -55,15 +57,17 @@ final class Gate {
     this.seal = seal;
     this.openid = openid;
     codes = new Codes(clock, random);
-    forms = new Forms(people, random, Cookies.SECURE, "/");
+    browsers = new Browsers(people, new Cookies(seal), random);
+    forms = new Forms(browsers);
   }
 
   Answer answer(Asked asked, Places places) {
-    Optional<Place> place = places.at(asked.host());
+    Origin at = Origin.of(asked, places);
+    Optional<Place> place = at.site();
     if (asked.path().equals(Guard.ASK)) {
       return place
           .filter(site -> site.allowed().isPresent())
-          .map(site -> judge(asked, site, places))
+          .map(site -> judge(asked, site, at))
           // Caddy may go over to other names and rules a moment before they are known here.
           .orElseGet(() -> Pages.of(asked).says(503, "later"));
     }
@@ -71,54 +75,65 @@ final class Gate {
     if (asset.isPresent()) {
       return asset.get();
     } else if (place.isPresent()) {
-      return atSite(asked, place.get(), places);
-    } else if (places.bases().contains(asked.host())) {
-      return asked.path().startsWith(Guard.OPENID)
-          ? openid.apply(asked, places)
-          : home(asked, places);
-    } else if (places.outside().contains(asked.host())) {
-      return home(asked, places);
-    } else if (asked.path().startsWith(Guard.OPENID)) {
+      return atSite(asked, place.get(), at);
+    } else if (asked.path().startsWith(Guard.OPENID) && !at.isHome() && !at.isOutside()) {
       // An app's issuer may have a name that the node no longer has.
       return openid.apply(asked, places);
     }
-    return Pages.of(asked).says(404, "gone");
+    return at.isLogin() ? atLogin(asked, at) : Pages.of(asked).says(404, "gone");
   }
 
-  private Answer judge(Asked asked, Place site, Places places) {
-    Optional<Visitor> visitor =
-        asked
+  /** Returns the link by which one device opens a site in its session at the dashboard, once. */
+  String link(Origin at, String id, String session, InetAddress device) {
+    return at.url()
+        + opening(id, "/")
+        + "&pass="
+        + codes.make(session, at.host(), device.getHostAddress());
+  }
+
+  static String opening(String id, String path) {
+    return OPEN + "?site=" + encoded(id) + "&path=" + encoded(local(path));
+  }
+
+  /** Returns the sites at which somebody who may use them sent a form that was refused. */
+  Set<String> refusedForms() {
+    return Set.copyOf(refusedForms);
+  }
+
+  private Optional<Visitor> visitor(Asked asked, Place site) {
+    return asked.isHome()
+        ? browsers.visitor(asked)
+        : asked
             .cookie(Note.COOKIE)
             .flatMap(pass -> seal.open(pass, site.host()))
             .flatMap(people::visitor);
-    if (visitor.isEmpty()) {
-      return device(people, asked, site).orElseGet(() -> invite(asked, site, places));
-    }
-    Supplier<String> other =
-        () ->
-            places.url(site.login().orElse(site.host()))
-                + "/.cloudy/login?again=yes&to="
-                + encoded(enter(asked, site, way(asked)));
-    return verdict(people, asked, visitor.get(), site, other);
   }
 
-  /** Lets somebody pass, or offers the link {@code other} to a login with another account. */
-  static Answer verdict(
-      People people, Asked asked, Visitor who, Place site, Supplier<String> other) {
+  private Answer judge(Asked asked, Place site, Origin at) {
+    Optional<Visitor> visitor = visitor(asked, site);
+    if (visitor.isEmpty()) {
+      return device(asked, site).orElseGet(() -> invite(asked, site, at));
+    }
+    Visitor who = visitor.get();
     if (!site.admits(who)) {
-      return Pages.of(asked).leads(403, other.get(), "refused", who.login(), site.title());
+      String other =
+          at.login().orElse(at.url())
+              + "/.cloudy/login?again=yes&to="
+              + encoded(wayBack(asked, site, way(asked)));
+      return Pages.of(asked).leads(403, other, "refused", who.login(), site.title());
     }
     people.openedApp(who);
-    return passing(Answer.PASSES, who, site);
+    return AppSessions.switchStorage(
+            asked, who, site, at.url() + local(asked.header("X-Forwarded-Uri")))
+        .orElseGet(() -> passing(Answer.PASSES, who, site));
   }
 
   /** No note is left of a device: it is asked about each time, and so is out at once. */
-  static Optional<Answer> device(People people, Asked asked, Place site) {
-    return DevicePassword.of(asked).flatMap(sent -> device(people, asked, site, sent));
+  private Optional<Answer> device(Asked asked, Place site) {
+    return DevicePassword.of(asked).flatMap(sent -> device(asked, site, sent));
   }
 
-  private static Optional<Answer> device(
-      People people, Asked asked, Place site, DevicePassword sent) {
+  private Optional<Answer> device(Asked asked, Place site, DevicePassword sent) {
     return people
         .device(sent.password())
         .map(
@@ -131,41 +146,37 @@ final class Gate {
   private static Answer passing(int status, Visitor who, Place site) {
     Known known = new Known(who, site.base());
     return new Answer(status, "", "", List.of())
-        .with(Guard.COOKIE_OWNER, cookieOwner(who))
+        .with(Guard.COOKIE_OWNER, AppSessions.owner(who))
         .with(Guard.USER, who.login())
         .with(Guard.NAME, who.name())
         .with(Guard.EMAIL, known.email())
         .with(Guard.GROUPS, String.join(",", known.groups()));
   }
 
-  /** A login is never reused, but may have characters that a cookie cannot. */
-  private static String cookieOwner(Visitor who) {
-    return Opaque.hash(who.login()).substring(0, 16);
-  }
-
   /** Leads who waits for a page to the login; what a script of a page asks for is refused. */
-  private Answer invite(Asked asked, Place site, Places places) {
-    if (!asked.isForPage() || site.login().isEmpty()) {
-      Answer first =
-          site.login().isEmpty()
-              ? Pages.of(asked).says(401, "devices", site.title())
-              : Pages.of(asked)
-                  .leads(401, places.url(site.host()) + "/", "login.first", site.title());
-      return challenging(asked, first);
+  private Answer invite(Asked asked, Place site, Origin at) {
+    Optional<String> login = at.login();
+    if (login.isEmpty()) {
+      return challenging(asked, Pages.of(asked).says(401, "devices", site.title()));
+    } else if (!asked.isForPage()) {
+      return challenging(
+          asked, Pages.of(asked).leads(401, at.url() + "/", "login.first", site.title()));
     }
     String way = way(asked);
-    return Answer.to(places.url(site.login().get()) + enter(asked, site, way))
-        .setting(WAY, way, SOON);
+    String back = wayBack(asked, site, way);
+    return at.isHome()
+        ? Answer.to(login.get() + "/.cloudy/login?to=" + encoded(back))
+        : Answer.to(login.get() + back).setting(WAY, way, SOON);
   }
 
   /**
    * Asks a program for a device password. A browser would open a dialog over the page whose script
    * has asked; without HTTPS, only the Referer gives it away.
    */
-  static Answer challenging(Asked asked, Answer refusal) {
+  private static Answer challenging(Asked asked, Answer refusal) {
     boolean isBrowser =
         !asked.header("Sec-Fetch-Mode").isEmpty()
-            || (!asked.header(Guard.HOME).isEmpty() && !asked.header("Referer").isEmpty());
+            || (asked.isHome() && !asked.header("Referer").isEmpty());
     return isBrowser
         ? refusal
         : refusal.with("WWW-Authenticate", "Basic realm=\"Cloudy\", charset=\"UTF-8\"");
@@ -179,9 +190,13 @@ final class Gate {
         .orElseGet(() -> Opaque.next(random));
   }
 
-  private static String enter(Asked asked, Place site, String way) {
-    return "/.cloudy/enter?site=%s&way=%s&path=%s"
-        .formatted(site.host(), Opaque.hash(way), encoded(local(asked.header("X-Forwarded-Uri"))));
+  /** Returns the path at the login that leads back to what was asked for. */
+  private static String wayBack(Asked asked, Place site, String way) {
+    String path = local(asked.header("X-Forwarded-Uri"));
+    return asked.isHome()
+        ? opening(site.id(), path)
+        : "/.cloudy/enter?site=%s&way=%s&path=%s"
+            .formatted(site.host(), Opaque.hash(way), encoded(path));
   }
 
   static String encoded(String text) {
@@ -192,61 +207,103 @@ final class Gate {
     return LOCAL.matcher(path).matches() ? path : "/";
   }
 
-  private Answer atSite(Asked asked, Place site, Places places) {
+  private Answer atSite(Asked asked, Place site, Origin at) {
+    String login = at.login().orElse(at.places().url(site.base()));
     return switch (asked.path()) {
-      case "/.cloudy/in" -> arrive(asked, site, places);
-      case "/.cloudy/logout" ->
-          Answer.to(places.url(site.login().orElse(site.base())) + "/.cloudy/logout");
+      case "/.cloudy/in" -> arrive(asked, site, at);
+      case "/.cloudy/logout", Guard.APPS -> Answer.to(login + asked.path());
+      case Home.NO_ORIGIN -> refuseForm(asked, site);
+      case Home.NO_SSO ->
+          Pages.of(asked).leads(409, at.places().url(site.host()) + "/", "sso", site.host());
       default -> Pages.of(asked).says(404, "gone");
     };
   }
 
-  private Answer arrive(Asked asked, Place site, Places places) {
-    String way = Opaque.hash(asked.cookie(WAY).orElse(""));
-    String to = places.url(site.host()) + local(asked.field("path"));
-    return codes
-        .take(asked.field("code"))
-        .filter(ticket -> ticket.host().equals(site.host()) && Opaque.same(ticket.way(), way))
+  private Answer refuseForm(Asked asked, Place site) {
+    if (asked.isHome()
+        && asked.header("Origin").equals("null")
+        && visitor(asked, site).filter(site::admits).isPresent()) {
+      refusedForms.add(site.id());
+    }
+    return Pages.of(asked).says(403, "origin");
+  }
+
+  private Answer arrive(Asked asked, Place site, Origin at) {
+    String to = at.url() + local(asked.field("path"));
+    Optional<String> session =
+        codes.take(asked.field("code"), at.host(), Opaque.hash(asked.cookie(WAY).orElse("")));
+    return session
+        .flatMap(people::visitor)
         .map(
-            ticket ->
-                withoutOthersCookies(
+            who ->
+                AppSessions.withoutOthersCookies(
                     asked,
-                    ticket.session(),
+                    who,
                     Answer.to(to)
-                        .setting(Note.COOKIE, seal.close(ticket.session(), site.host()), "")))
+                        .setting(Note.COOKIE, seal.close(session.orElseThrow(), site.host()), "")))
         .orElseGet(() -> Pages.of(asked).leads(400, to, "late"));
   }
 
-  /**
-   * Deletes the cookies that another account has left at a site's name, such as its app session.
-   */
-  private Answer withoutOthersCookies(Asked asked, String session, Answer arrival) {
-    String owner = people.visitor(session).map(Gate::cookieOwner).orElse("nobody");
-    Answer answer = arrival;
-    if (!asked.cookie(OWNER).orElse(owner).equals(owner)) {
-      for (String name :
-          asked
-              .cookieNames()
-              .filter(it -> !it.startsWith(People.COOKIE))
-              .limit(MAX_DELETED)
-              .toList()) {
-        answer = answer.taking(name);
-      }
+  private Answer atLogin(Asked asked, Origin at) {
+    Optional<String> handed =
+        codes
+            .take(asked.field("pass"), at.host(), asked.from())
+            .filter(it -> people.visitor(it).isPresent());
+    if (handed.isPresent()) {
+      return handOver(asked, handed.get());
     }
-    return answer.setting(OWNER, owner, LONGEST);
+    return switch (asked.path()) {
+      case "/.cloudy/enter" -> enter(asked, at.places());
+      case OPEN -> open(asked, at);
+      case Guard.APPS -> apps(asked, at);
+      default -> forms.answer(asked);
+    };
   }
 
-  private Answer home(Asked asked, Places places) {
-    return asked.path().equals("/.cloudy/enter") ? enter(asked, places) : forms.answer(asked);
+  /** The browser keeps a session of the same person, which may be remembered; another's ends. */
+  private Answer handOver(Asked asked, String session) {
+    Answer again = Answer.to(asked.exchange().target().replaceFirst("[?&]pass=[^&]*$", ""));
+    if (browsers
+        .visitor(asked)
+        .map(Visitor::login)
+        .equals(people.visitor(session).map(Visitor::login))) {
+      return again;
+    }
+    browsers.session(asked).ifPresent(people::leave);
+    return browsers.signIn(asked, session, again);
+  }
+
+  private Answer open(Asked asked, Origin at) {
+    Optional<Places.App> app = at.places().app(asked.field("site"));
+    Optional<String> url = app.flatMap(at::urlOf);
+    if (url.isEmpty()) {
+      return Pages.of(asked).leads(404, Guard.APPS, "absent");
+    }
+    if (app.orElseThrow().place().allowed().isEmpty()) {
+      // Nobody is asked about a public site.
+      browsers.visitor(asked).ifPresent(people::openedApp);
+    }
+    return Answer.to(url.get() + local(asked.field("path")));
+  }
+
+  private Answer apps(Asked asked, Origin at) {
+    Optional<Visitor> who = browsers.visitor(asked);
+    Map<String, String> links = new LinkedHashMap<>();
+    at.places().apps().values().stream()
+        .filter(app -> at.urlOf(app).isPresent())
+        .map(Places.App::place)
+        .filter(site -> site.allowed().isEmpty() || who.filter(site::admits).isPresent())
+        .forEach(site -> links.put(opening(site.id(), "/"), site.title()));
+    return Pages.of(asked).apps(links, who.map(Visitor::login));
   }
 
   private Answer enter(Asked asked, Places places) {
     Optional<Place> site = places.at(asked.field("site")).filter(one -> one.allowed().isPresent());
-    if (site.isEmpty()) {
+    // A cookie that has travelled unencrypted gives no pass for a name.
+    if (site.isEmpty() || asked.isHome()) {
       return Pages.of(asked).says(404, "gone");
     }
-    Optional<String> session =
-        asked.cookie(People.COOKIE).filter(id -> people.visitor(id).isPresent());
+    Optional<String> session = browsers.session(asked).filter(id -> people.visitor(id).isPresent());
     if (session.isEmpty()) {
       return Answer.to("/.cloudy/login?to=" + encoded(asked.exchange().target()));
     }

@@ -230,6 +230,18 @@ public record Pages(ResourceBundle words) {
     return page(200, text("back.title"), content);
   }
 
+  /** Returns the page that switches a site's local storage from one owner to another. */
+  Answer switching(String last, String next, String url) {
+    String script =
+        "<script src=\"/.cloudy/storage.js\" data-last=\"%s\" data-next=\"%s\"></script>\n";
+    // With 2xx, the proxy would pass the request on.
+    return page(
+        409,
+        text("later.title"),
+        BUTTON.formatted(escaped(url), text("back.link"))
+            + script.formatted(escaped(last), escaped(next)));
+  }
+
   /** Returns the form that logs people out. */
   Answer logout(String node, String form) {
     return page(
@@ -282,6 +294,7 @@ public record Pages(ResourceBundle words) {
       case "/.cloudy/style.css" -> Optional.of(file("login.css", "text/css"));
       case "/.cloudy/passkey.js" -> Optional.of(file("passkey.js", "text/javascript"));
       case "/.cloudy/show.js" -> Optional.of(file("show.js", "text/javascript"));
+      case "/.cloudy/storage.js" -> Optional.of(file("storage.js", "text/javascript"));
       default -> Optional.empty();
     };
   }

@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param login where people log in; from outside there may be no such name
  * @param allowed who may open it; empty for everybody
  * @param tenant the login of the tenant whose site it is
+ * @param id of the site; empty for another node's
  */
 public record Place(
     String title,
@@ -19,7 +20,24 @@ public record Place(
     String base,
     Optional<String> login,
     Optional<Allowed> allowed,
-    Optional<String> tenant) {
+    Optional<String> tenant,
+    String id) {
+  /** Makes one of another node. */
+  public Place(
+      String title,
+      String host,
+      String base,
+      Optional<String> login,
+      Optional<Allowed> allowed,
+      Optional<String> tenant) {
+    this(title, host, base, login, allowed, tenant, "");
+  }
+
+  /** Returns the same site at another name. */
+  Place at(String name, String above, Optional<String> loginName) {
+    return new Place(title, name, above, loginName, allowed, tenant, id);
+  }
+
   /** Tells whether somebody's login counts here: without a rule, the household's do. */
   public boolean admits(Visitor who) {
     return allowed.orElse(Allowed.HOUSEHOLD).admits(who, tenant);

@@ -3,26 +3,45 @@ package community.cloudy.services.web.login;
 import community.cloudy.services.web.caddy.Carried;
 import community.cloudy.services.web.caddy.Door;
 import community.cloudy.services.web.caddy.Door.Base;
+import community.cloudy.services.web.caddy.Home;
 import community.cloudy.services.web.caddy.Outside;
 import community.cloudy.services.web.caddy.Site;
 import community.cloudy.services.web.settings.Allowed;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
- * The names that the door serves by HTTPS: people are led to no others.
+ * What the reverse proxy serves: people are led nowhere else.
  *
- * @param sites by name
+ * @param sites by their names with HTTPS
  * @param bases the node's own names
  * @param outside the names by which people come from outside, at the usual port; one of them may be
  *     for the login
  * @param port for HTTPS
+ * @param apps this node's sites, by id
+ * @param home what is served without HTTPS
  */
-public record Places(Map<String, Place> sites, Set<String> bases, Set<String> outside, int port) {
+public record Places(
+    Map<String, Place> sites,
+    Set<String> bases,
+    Set<String> outside,
+    int port,
+    Map<String, App> apps,
+    Optional<Home> home,
+    int httpPort) {
+  /** A site of this node, and the place that people are told. */
+  public record App(Site site, Place place) {}
+
+  /** Makes those of a login that has only names. */
+  public Places(Map<String, Place> sites, Set<String> bases, Set<String> outside, int port) {
+    this(sites, bases, outside, port, Map.of(), Optional.empty(), 80);
+  }
+
   /** Copies the collections. */
   public Places {
     sites = Map.copyOf(sites);
@@ -42,29 +61,35 @@ public record Places(Map<String, Place> sites, Set<String> bases, Set<String> ou
       Map<String, Site> sites,
       Map<String, Allowed> allowed,
       Map<String, String> tenants) {
+    Set<String> bases =
+        door.bases().stream().filter(Base::isSecure).map(Base::name).collect(Collectors.toSet());
+    String first = door.first().name();
+    Map<String, Long> titles =
+        sites.values().stream().collect(Collectors.groupingBy(Site::title, Collectors.counting()));
+    Map<String, App> apps = new TreeMap<>();
     Map<String, Place> places = new HashMap<>();
-    Set<String> bases = new HashSet<>();
-    for (Base base : door.bases()) {
-      if (base.isSecure()) {
-        bases.add(base.name());
-        sites.forEach(
-            (id, site) -> {
-              for (String label : site.labels()) {
-                String host = label + "." + base.name();
-                Optional<Allowed> who = Optional.ofNullable(allowed.get(id));
-                places.put(
-                    host,
-                    new Place(
-                        site.title(),
-                        host,
-                        base.name(),
-                        Optional.of(base.name()),
-                        who,
-                        Optional.ofNullable(tenants.get(id))));
-              }
-            });
-      }
-    }
+    sites.forEach(
+        (id, site) -> {
+          String name = site.labels().get(0);
+          // A clone has the title of its original.
+          String title =
+              site.title() + (titles.getOrDefault(site.title(), 0L) > 1 ? " (" + name + ")" : "");
+          Place place =
+              new Place(
+                  title,
+                  name + "." + first,
+                  first,
+                  Optional.of(first),
+                  Optional.ofNullable(allowed.get(id)),
+                  Optional.ofNullable(tenants.get(id)),
+                  id);
+          apps.put(id, new App(site, place));
+          for (String base : bases) {
+            for (String label : site.labels()) {
+              places.put(label + "." + base, place.at(label + "." + base, base, Optional.of(base)));
+            }
+          }
+        });
     Outside outside = door.outside();
     outside
         .sites()
@@ -72,14 +97,13 @@ public record Places(Map<String, Place> sites, Set<String> bases, Set<String> ou
             (host, id) ->
                 places.put(
                     host,
-                    new Place(
-                        Objects.requireNonNull(sites.get(id)).title(),
-                        host,
-                        door.first().name(),
-                        outside.login(),
-                        Optional.ofNullable(allowed.get(id)),
-                        Optional.ofNullable(tenants.get(id)))));
-    return new Places(places, bases, outside.names(), door.httpsPort());
+                    Objects.requireNonNull(apps.get(id)).place().at(host, first, outside.login())));
+    return new Places(
+        places, bases, outside.names(), door.httpsPort(), apps, door.home(), door.httpPort());
+  }
+
+  Optional<App> app(String id) {
+    return Optional.ofNullable(apps.get(id));
   }
 
   /** Returns these and sites of other nodes, for which people log in at {@code login}. */
@@ -99,7 +123,7 @@ public record Places(Map<String, Place> sites, Set<String> bases, Set<String> ou
                                 Optional.of(login),
                                 who,
                                 Optional.empty()))));
-    return new Places(all, bases, outside, port);
+    return new Places(all, bases, outside, port, apps, home, httpPort);
   }
 
   /** Returns what stands at a name. */

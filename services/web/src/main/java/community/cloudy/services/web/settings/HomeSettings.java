@@ -16,12 +16,9 @@ public record HomeSettings(
             fallback = "false")
         boolean enabled,
     @Setting(
-            value =
-                "The home networks; by default the private subnet of this node's address, without the router",
-            ca =
-                "Les xarxes de casa; per defecte, la subxarxa privada de l’adreça d’aquest node, sense el router",
-            es =
-                "Las redes de casa; por defecto, la subred privada de la dirección de este nodo, sin el router",
+            value = "Only these networks, in place of the private subnet of this node's address",
+            ca = "Només aquestes xarxes, en lloc de la subxarxa privada de l’adreça d’aquest node",
+            es = "Solo estas redes, en lugar de la subred privada de la dirección de este nodo",
             max = 16)
         List<Network> networks,
     @Setting(
@@ -32,12 +29,27 @@ public record HomeSettings(
             es =
                 "Los sitios que pueden recibir formularios de origen desconocido; cada uno debe tener protección propia contra CSRF",
             max = 128)
-        List<String> nullOrigin) {
-  static final HomeSettings OFF = new HomeSettings(false, List.of(), List.of());
+        List<String> nullOrigin,
+    @Setting(
+            value = "More home networks, such as a VPN or a second subnet",
+            ca = "Més xarxes de casa, com ara una VPN o una segona subxarxa",
+            es = "Más redes de casa, como una VPN o una segunda subred",
+            max = 16)
+        List<Network> extraNetworks,
+    @Setting(
+            value = "More host names of this node, such as those from a router or a VPN",
+            ca = "Més noms d’aquest node, com ara els que li dona un router o una VPN",
+            es = "Más nombres de este nodo, como los que le da un router o una VPN",
+            max = 16)
+        List<DomainName> names) {
+  static final HomeSettings OFF =
+      new HomeSettings(false, List.of(), List.of(), List.of(), List.of());
 
   /** Copies the lists. */
   public HomeSettings {
     networks = List.copyOf(networks);
     nullOrigin = List.copyOf(nullOrigin);
+    extraNetworks = List.copyOf(extraNetworks);
+    names = List.copyOf(names);
   }
 }

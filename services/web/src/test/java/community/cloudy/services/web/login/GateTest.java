@@ -2,11 +2,14 @@ package community.cloudy.services.web.login;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import community.cloudy.gossip.discovery.ServiceEndpoint;
 import community.cloudy.services.spi.People;
 import community.cloudy.services.spi.settings.PersonName;
 import community.cloudy.services.spi.web.Listener;
 import community.cloudy.services.web.caddy.Guard;
 import community.cloudy.services.web.caddy.Home;
+import community.cloudy.services.web.caddy.HomeNetwork;
+import community.cloudy.services.web.caddy.Site;
 import community.cloudy.services.web.settings.Allowed;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -20,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -43,15 +47,13 @@ final class GateTest {
           site("diary", MARIA),
           "shop",
           site("shop", Optional.empty()));
-  private static final Places PLACES = new Places(SITES, Set.of("attic"), Set.of("outside"), 443);
-  private static final HomePlaces AT_HOME = new HomePlaces(HOME, new TreeMap<>(SITES));
+  private static final Places PLACES = places();
 
   private final Household people = new Household(new CopyOnWriteArrayList<>());
   private final Random random = new Random(1);
   private final Seal seal = new Seal(new byte[32], random);
   private final Gate gate =
       new Gate(people, random, () -> Instant.EPOCH, seal, (asked, places) -> Answer.to("openid"));
-  private final HomeGate homeGate = new HomeGate(people, random, seal);
 
   /** Two people, whose names are also their sessions and device passwords. */
   private record Household(List<String> visits) implements People {
@@ -79,7 +81,31 @@ final class GateTest {
   }
 
   private static Place site(String host, Optional<Allowed> allowed) {
-    return new Place(host, host, "attic", Optional.of("attic"), allowed, Optional.empty());
+    return new Place(host, host, "attic", Optional.of("attic"), allowed, Optional.empty(), host);
+  }
+
+  private static Places places() {
+    Map<String, Places.App> apps = new TreeMap<>();
+    SortedMap<String, Integer> ports =
+        new TreeMap<>(Map.of("wiki", 7500, "diary", 7501, "shop", 7502));
+    ServiceEndpoint at = new ServiceEndpoint("http", "lan", 8080, "");
+    SITES.forEach(
+        (id, place) ->
+            apps.put(
+                id,
+                new Places.App(
+                    new Site(List.of(id), id, at, Optional.empty(), new TreeMap<>()), place)));
+    HomeNetwork network =
+        new HomeNetwork(
+            InetAddress.getLoopbackAddress(), List.of(), List.of(), List.of(), List.of("box"));
+    return new Places(
+        SITES,
+        Set.of("attic"),
+        Set.of("outside"),
+        443,
+        apps,
+        Optional.of(new Home(network, ports, Map.of(), List.of(), "", Set.of("shop"))),
+        80);
   }
 
   private Answer get(String url, String... headers) throws IOException {
@@ -87,14 +113,14 @@ final class GateTest {
     Listener.Handler handler =
         exchange -> {
           Asked asked = Asked.of(exchange);
-          answer.complete(
-              url.startsWith(HOME) ? homeGate.answer(asked, AT_HOME) : gate.answer(asked, PLACES));
+          answer.complete(gate.answer(asked, PLACES));
           exchange.answer(204);
         };
     String[] parts = url.split("/", 4);
     List<String> head =
         new ArrayList<>(List.of("GET /" + parts[3] + " HTTP/1.0", "Host: " + parts[2]));
     head.addAll(List.of(headers));
+    head.removeIf(it -> url.startsWith("https:") && it.startsWith(Guard.HOME));
     head.add("X-Forwarded-For: 127.0.0.1\r\n\r\n");
     InetAddress here = InetAddress.getLoopbackAddress();
     try (Listener listener = Listener.at(new InetSocketAddress(here, 0), 1, handler);
@@ -126,7 +152,10 @@ final class GateTest {
   }
 
   private Answer openAtHome(String site, String who) throws IOException {
-    return get(homeGate.link(AT_HOME, site, who, InetAddress.getLoopbackAddress()), LOGIN);
+    return get(
+        gate.link(
+            new Origin(PLACES, "box", Home.LOGIN), site, who, InetAddress.getLoopbackAddress()),
+        LOGIN);
   }
 
   @Test
@@ -164,8 +193,9 @@ final class GateTest {
       assertThat(get(url, WIKI, Guard.DEVICE + ": maria").status()).isEqualTo(Guard.AS_IT_IS);
       assertThat(get(url, WIKI, Guard.DEVICE + ": joan").status()).isEqualTo(403);
       assertThat(get(url, WIKI).header("WWW-Authenticate")).startsWith("Basic");
-      assertThat(get(url, WIKI, "Referer: /").header("WWW-Authenticate")).isEmpty();
+      assertThat(get(url, WIKI, "Sec-Fetch-Mode: cors").header("WWW-Authenticate")).isEmpty();
     }
+    assertThat(get(HOME + "/ask", WIKI, "Referer: /").header("WWW-Authenticate")).isEmpty();
     assertThat(get("https://wiki/ask").content()).contains("https://wiki/");
   }
 
@@ -174,7 +204,7 @@ final class GateTest {
     assertThat(get("https://shop/ask").status()).isEqualTo(503);
     assertThat(get(HOME + "/ask", Guard.HOME + ": shop").status()).isEqualTo(503);
     assertThat(get("https://attic/.cloudy/enter?site=shop").status()).isEqualTo(404);
-    assertThat(openAtHome("none", "maria").status()).isEqualTo(404);
+    assertThat(get(HOME + "/.cloudy/open?site=none", LOGIN).status()).isEqualTo(404);
   }
 
   @Test
@@ -202,19 +232,33 @@ final class GateTest {
     assertThat(redirect(HOME + "/ask", WIKI, PAGE)).startsWith(HOME + "/.cloudy/login");
     assertThat(get(HOME + "/ask", WIKI, maria).status()).isEqualTo(Answer.PASSES);
     assertThat(get(HOME + "/ask", WIKI, joan).content()).contains("again=yes");
-    assertThat(get(HOME + Home.APPS, LOGIN, joan).content())
+    assertThat(get(HOME + Guard.APPS, LOGIN, joan).content())
         .contains("shop")
         .doesNotContain("wiki");
-    get(HOME + Home.OPEN + "?site=shop", LOGIN, joan);
+    get(HOME + "/.cloudy/open?site=shop", LOGIN, joan);
     assertThat(people.visits()).containsExactly("maria", "joan");
   }
 
   @Test
   void onlyAnAdmittedPersonsRefusedFormIsReported() throws Exception {
     assertThat(get(HOME + Home.NO_ORIGIN, WIKI, "Origin: null").status()).isEqualTo(403);
-    assertThat(homeGate.refusedForms()).isEmpty();
+    assertThat(gate.refusedForms()).isEmpty();
     get(HOME + Home.NO_ORIGIN, WIKI, "Origin: null", cookie(openAtHome("wiki", "maria")));
-    assertThat(homeGate.refusedForms()).containsExactly("wiki");
+    assertThat(gate.refusedForms()).containsExactly("wiki");
+  }
+
+  @Test
+  void aPublicSiteOpensAtItsOwnPortOnlyWhereThatIsPublished() throws Exception {
+    assertThat(redirect("http://lan/.cloudy/open?site=shop", LOGIN)).isEqualTo("http://lan:8080/");
+    assertThat(redirect("http://vpn/.cloudy/open?site=shop", LOGIN)).isEqualTo("http://vpn:7502/");
+  }
+
+  @Test
+  void anUnencryptedSignInGivesNoPassForAName() throws Exception {
+    assertThat(
+            get(HOME + "/.cloudy/enter?site=wiki", LOGIN, cookie(openAtHome("wiki", "maria")))
+                .status())
+        .isEqualTo(404);
   }
 
   @Test
